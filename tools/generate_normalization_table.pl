@@ -4,7 +4,7 @@
 #   tools/generate_normalization_table.pl > include/tfpp/impl/base/text/tables/normalization_table.hpp
 use strict;
 use warnings;
-use Unicode::Normalize qw(isComp_Ex getCombinClass);
+use Unicode::Normalize qw(NFD NFKD getCanon getCombinClass isComp2nd isComp_Ex);
 use Unicode::UCD qw(charinfo);
 
 my (@composing, @other, @classes);
@@ -17,7 +17,7 @@ for my $code (0x80 .. 0x10FFFF) {
   }
   # Hangul syllables are composed arithmetically.
   next if $code >= 0xAC00 && $code <= 0xD7A3;
-  next unless defined Unicode::Normalize::getCanon($code);
+  next unless defined getCanon($code);
   my @parts = map { hex } split ' ', charinfo($code)->{decomposition};
   push @parts, 0 if @parts == 1;
   push @{isComp_Ex($code) ? \@other : \@composing}, [$code, @parts];
@@ -37,13 +37,13 @@ sub table {
 
 # Go counts the marks of the compatibility decomposition, and takes anything that composes with the
 # code point before it for a mark.
-sub has_class { Unicode::Normalize::getCombinClass($_[0]) ? 1 : 0 }
-sub is_mark { has_class($_[0]) || Unicode::Normalize::isComp2nd($_[0]) ? 1 : 0 }
+sub has_class { getCombinClass($_[0]) ? 1 : 0 }
+sub is_mark { has_class($_[0]) || isComp2nd($_[0]) ? 1 : 0 }
 my @counts;
 for my $code (0x80 .. 0xABFF, 0xF900 .. 0x2FFFF) {
-  my $marks = join '', map { is_mark(ord) } split //, Unicode::Normalize::NFKD(chr $code);
+  my $marks = join '', map { is_mark(ord) } split //, NFKD(chr $code);
   my $count = 4 * length($marks =~ s/0.*//r) || length($marks =~ s/.*0//r);
-  next if $count == (4 * has_class($code) || length(Unicode::Normalize::NFD(chr $code)) - 1);
+  next if $count == (4 * has_class($code) || length(NFD(chr $code)) - 1);
   if (@counts && $counts[-1][1] == $code - 1 && $counts[-1][2] == $count) { $counts[-1][1] = $code }
   else { push @counts, [$code, $code, $count] }
 }

@@ -127,7 +127,7 @@ class PatternCache {
 
  private:
   using Patterns = std::map<std::string, Pattern, std::less<>>;
-  static constexpr std::size_t steps_per_work = 12;
+  static constexpr std::size_t steps_per_work = 32;
   static constexpr std::size_t max_count = 256;
   /// The memory of a pattern grows with the work of compiling it.
   static constexpr std::size_t max_work = 1U << 18U;

@@ -49,7 +49,7 @@ inline constexpr std::size_t string = 2;
 /// Returns the steps for copying and normalizing `text`.
 constexpr std::size_t of_text(std::string_view text) noexcept {
   std::size_t steps = text.size() / 16;
-  for (const char c : text) steps += static_cast<unsigned char>(c) >= 0xCC ? 2U : 0U;
+  for (const char c : text) steps += static_cast<unsigned char>(c) >= 0xC0 ? 2U : 0U;
   return steps;
 }
 

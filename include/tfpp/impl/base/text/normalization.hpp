@@ -175,14 +175,17 @@ inline std::string normalize(std::string_view text) {
   std::vector<Decomposed> codes;
   std::size_t marks = 0;
   for (std::size_t at = 0; at < text.size();) {
+    // All but the last character of a run of ASCII stay as they are.
+    std::size_t end = at;
+    while (end < text.size() && static_cast<unsigned char>(text[end]) < 0x80) ++end;
+    if (end > at + 1) {
+      move_composed(codes, out);
+      out += text.substr(at, end - 1 - at);
+      at = end - 1;
+    }
     const CodePoint read = decode_utf8(text, at);
     const std::uint32_t code = read.length == 0 ? 0xFFFD : read.value;
     at += read.length == 0 ? 1 : read.length;
-    if (code < 0x300 && is_surely_normal(text.substr(at, 1))) {
-      if (!codes.empty()) move_composed(codes, out);
-      encode_utf8(code, [&](char c) { out += c; });
-      continue;
-    }
     const char32_t* const counts = find_row(mark_counts, code, 1);
     const std::size_t leading =
         counts != nullptr ? counts[2] / 4 : std::size_t{combining_class(code) != 0};

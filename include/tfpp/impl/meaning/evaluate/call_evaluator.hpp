@@ -76,6 +76,7 @@ class CallEvaluator {
     const std::size_t separator = name.rfind("::");
     if (separator == std::string_view::npos) {
       std::string detail = joined({"There is no function ", quoted_text(name), "."});
+      evaluator_.budget().spend(function_count);
       const std::string_view similar = similar_function(name);
       if (!similar.empty() && similar != name)
         detail += joined({" Did you mean ", quoted_text(similar), "?"});

@@ -50,7 +50,7 @@ struct Converted {
 Converted convert(const EvaluatedValue& value, const EvaluatedType& type, EvaluationBudget& budget);
 /// Returns a budget that is in proportion to the value to convert.
 inline EvaluationBudget conversion_budget(const EvaluatedValue& value) noexcept {
-  return EvaluationBudget(EvaluationBudget::default_steps + 16 * value.weight());
+  return EvaluationBudget(EvaluationBudget::default_steps + 64 * value.weight());
 }
 /// Converts within the `conversion_budget`.
 Converted convert(const EvaluatedValue& value, const EvaluatedType& type);

@@ -96,6 +96,7 @@ class Converter {
     std::size_t steps = type.is_primitive() ? cost::string : cost::collection + value.size();
     for (std::size_t i = 0; grammar::has_keys(value.kind()) && i < value.size(); ++i)
       steps += cost::of_text(value.key(i));
+    if (type.is(object)) steps += cost::element * type.attributes().size();
     if (!budget_.spend(steps)) return EvaluatedValue::unknown();
     if (!value.has_content()) {
       EvaluatedType exact = rules_.replace_dynamic(value.type(), type.without_optional());

@@ -43,7 +43,7 @@ inline CallResult filebase64(const FunctionCall& call) {
 
 /// Known only for short texts. For others, Go's compressor and zlib write different bytes.
 inline CallResult base64gzip(const FunctionCall& call) {
-  if (coding::is_target_uncompared(call) || !call.budget().spend(32)) return {};
+  if (coding::is_target_uncompared(call) || !call.budget().spend(96)) return {};
   if (linked<CompressionLibrary> == nullptr) return without_library();
   const std::optional<std::string> packed = linked<CompressionLibrary>->gzip(call[0].as_string());
   return packed ? coding::paid_string(call, text::to_base64(*packed)) : CallResult();

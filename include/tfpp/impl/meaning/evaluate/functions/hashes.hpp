@@ -32,8 +32,8 @@ inline CallResult hashed(std::string_view bytes, Hash hash, Spelling spell) {
 
 template <Hash Algorithm, Spelling Spell = text::to_hex>
 CallResult of_string(const FunctionCall& call) {
-  const std::string& given = call[0].as_string();
-  return coding::pay_for(call, given) ? hashed(given, Algorithm, Spell) : CallResult();
+  if (!call.budget().spend(8 + call[0].weight())) return {};
+  return hashed(call[0].as_string(), Algorithm, Spell);
 }
 
 /// Reports a missing file at the call, not at an argument.

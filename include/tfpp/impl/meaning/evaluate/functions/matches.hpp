@@ -33,13 +33,12 @@ class Matches {
   /// Moves to the next match. An empty match directly after another match does not count.
   bool next() {
     while (is_certain_ && from_ <= subject_.size()) {
-      is_certain_ = budget_.spend(search_cost());
+      // A search cannot be interrupted, so the budget must cover the longest possible match.
+      const std::size_t most = group_cost(subject_.size() - from_);
+      is_certain_ = budget_.spend(EvaluationBudget(budget_).spend(most) ? search_cost() : most);
       if (!is_certain_ || !pattern_.find(subject_, from_, parts_)) return false;
       const std::size_t end = begin() + parts_.front().size();
-      // Finding the groups may run the whole pattern on each byte of the match.
-      if (parts_.size() > 1)
-        budget_.spend(parts_.front().size() / 4 *
-                      std::min<std::size_t>(pattern_.facts().size, 256) / 2);
+      budget_.spend(group_cost(parts_.front().size()));
       const bool is_new = end != previous_end_;
       from_ = previous_end_ = end;
       if (parts_.front().empty())
@@ -66,6 +65,12 @@ class Matches {
   [[nodiscard]] const std::vector<std::string_view>& parts() const noexcept { return parts_; }
 
  private:
+  /// Finding the groups may run the whole pattern on each byte of the match.
+  [[nodiscard]] std::size_t group_cost(std::size_t bytes) const {
+    const PatternFacts& facts = pattern_.facts();
+    return facts.groups.empty() ? 0 : bytes / 16 * std::min<std::size_t>(facts.size, 256);
+  }
+
   /// Even a short match can take a scan of all the rest, as that of `a*b|a` does.
   [[nodiscard]] std::size_t search_cost() const {
     const PatternFacts& facts = pattern_.facts();
