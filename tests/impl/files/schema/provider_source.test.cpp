@@ -35,7 +35,7 @@ BOOST_AUTO_TEST_CASE(report_which_part_is_invalid) {
   for (const std::string_view text : {"${y}", "a/b_c", "a/b--c", "a/b-", "a/terraform-foo",
                                       "a/terraform-provider-foo", "h.com/a/terraform-foo"})
     BOOST_TEST(error_summary(text) == "Invalid provider type", text);
-  for (const std::string_view text : {"a_b/c", "a.b/c", "-a/b", "a b/c", " a/b", "x.y/-/b"})
+  for (const std::string_view text : {"a_/c", "a.b/c", "-a/b", "a b/c", " a/b", "x.y/-/b"})
     BOOST_TEST(error_summary(text) == "Invalid provider namespace", text);
   for (const std::string_view text : {"ho st/a/b", "h_x.com/a/b", "h..com/a/b", "h.com:99999/a/b",
                                       "h.com:/a/b", "h.com:99999999999999999999/a/b"})

@@ -164,7 +164,9 @@ inline bool allows_module_version(std::string_view constraint, std::string_view 
     const ParsedVersion bound = parse_version(each.version);
     int by_numbers = compare_versions(own, bound);
     if (by_numbers == 0) by_numbers = int{own.has_rest} - int{bound.has_rest};
-    const int order = by_numbers != 0 ? by_numbers : compare_prereleases(own, bound);
+    // Terraform ignores the prerelease if the bound has a fourth number.
+    const int order =
+        by_numbers != 0 || bound.count > 3 ? by_numbers : compare_prereleases(own, bound);
     if (each.op == "=" || each.op == "!=") return (order == 0) == (each.op == "=");
     // A range holds a prerelease only if its bound is a prerelease of the same version.
     if (own.is_prerelease() && (!bound.is_prerelease() || by_numbers != 0)) return false;

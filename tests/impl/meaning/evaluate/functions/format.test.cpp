@@ -99,7 +99,7 @@ BOOST_AUTO_TEST_CASE(a_plain_null_depends_on_the_target) {
 }
 
 BOOST_AUTO_TEST_CASE(huge_widths_are_unknown) {
-  test_cases({{R"(format("%99999999999s", 1))", "unknown(string)"},
+  test_cases({{R"(format("%99999999999s", 1))", "unknown(dynamic)"},
               {R"(format("%999999999d", 1))", "unknown(string)"},
               {R"(format("%.999999999f", 1))", "unknown(string)"},
               {R"(format("%[18446744073709551617]s", 1))", "unknown(string)"},
