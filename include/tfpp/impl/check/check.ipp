@@ -17,7 +17,7 @@ inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE Diagnostics check_loaded(const LoadedDirectory& directory, const CheckOptions& options,
-                                     LoadedFolders& called) {
+                                     LoadedFolders& called, bool wants_only_failure) {
   Diagnostics out = enabled(directory.diagnostics(), options);
   const LoadErrors errors(out);
   if (errors.are_fatal()) return presented(out, *directory, options.target);
@@ -27,7 +27,9 @@ TFPP_INLINE Diagnostics check_loaded(const LoadedDirectory& directory, const Che
   out = downgrade_unread(module, out);
   const CheckOptions adapted = errors.adapted(options);
   ConfigurationCheck configuration(adapted, module);
-  out.add(enabled(LoadErrors(out).elsewhere(configuration.run(std::move(documents))), options));
+  out.add(enabled(
+      LoadErrors(out).elsewhere(configuration.run(std::move(documents), wants_only_failure)),
+      options));
   called = std::move(configuration).take_folders();
   return presented(out, *directory, options.target);
 }

@@ -9,6 +9,7 @@
 #include <tfpp/impl/check/rules/call_flow.hpp>
 #include <tfpp/impl/check/rules/child_modules.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <set>
@@ -28,7 +29,8 @@ class ConfigurationCheck {
       : options_(options), root_(root), custom_rules_(options.rules), folders_(root) {}
 
   /// @param documents the files of the root module
-  [[nodiscard]] Diagnostics run(std::vector<const Document*> documents) {
+  [[nodiscard]] Diagnostics run(std::vector<const Document*> documents,
+                                bool wants_only_failure = false) {
     documents_ = std::move(documents);
     ComputedSourceWalk(folders_).run(root_);
     check(root_, Scrutiny::full);
@@ -44,6 +46,9 @@ class ConfigurationCheck {
     drop_confirmed(late.list());
     add(late, Scrutiny::full);
     out.sort();
+    if (wants_only_failure &&
+        std::ranges::count(problems_, Severity::error, &CheckProblem::severity) == 0)
+      return out;
     CheckDiagnostics diagnostics(documents_);
     out.add(diagnostics.report(problems_));
     out.add(diagnostics.report(notes_));

@@ -120,8 +120,9 @@ class ChildModuleCheck : public RuleCheck {
                 " Move the block to the root module, and use the resource's full address."});
     if (!module_.has(grammar::tolerated_nested_imports_since))
       return problems_.add({rules::import_in_child_module, detail}, part_of(block));
-    problems_.add({rules::newer_feature, "Import block is ignored", detail}, part_of(block),
-                  Severity::warning);
+    problems_.add(
+        {rules::newer_feature, "Import block is ignored", detail + " Terraform 1.15.9 rejects it."},
+        part_of(block), Severity::warning);
   }
 
   // Arguments.

@@ -37,6 +37,8 @@ inline std::size_t end_of_name(std::string_view source, NameTest is_secret, bool
 
 /// Returns whether `name` is `secret`, or may be a misspelling of it.
 constexpr bool resembles(std::string_view name, std::string_view secret) {
+  if (name.empty() || (name.front() != secret.front() && name.back() != secret.back()))
+    return false;
   // Two swapped letters are two edits.
   const bool has_same_letters = name.find_first_not_of(secret) == std::string_view::npos &&
                                 secret.find_first_not_of(name) == std::string_view::npos;

@@ -51,6 +51,8 @@ class MockTable {
       for (const std::string& word : entries_.emplace_back(mock, entries_.size()).words())
         ++counts[word];
     for (Entry& entry : entries_) {
+      kinds_.insert(entry.mock.kind);
+      has_keys_ = has_keys_ || entry.mock.pattern.find('[') != std::string::npos;
       const std::vector<std::string> words = entry.words();
       const auto rarest = std::ranges::min_element(
           words, {}, [&](const std::string& word) { return counts[word]; });
@@ -64,6 +66,8 @@ class MockTable {
   }
 
   [[nodiscard]] bool empty() const noexcept { return entries_.empty(); }
+
+  [[nodiscard]] bool has(Mock::Kind kind) const { return kinds_.contains(kind); }
 
   /// Returns an object with the mocked attributes that fit, or an unknown value if there is no
   /// mock.
@@ -140,7 +144,7 @@ class MockTable {
 
   /// Accepts the mocks that may be meant for the block at `address`, which has no known instances.
   void excuse(const std::string& address) {
-    const auto parsed = empty() ? std::nullopt : InstanceAddress::parse(address);
+    const auto parsed = has_keys_ ? InstanceAddress::parse(address) : std::nullopt;
     if (!parsed) return;
     without_instances_.add(with_last_key(*parsed, any_key));
     excused_.push_back(address);
@@ -364,6 +368,8 @@ class MockTable {
   }
 
   std::deque<Entry> entries_{};
+  std::set<Mock::Kind> kinds_{};
+  bool has_keys_ = false;
   /// Each mock is filed under the rarest of its words, and those of functions under `::`.
   std::unordered_map<std::string, std::vector<Entry*>> by_word_{};
   /// The configurations that a run passes, by their names in the root module.

@@ -43,8 +43,8 @@ class OfflineSession {
     const Schemas* const schemas = schemas_for(*root);
     const LoadedDirectory module = described(root, schemas);
     LoadedFolders called;
-    Diagnostics problems =
-        without_replaced_values(check_loaded(module, check_options(schemas), called));
+    Diagnostics problems = without_replaced_values(
+        check_loaded(module, check_options(schemas), called, /*wants_only_failure=*/true));
     if (!problems.has_errors() && !inputs_.is_staged && lacks_configuration(module)) {
       problems.add(diagnostic_for_path(
           {rules::unplanned, "No configuration files",

@@ -71,7 +71,7 @@ class PlanMocks {
 
   /// Returns an object with the mocked attributes or outputs of an instance, or an unknown value.
   EvaluatedValue of(BlockInstances& block, std::size_t index) {
-    if (table_.empty()) return {};
+    if (!table_.has(kind_of(block.block))) return {};
     for (const BlockInstances* call = block.module.call; call != nullptr; call = call->module.call)
       calls_.insert(calls_.begin(), call->block);
     const Misfit misfit_of{block.schema, block.called, ObjectShape(block)};
@@ -109,22 +109,25 @@ class PlanMocks {
     }
   };
 
-  [[nodiscard]] MockTable::Subject subject(const Site& site) const {
-    const BlockView& block = site.block;
-    if (&block.row() == &grammar::module_block)
-      return {
-          Mock::Kind::module, site.address(), {}, {}, site.module->facts.module.is_for_opentofu()};
-    return {&block.row() == &grammar::resource_block ? Mock::Kind::resource : Mock::Kind::data,
-            site.address(), block.label(0),
+  static Mock::Kind kind_of(const BlockView& block) {
+    if (&block.row() == &grammar::module_block) return Mock::Kind::module;
+    if (&block.row() == &grammar::resource_block) return Mock::Kind::resource;
+    return block.type() == grammar::data_block.name ? Mock::Kind::data : Mock::Kind::function;
+  }
 
-            root_provider(block, calls_), site.module->facts.module.is_for_opentofu()};
+  [[nodiscard]] MockTable::Subject subject(const Site& site) const {
+    const bool is_call = kind_of(site.block) == Mock::Kind::module;
+    return {kind_of(site.block), site.address(), is_call ? "" : site.block.label(0),
+            is_call ? "" : root_provider(site.block, calls_),
+            site.module->facts.module.is_for_opentofu()};
   }
 
   void declare(const CheckedModule& module, const std::string& prefix) {
     ModuleFacts& facts = plan_.facts_of(module);
     if (seen_.insert(&module).second) {
       for (const CheckedFile& file : module.files())
-        table_.declare_functions(DocumentAccess::source(*file.document).text);
+        if (table_.has(Mock::Kind::function))
+          table_.declare_functions(DocumentAccess::source(*file.document).text);
       table_.excuse_defaults([&](const Mock& mock) {
         const bool is_data = mock.kind == Mock::Kind::data;
         return static_cast<bool>(module.schemas().of(
@@ -149,6 +152,7 @@ class PlanMocks {
     constexpr std::size_t steps_per_block = 64;
     if (!plan_.spend(steps_per_block, site)) return;
     const bool is_call = &site.block.row() == &grammar::module_block;
+    if (!is_call && !table_.has(kind_of(site.block))) return;
     const CheckedModule* const called =
         is_call ? plan_.folders().child_of(facts.module, site.block) : nullptr;
     const SchemaItem schema = is_call ? SchemaItem() : facts.module.schemas().of(site.block);

@@ -5,7 +5,7 @@
 #include <tfpp/evaluate/scope.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/utf8.hpp>
-#include <tfpp/impl/language/grammar/file_function_versions.hpp>
+#include <tfpp/impl/language/grammar/function_table.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
 
 #include <cstddef>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/evaluate/scope.hpp>
-#include <tfpp/impl/language/grammar/file_function_versions.hpp>
+#include <tfpp/impl/language/grammar/function_table.hpp>
 #include <tfpp/impl/meaning/evaluate/forwarding_scope.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/file_access.hpp>
 
