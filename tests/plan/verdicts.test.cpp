@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/offline_plans.hpp"
+#include "support/sanitized.hpp"
 #include "support/written.hpp"
 #include <tfpp/check.hpp>
 #include <tfpp/tfpp.hpp>
@@ -8,6 +9,10 @@
 
 #include <filesystem>
 #include <string>
+
+#ifndef _WIN32
+#include <pthread.h>
+#endif
 
 namespace plan_verdicts_tests {
 
@@ -119,6 +124,30 @@ BOOST_AUTO_TEST_CASE(a_costly_value_hides_no_other_error) {
 }
 
 #ifndef _WIN32
+BOOST_AUTO_TEST_CASE(deep_chains_of_deep_values_fit_a_small_stack) {
+  std::string text = "resource terraform_data r { input = local.l30 }\nlocals {\nl0 = {}\n";
+  for (std::size_t i = 0; i < 30; ++i) {
+    text += 'l' + std::to_string(i + 1) + " = ";
+    for (std::size_t level = 0; level < 4 * i; ++level) text += "try(";
+    text.append("local.l").append(std::to_string(i)).append(4 * i, ')') += '\n';
+  }
+  text += '}';
+  const auto plan = [](void* shared) -> void* {
+    std::string& own = *static_cast<std::string*>(shared);
+    own =
+        creates(plan_of(own), "terraform_data.r", with("input", Object{})) ? "known" : "not known";
+    return nullptr;
+  };
+  pthread_attr_t attributes;
+  pthread_attr_init(&attributes);
+  pthread_attr_setstacksize(&attributes, tfpp_test::sanitized * 512 * 1024);
+  pthread_t thread{};
+  BOOST_TEST_REQUIRE(pthread_create(&thread, &attributes, plan, &text) == 0);
+  pthread_join(thread, nullptr);
+  pthread_attr_destroy(&attributes);
+  BOOST_TEST(text == "known");
+}
+
 BOOST_AUTO_TEST_CASE(files_are_found_from_the_working_directory) {
   const auto value_of = [](const std::string& expression) {
     return plan_of_files({{"main.tf", "output o { value = " + expression + " }"},

@@ -2,6 +2,7 @@
 // One predicate for each of N addresses takes linear time. TFPP_TEST_ROUNDS multiplies N; 10 goes
 // up to 20,000 addresses.
 #include "support/hostile_text.hpp"
+#include "support/offline_plans.hpp"
 #include "support/processor_time.hpp"
 #include "support/sanitized.hpp"
 #include <tfpp/plan.hpp>
@@ -101,6 +102,22 @@ BOOST_AUTO_TEST_CASE(finding_each_change_of_a_plan_takes_linear_time) {
 BOOST_AUTO_TEST_CASE(finding_each_change_in_the_plan_of_a_project_takes_linear_time) {
   expect_linear([](std::size_t count) { return plan_offline(project_of(count)); },
                 [](const auto& plan, std::size_t i) { return creates(plan, address(i)); });
+}
+
+BOOST_AUTO_TEST_CASE(a_mock_for_each_instance_of_a_module_takes_linear_time) {
+  const auto plan_once = [](std::size_t count, std::size_t i) {
+    if (i != 0) return true;
+    Mocks mocks;
+    for (std::size_t key = 0; key < count; ++key)
+      mocks.resource((key % 2 == 0 ? "module.m[" : "*module.m[") + std::to_string(key) + "].t_a.r",
+                     {{"id", "x"}});
+    return tfpp_test::plan_of_files({{"main.tf", "module m {\nsource = \"./m\"\ncount = " +
+                                                     std::to_string(count) + "\n}"},
+                                     {"m/main.tf", "resource t_a r {}"}},
+                                    {.mocks = mocks})
+        .ok;
+  };
+  expect_linear([](std::size_t count) { return count; }, plan_once);
 }
 
 BOOST_AUTO_TEST_CASE(ruling_out_as_many_absent_resources_takes_linear_time) {

@@ -34,8 +34,17 @@ class EvaluationBudget {
   /// Internal: returns the steps that are left.
   [[nodiscard]] std::size_t left() const noexcept { return steps_; }
 
+  /// Internal: exhausts the budget because the thread's stack is nearly full.
+  void stop_for_stack() noexcept {
+    steps_ = 0;
+    lacks_stack_ = true;
+  }
+  /// Internal.
+  [[nodiscard]] bool has_stopped_for_stack() const noexcept { return lacks_stack_; }
+
  private:
   std::size_t steps_;
+  bool lacks_stack_ = false;
 };
 
 /// The steps that building a part of a value costs. A step stands for at most 50 bytes and 180 ns.

@@ -4,6 +4,10 @@
 #include <cstddef>
 #include <cstdint>
 
+#if defined(__linux__) || defined(__APPLE__)
+#include <pthread.h>
+#endif
+
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
@@ -16,6 +20,36 @@ inline std::uintptr_t stack_position() noexcept {
 inline std::size_t stack_used_since(std::uintptr_t start) noexcept {
   const std::uintptr_t now = stack_position();
   return now < start ? start - now : now - start;
+}
+
+/// Returns the lowest address of this thread's stack, or 0 if it is not known.
+inline std::uintptr_t stack_end() noexcept {
+#if defined(__linux__)
+  ::pthread_attr_t attributes;
+  void* end = nullptr;
+  std::size_t size = 0;
+  if (::pthread_getattr_np(::pthread_self(), &attributes) != 0) return 0;
+  ::pthread_attr_getstack(&attributes, &end, &size);
+  ::pthread_attr_destroy(&attributes);
+  return reinterpret_cast<std::uintptr_t>(end);
+#elif defined(__APPLE__)
+  return reinterpret_cast<std::uintptr_t>(::pthread_get_stackaddr_np(::pthread_self())) -
+         ::pthread_get_stacksize_np(::pthread_self());
+#else
+  return 0;
+#endif
+}
+
+/// The kilobytes that may be needed below a level of recursion, to convert the deepest value or to
+/// parse the deepest expression.
+enum class StackRoom : std::uint16_t { for_value = 96, for_parser = 288 };
+
+/// Returns whether a recursion must stop at this depth. Ordinary depths never ask the system.
+inline bool lacks_stack(std::size_t depth, StackRoom room) noexcept {
+  constexpr std::size_t ordinary_depth = 16;
+  if (depth < ordinary_depth) return false;
+  thread_local const std::uintptr_t end = stack_end();
+  return stack_position() - end < std::size_t{1024} * static_cast<std::size_t>(room);
 }
 
 }  // namespace detail

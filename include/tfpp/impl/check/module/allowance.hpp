@@ -33,10 +33,11 @@ class BudgetShare {
 
 /// Returns the note for the place at which `check` has run out of steps.
 inline CheckProblem out_of_steps(const DocumentPart& part, std::string_view what) {
-  Finding finding(rules::evaluation_limit,
-                  joined({what,
-                          " takes more steps than check allows, so errors that depend on it are "
-                          "not found. An offline plan allows more."}));
+  Finding finding(
+      rules::evaluation_limit,
+      joined({what,
+              " takes more steps or stack than check allows, so errors that depend on it are "
+              "not found. An offline plan allows more."}));
   finding.severity = Severity::note;
   return {std::move(finding), part, {}, {}, /*hides_source=*/true};
 }

@@ -55,6 +55,9 @@ class NullSearch {
   }
 
  private:
+  /// Past this many values and operations, anything may be null.
+  static constexpr std::size_t deepest = 96;
+
   struct Site {
     BlockView block;
     const TestedModule* module;
@@ -76,7 +79,6 @@ class NullSearch {
   }
 
   bool in_value(const ValueReader& value, Site site, const Sought& sought) {
-    constexpr std::size_t deepest = 32;
     if (!value || !seen_.emplace(value.node().id(), sought).second) return false;
     if (++site.depth > deepest) return true;
     if (value.is_null()) return !sought;
@@ -112,7 +114,8 @@ class NullSearch {
     return std::string(last.kind() == SyntaxKind::attribute ? last.text() : std::string_view());
   }
 
-  bool in_node(const SyntaxNode& node, const Site& site, const Sought& sought) {
+  bool in_node(const SyntaxNode& node, Site site, const Sought& sought) {
+    if (++site.depth > deepest) return true;
     const std::vector<SyntaxNode> parts = children_of(node);
     const auto in_any = [&](std::size_t first, const Sought& what) {
       return std::any_of(parts.begin() + static_cast<std::ptrdiff_t>(first), parts.end(),

@@ -87,6 +87,7 @@ class PlannedTypeCheck : public RuleCheck {
   // Interpolations that are never strings.
 
   void check_templates(const ValueReader& value) {
+    if (value && value.node().depth() > EvaluatedValue::max_depth) return;
     if (problems_.is_full()) return;
     for (const ValueReader element : value) check_templates(element);
     for_each_object_member(value, [&](const ObjectMember& member) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/stack.hpp>
 #include <tfpp/impl/meaning/evaluate/evaluator.hpp>
 #include <tfpp/impl/meaning/evaluate/number_literal.hpp>
 #include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
@@ -26,6 +27,7 @@ TFPP_INLINE Evaluated TreeEvaluator::evaluate(const SyntaxNode& root) {
 }
 
 TFPP_INLINE EvaluatedValue TreeEvaluator::value(const SyntaxNode& node) {
+  if (lacks_stack(depth_, StackRoom::for_value)) budget_.stop_for_stack();
   if (depth_ == max_depth || !budget_.spend()) return {};
   ++depth_;
   EvaluatedValue result = evaluated(node);

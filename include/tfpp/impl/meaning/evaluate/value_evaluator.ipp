@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/stack.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/document/view/text_role.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
@@ -38,6 +39,7 @@ class ValueEvaluator {
 
  private:
   EvaluatedValue evaluated(const ValueReader& reader, std::size_t depth) {
+    if (lacks_stack(depth, StackRoom::for_parser)) budget_.stop_for_stack();
     if (!budget_.spend() || depth == EvaluatedValue::max_depth) return {};
     const ValueRef node = reader.node();
     switch (node.tag()) {

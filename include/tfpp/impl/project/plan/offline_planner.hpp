@@ -91,7 +91,7 @@ class OfflinePlanner {
   }
 
   void expand(BlockInstances& block) {
-    if (plan_.findings.refusal()) return;
+    if (!plan_.findings.has_stack(block.module.depth, block.site())) return;
     const bool is_known = block.list.is_known;
     if (!block.list.has_any()) plan_.inputs.mocks.excuse(block.site().address());
     if (block.is_data()) {
@@ -132,7 +132,7 @@ class OfflinePlanner {
 
   void complete(ModuleInstance& module) {
     for (const BlockView& block : module.facts.blocks) {
-      if (plan_.findings.refusal()) return;
+      if (!plan_.findings.has_stack(module.depth, module.site(block))) return;
       for (const BlockView& one : repeatable(block)) complete(plan_.instances(module, one));
       if (&block.row() == &grammar::ephemeral_block || is_used_provider(module, block))
         evaluate_settings(plan_.instances(module, block));

@@ -27,24 +27,33 @@ class PlanReport {
   static constexpr std::size_t most_steps = 50'000'000;
   /// Bounds the memory that one value takes.
   static constexpr std::size_t most_expression_steps = 8'000'000;
+  static constexpr std::string_view too_deep = "The nesting needs more than this thread's stack";
 
   [[nodiscard]] EvaluationBudget& budget() noexcept { return budget_; }
 
   /// Returns false once the budget is exhausted.
   bool spend(std::size_t steps, const Site& site) {
     if (budget_.spend(steps) && !budget_.is_exhausted()) return true;
-    refuse("Planning takes more than 50,000,000 steps", site);
+    refuse(budget_.has_stopped_for_stack() ? too_deep : "Planning takes more than 50,000,000 steps",
+           site);
     return false;
+  }
+
+  /// Returns whether a recursion may go on. Otherwise ends the plan.
+  bool has_stack(std::size_t depth, const Site& site) {
+    if (lacks_stack(depth, StackRoom::for_parser)) refuse(too_deep, site);
+    return !refusal_;
   }
 
   /// Ends the plan.
   void refuse(std::string_view reason, const Site& site) {
     if (refusal_) return;
     budget_.spend(most_steps);
-    refusal_ = to_diagnostic({rules::unplanned, "Configuration is too large to plan offline",
-                              joined({reason,
-                                      ", which is the limit of plan_offline. Use fewer instances "
-                                      "or smaller loops, or plan with Terraform."})});
+    refusal_ = to_diagnostic(
+        {rules::unplanned, "Configuration is too large to plan offline",
+         joined({reason,
+                 ", which is the limit of plan_offline. Use fewer instances, less nesting "
+                 "or smaller loops, or plan with Terraform."})});
     refusal_->address = text::printable(site.address());
   }
 

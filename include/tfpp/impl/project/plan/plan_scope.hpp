@@ -158,7 +158,9 @@ class PlanScope final : public InstanceScope {
   // Values.
 
   Traced evaluated(const ValueReader& value, std::size_t depth, bool is_key = false) {
-    if (depth == EvaluatedValue::max_depth || !budget().spend()) return {};
+    if (depth == EvaluatedValue::max_depth || !plan_.findings.has_stack(depth, site()) ||
+        !budget().spend())
+      return {};
     if (value.node().is_object()) return object(value, depth);
     if (value.node().is_list()) {
       Traced all;
@@ -216,6 +218,7 @@ class PlanScope final : public InstanceScope {
     const bool is_whole_share = share.budget().left() == PlanReport::most_expression_steps;
     Evaluated found =
         tfpp::evaluate(source.parsed().tree(), source.source(), *this, share.budget());
+    if (share.budget().has_stopped_for_stack()) plan_.findings.refuse(PlanReport::too_deep, site());
     if (is_whole_share && share.budget().is_exhausted())
       plan_.findings.refuse("An expression takes more than 8,000,000 steps", site());
     current_ = nullptr;

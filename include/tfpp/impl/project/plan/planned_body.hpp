@@ -281,7 +281,9 @@ class PlannedBody {
   void add(Blocks& found, std::string_view label, const BlockView& block) {
     const EvaluatedValue mock = mock_for(found.mock, found.shown.size());
     ++found.count;
-    const Attributes given = attributes(block, found.item, mock);
+    const bool has_stack = scope_.plan().findings.has_stack(++depth_, scope_.site());
+    const Attributes given = has_stack ? attributes(block, found.item, mock) : Attributes();
+    --depth_;
     for (const PlannedAttribute& attribute : given) found.causes.add(attribute.causes);
     std::vector<std::string_view> defaults;
     EvaluatedValue shown = shape_.shown(found.item, given, defaults);
@@ -350,6 +352,7 @@ class PlannedBody {
   PlanScope& scope_;
   const ObjectShape& shape_;
   std::set<std::string_view> defaults_{};
+  std::size_t depth_ = 0;
 };
 
 }  // namespace detail

@@ -105,9 +105,8 @@ class BlockContents : private RootFolders, protected InstanceTree {
   virtual EvaluatedValue value_of(const ValueReader& value, Scope& scope) {
     if (!value) return EvaluatedValue::null();
     if (value.is_list() || value.is_object()) {
-      const EvaluatedValue all = value.node().depth() > EvaluatedValue::max_depth
-                                     ? EvaluatedValue()
-                                     : collection_of(value, scope);
+      const EvaluatedValue all =
+          value.node().depth() > deepest_part ? EvaluatedValue() : collection_of(value, scope);
       return all.is_known() ? all : ValueSymbol::described(fingerprint(value.json()));
     }
     SymbolScope symbols(scope, cache_);
@@ -326,6 +325,8 @@ class BlockContents : private RootFolders, protected InstanceTree {
 
  private:
   static constexpr std::size_t most_instances = 100'000;
+  /// A deeper value is described by its text.
+  static constexpr std::size_t deepest_part = 64;
 
   RootVersion version_;
   SymbolScope::Cache cache_{};
