@@ -281,6 +281,25 @@ inline constexpr Part parts[] = {
           for_each = toset(data.terraform_remote_state.d.outputs.keys)
         })",
      .needs = Knowledge::attributes},
+    {.name = "data source that waits through a call",
+     .pattern = R"(
+        resource terraform_data @a { count = <!0|COUNT!> }
+        module @m {
+          source = "./@m"
+          <<depends_on = [terraform_data.@a]|v = terraform_data.@a[*].id>>
+        }
+        data terraform_remote_state @d {
+          backend = "local"
+          config = { path = "net.tfstate" }
+          depends_on = [module.@m]
+        }
+        resource terraform_data @b {
+          count = length(data.terraform_remote_state.@d.outputs.keys)
+        }
+        --- @m/main.tf
+        variable v { default = [] }
+        output o { value = var.v })",
+     .needs = Knowledge::attributes},
     {.name = "instances of a data source", .pattern = R"(
         resource terraform_data @a { input = "x" }
         data terraform_remote_state @d {

@@ -56,7 +56,9 @@ BOOST_AUTO_TEST_CASE(a_data_source_that_waits_for_a_new_resource_is_not_mocked) 
             argument + " }\nresource a_vm w { count = length(data.a_zones.z.names) }",
         Mocks().data("a_zones", {{"names", List{"a"}}}));
   };
-  for (const char* waits : {"depends_on = [a_vm.v]", "state = a_vm.v.zone", "state = local.id"})
+  for (const char* waits :
+       {"depends_on = [a_vm.v]", "state = a_vm.v.zone", "state = local.id",
+        "\nlifecycle {\nprecondition {\ncondition = local.id != 1\nerror_message = \"m\"\n}\n}\n"})
     BOOST_TEST(with(waits) == "Invalid count argument", waits);
   BOOST_TEST(with("depends_on = [a_vm.off]") == "");
 }
@@ -69,7 +71,7 @@ BOOST_AUTO_TEST_CASE(instances_cannot_depend_on_what_the_apply_decides) {
   for (const std::string keys :
        {"{ for v in a_vm.v : v.id => v }", "toset(values(a_vm.v)[*].id)", "toset([timestamp()])"})
     BOOST_TEST(with("for_each = " + keys) == "Invalid for_each argument", keys);
-  BOOST_TEST(with("count = a_vm.v.a.id != null ? 1 : 0") == "Invalid count argument");
+  BOOST_TEST(with("count = a_vm.v[\"a\"].id != null ? 1 : 0") == "Invalid count argument");
   BOOST_TEST(with("for_each = { for k, v in a_vm.v : k => v.id }") == "");
   BOOST_TEST(with("for_each = { for v in a_vm.v : v.zone => v.id }") == "(Object is not planned)");
 }
@@ -105,6 +107,18 @@ BOOST_AUTO_TEST_CASE(a_plan_reads_no_tests_and_no_replaced_values) {
                      {"a.tftest.hcl",
                       "run r {\nassert {\ncondition = output.none\nerror_message = \"m\"\n}\n}"}});
   BOOST_TEST(output_is(plan, "o", 1));
+}
+
+BOOST_AUTO_TEST_CASE(a_sensitive_output_of_a_module_counts_as_the_target_counts_it) {
+  for (const std::string value : {"1", "try(terraform_data.a, null)"}) {
+    const tfpp_test::Files files{
+        {"main.tf", "module m { source = \"./m\" }\noutput o { value = module.m.o }"},
+        {"m/main.tf",
+         "resource terraform_data a {}\noutput o {\nsensitive = true\nvalue = " + value + "\n}"}};
+    BOOST_TEST(!plan_of_files(files).ok, value);
+    const Plan older = plan_of_files(files, {.target = target(Product::terraform, "1.11")});
+    BOOST_TEST((older.ok && !older.diagnostics.empty()), older);
+  }
 }
 
 BOOST_AUTO_TEST_CASE(a_type_may_drop_an_ephemeral_member) {

@@ -25,7 +25,7 @@ class MappedFile {
 
   /// Returns a value for `read_error_text` if the file could not be read, and 0 otherwise.
   [[nodiscard]] int error() const noexcept { return error_; }
-  [[nodiscard]] std::string_view bytes() const noexcept {
+  [[nodiscard]] std::string_view contents() const noexcept {
     return mapping_.empty() ? std::string_view(copy_) : mapping_;
   }
 

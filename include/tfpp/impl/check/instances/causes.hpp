@@ -40,6 +40,8 @@ struct Causes {
   static constexpr unsigned whole = 64U;
   /// It holds a mocked module that cannot be read, and so lacks its other outputs.
   static constexpr unsigned partial = 128U;
+  /// It comes from an output that is sensitive as a whole.
+  static constexpr unsigned secret = 256U;
 
   unsigned flags = 0;
   /// The first few notes. They belong to a `CauseNotes`.

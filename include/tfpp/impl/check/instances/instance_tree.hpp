@@ -201,9 +201,21 @@ class InstanceTree {
       problem = {wrong_output_type(site.block, result), part_of(source)};
       problem->hides_source = value.deep_marks() != EvaluatedMarks::none;
     } else if (is_marked(result.value, EvaluatedMarks::ephemeral) ||
-               (is_root && is_marked(result.value, EvaluatedMarks::sensitive))) {
+               (is_root && (given.causes.has(Causes::secret) ||
+                            is_marked(result.value, EvaluatedMarks::sensitive)))) {
       problem =
           output_mark_problem(site.module->facts.module, is_root, site.block, source, result.value);
+    }
+    if (!is_root && has_mark(value.marks(), EvaluatedMarks::sensitive) &&
+        !has_mark(given.value.marks(), EvaluatedMarks::sensitive)) {
+      given.causes.flags |= Causes::secret;
+      const CheckedModule& module = site.module->facts.module;
+      may_drop_marks_ = module.has(grammar::dropped_output_marks_since) &&
+                        !module.has(grammar::restored_output_marks_since);
+    }
+    if (problem && may_drop_marks_ && problem->violates(rules::sensitive_output)) {
+      problem->severity = Severity::warning;
+      problem->detail += " This version of Terraform may show them instead of failing.";
     }
     if (problem) report(site, *problem);
     if (problem && !problem->violates(rules::sensitive_output)) return Traced::failed();
@@ -279,6 +291,7 @@ class InstanceTree {
 
   ModuleFolders& folders_;
   std::string root_folder_;
+  bool may_drop_marks_ = false;
   OnDemand work_{};
   std::map<const CheckedModule*, ModuleFacts> facts_{};
   std::deque<ModuleInstance> modules_{};

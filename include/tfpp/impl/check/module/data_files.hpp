@@ -89,7 +89,7 @@ class ModuleDataFiles {
 
   /// Passes the bytes of a file of any size that `find` has found to `use`.
   void with_bytes(std::string_view path, FunctionRef<void(std::string_view)> use) const {
-    if (const MappedFile file(full_path(path)); file.error() == 0) use(file.bytes());
+    if (const MappedFile file(full_path(path)); file.error() == 0) use(file.contents());
   }
 
  private:

@@ -45,13 +45,13 @@ inline LoadedSchemas load_schema_file(const std::string& path, bool must_be_pack
         joined({"The file ", path, " cannot be read: ", read_error_text(file->error()), "."}),
         path);
   }
-  const std::string_view first = file->bytes().substr(0, 1U << 16U);
+  const std::string_view first = file->contents().substr(0, 1U << 16U);
   if (!first.empty() && first.find_first_not_of('\0') == std::string_view::npos)
     return schema_failure(rules::invalid_schemas, "The file starts with zero bytes.", path);
-  if (!must_be_packed && !file->bytes().starts_with(PackedHeader::own_magic))
-    return parse_schemas(file->bytes(), path);
+  if (!must_be_packed && !file->contents().starts_with(PackedHeader::own_magic))
+    return parse_schemas(file->contents(), path);
   try {
-    return {unpack(file, file->bytes()), {}};
+    return {unpack(file, file->contents()), {}};
   } catch (const Error& error) {
     return schema_failure(rules::invalid_schemas, error.what(), path);
   }

@@ -38,7 +38,8 @@ inline std::optional<Finding> latent_problem(const Site& site, const SyntaxNode&
     return is_key || steps[1] == "value"
                ? unless(module.repetition_of(site.block).has_for_each, rules::each_out_of_place)
                : unless(false, rules::invalid_each);
-  if (kind != AddressKind::module && !is_resource_mode(kind)) return std::nullopt;
+  if (kind != AddressKind::module && kind != AddressKind::unknown && !is_resource_mode(kind))
+    return std::nullopt;
   return unless(
       ReferencedBlock::of(module, steps).block.exists(),
       kind == AddressKind::module ? rules::undeclared_module : rules::undeclared_resource);

@@ -117,7 +117,7 @@ class MockTable {
         if (!given.is_wholly_known()) break;
         if (!are_equal(entry.arguments, given)) continue;
       }
-      const Converted typed = fitted(entry.values, type);
+      const Converted typed = fitted(entry.values, type, /*is_strict=*/true);
       if (!typed.ok()) entry.problem = typed.problem->about("The result");
       return typed.value.with_marks(given.deep_marks());
     }

@@ -35,8 +35,10 @@ inline EvaluatedValue shaped_like(const EvaluatedValue& value,
 }
 
 /// Converts a mocked value. Unlike in `convert`, an object may lack attributes, which are then
-/// unknown, and must not have any others.
-inline Converted fitted(const EvaluatedValue& value, const EvaluatedType& type) {
+/// unknown.
+/// @param is_strict whether other attributes are an error, and not dropped
+inline Converted fitted(const EvaluatedValue& value, const EvaluatedType& type,
+                        bool is_strict = false) {
   if (type.is_dynamic()) return {value, {}};
   const bool is_object = type.is(EvaluatedKind::object);
   if (!value.has_content() || value.type().is_primitive() || !(is_object || type.is_collection()) ||
@@ -46,6 +48,8 @@ inline Converted fitted(const EvaluatedValue& value, const EvaluatedType& type) 
   for (std::size_t i = 0; i < value.size(); ++i) {
     const std::size_t at = is_object ? type.find(value.key(i)) : 0;
     if (is_object && at == type.attributes().size()) {
+      parts.emplace_back();
+      if (!is_strict) continue;
       SimilarNames similar(value.key(i));
       for (const EvaluatedType::Attribute& known : type.attributes()) similar.consider(known.name);
       const std::string hint =
@@ -54,8 +58,8 @@ inline Converted fitted(const EvaluatedValue& value, const EvaluatedType& type) 
           {},
           ConversionProblem{joined({"there is no attribute ", quoted_text(value.key(i)), hint})}};
     }
-    Converted part =
-        fitted(value.elements()[i], is_object ? type.attributes()[at].type : type.element());
+    Converted part = fitted(value.elements()[i],
+                            is_object ? type.attributes()[at].type : type.element(), is_strict);
     if (!part.ok()) {
       part.problem->path.insert(0, is_object ? "." + value.key(i) : "[*]");
       return part;
@@ -84,7 +88,7 @@ struct MockMisfit {
 /// @param takes_defaults whether an optional argument may be mocked, as if the provider had that
 /// default
 inline MockMisfit misfit(SchemaItem body, std::string_view name, const EvaluatedValue& value,
-                         SchemaTypes& types, bool takes_defaults) {
+                         SchemaTypes& types, bool takes_defaults, bool is_strict) {
   const SchemaItem item = body[name];
   if (!item)
     return {joined({body.name(), " has no attribute ", quoted_text(name), ".",
@@ -92,7 +96,7 @@ inline MockMisfit misfit(SchemaItem body, std::string_view name, const Evaluated
             true};
   const bool is_plain = !item.is_block() && !item.is_nested_attribute();
   if (item.is_computed() || (takes_defaults && is_plain && item.is_optional())) {
-    const Converted result = fitted(value, types.exact(item.type()));
+    const Converted result = fitted(value, types.exact(item.type()), is_strict);
     return {result.ok() ? "" : result.problem->about(joined({"The value of ", name}))};
   }
   if (is_plain)
@@ -104,7 +108,8 @@ inline MockMisfit misfit(SchemaItem body, std::string_view name, const Evaluated
     if (!one.has_content() || !grammar::has_keys(one.kind()))
       return {joined({"The value of ", name, " must be an object, or a list of objects."})};
     for (std::size_t i = 0; i < one.size(); ++i) {
-      MockMisfit problem = misfit(item, one.key(i), one.elements()[i], types, takes_defaults);
+      MockMisfit problem =
+          misfit(item, one.key(i), one.elements()[i], types, takes_defaults, is_strict);
       if (!problem.text.empty()) return problem;
     }
   }

@@ -176,10 +176,12 @@ class OfflinePlanner {
     writer_.resources.push_back(&block);
     const std::string_view type = block.block.label(0);
     if (block.schema || !plan_.findings.is_new(type)) return;
-    plan_.findings.warn("Unknown resource type",
-                        joined({"There is no schema for ", type,
-                                ", so only the arguments that the configuration sets are known."}),
-                        block.site(), {});
+    plan_.findings.warn(
+        "Unknown resource type",
+        joined({"There is no schema for ", type, block.block.get("provider") ? " in " : "",
+                text_in(block.block.get("provider")),
+                ", so only the arguments that the configuration sets are known."}),
+        block.site(), {});
   }
 
   bool is_used_provider(const ModuleInstance& module, const BlockView& block) {

@@ -2,12 +2,16 @@
 #pragma once
 
 #include <tfpp/impl/check/instances/addresses.hpp>
+#include <tfpp/impl/check/instances/instance_scope.hpp>
 #include <tfpp/impl/check/module/referenced_block.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/project/plan/plan_context.hpp>
 
-#include <cstddef>
+#include <cstdint>
 #include <optional>
+#include <set>
+#include <tuple>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -18,57 +22,102 @@ namespace detail {
 /// @see https://developer.hashicorp.com/terraform/language/data-sources#data-resource-dependencies
 class PendingChanges {
  public:
-  explicit PendingChanges(PlanContext& plan) : plan_(plan) {}
-
   /// @param block a data source, or a call around one
-  bool precede(BlockInstances& block) {
-    std::optional<bool>& known = plan_.planned(block).follows_changes;
-    if (known) return *known;
-    bool waits = block.module.call != nullptr && precede(*block.module.call);
-    for (const ValueReader element : block.block.get("depends_on"))
-      if (const auto parsed = parse_bare_reference(element))
-        waits = waits || are_named_by(block.module, parsed->tree().root(), /*takes_calls=*/true);
-    if (block.is_data() && !waits) {
-      // A direct reference to a resource counts as if `depends_on` listed it.
-      for_each_value_in(block.block, [&](const ValuePosition& at) {
-        if (!holds_text(at.value)) return;
-        for_each_reference_in(
-            at.value,
-            [&](const SyntaxNode& reference, const ValueReader&) {
-              waits = waits || are_named_by(block.module, reference, /*takes_calls=*/false);
-            },
-            at.is_key);
-      });
-    }
-    return known.emplace(waits);
+  static bool precede(PlanContext& plan, BlockInstances& block) {
+    std::optional<bool>& known = plan.planned(block).follows_changes;
+    if (!known)
+      known = (block.module.call != nullptr && precede(plan, *block.module.call)) ||
+              PendingChanges(plan).search(block);
+    return known.value_or(false);
   }
 
  private:
-  bool are_named_by(ModuleInstance& module, const SyntaxNode& reference, bool takes_calls) {
-    const ReferenceSteps steps(reference);
-    const BlockView block = ReferencedBlock::of(module.facts.module, steps).block;
-    // A reference to one output does not wait for the whole module.
-    const bool is_whole_call = takes_calls && steps.skip_key(2) == steps.size();
-    return block && (is_whole_call || &block.row() == &grammar::resource_block) &&
-           are_in(module, block);
+  /// Which references count: those to resources, also those to modules, or all.
+  enum class Reach : std::uint8_t { resources, listed, all };
+
+  /// A block or a value, everything in which counts.
+  struct Part {
+    ModuleInstance* module = nullptr;
+    BlockView block{};
+    ValueReader value{};
+  };
+
+  explicit PendingChanges(PlanContext& plan) : plan_(plan) {}
+
+  bool search(BlockInstances& start) {
+    follow(start.module, start.block.get("depends_on"), Reach::listed);
+    // A direct reference counts as if `depends_on` listed it. With a condition, an indirect one
+    // does too.
+    const bool has_condition =
+        !start.block.block(grammar::data_lifecycle_block.name).blocks().empty();
+    if (start.is_data())
+      follow(start.module, start.block, has_condition ? Reach::all : Reach::resources);
+    while (!pending_.empty() && !is_found_ && plan_.spend(16, start.site())) {
+      const Part next = pending_.back();
+      pending_.pop_back();
+      next.block ? enter(*next.module, next.block) : follow(*next.module, next.value, Reach::all);
+    }
+    return is_found_;
   }
 
-  bool are_in(ModuleInstance& module, const BlockView& block) {
-    if (&block.row() != &grammar::resource_block && &block.row() != &grammar::module_block)
-      return false;
-    BlockInstances& all = plan_.instances(module, block);
-    std::optional<bool>& known = plan_.planned(all).has_changes;
-    if (known) return *known;
-    bool has_any = all.is_resource() && all.list.has_any() &&
-                   !plan_.imports.contains(block_address_of(all.site().address()));
-    for (ModuleInstance* child : all.children) {
-      for (std::size_t i = 0; child != nullptr && !has_any && i < child->facts.blocks.size(); ++i)
-        has_any = are_in(*child, child->facts.blocks[i]);
+  void add(const Part& part) {
+    if (seen_.emplace(part.module, part.block.node(), part.value.node()).second)
+      pending_.push_back(part);
+  }
+
+  void note_resource(ModuleInstance& module, const BlockView& block) {
+    const BlockInstances& all = plan_.instances(module, block);
+    is_found_ = is_found_ || (all.list.has_any() &&
+                              !plan_.imports.contains(block_address_of(all.site().address())));
+  }
+
+  void enter(ModuleInstance& module, const BlockView& block) {
+    if (&block.row() == &grammar::resource_block) note_resource(module, block);
+    if (!is_found_) follow(module, block, Reach::all);
+    if (&block.row() != &grammar::module_block) return;
+    for (ModuleInstance* child : plan_.instances(module, block).children) {
+      if (child == nullptr) continue;
+      for (const BlockView& inner : child->facts.blocks)
+        if (&inner.row() == &grammar::resource_block || &inner.row() == &grammar::module_block)
+          add({child, inner});
     }
-    return known.emplace(has_any);
+  }
+
+  void follow(ModuleInstance& module, const BlockView& block, Reach reach) {
+    for_each_value_in(block, [&](const ValuePosition& at) {
+      if (holds_text(at.value)) follow(module, at.value, reach);
+    });
+  }
+
+  void follow(ModuleInstance& module, const ValueReader& value, Reach reach) {
+    if (value)
+      for_each_reference_in(value, [&](const SyntaxNode& reference, const ValueReader&) {
+        follow(module, reference, reach);
+      });
+  }
+
+  void follow(ModuleInstance& module, const SyntaxNode& reference, Reach reach) {
+    const ReferenceSteps steps(reference);
+    const BlockView block = ReferencedBlock::of(module.facts.module, steps).block;
+    const bool is_call = block && &block.row() == &grammar::module_block;
+    if (block && &block.row() == &grammar::resource_block) note_resource(module, block);
+    if (reach == Reach::resources || (reach == Reach::listed && block && !is_call)) return;
+    if (steps.starts_with(AddressKind::local))
+      add({&module, {}, module.facts.scope.local_source(steps[1])});
+    if (steps.starts_with(AddressKind::variable) && module.call != nullptr)
+      add({&module.call->module, {}, module.call->arguments.get(steps[1])});
+    if (!block) return;
+    if (!is_call || first_attribute(reference).empty()) return add({&module, block});
+    for (ModuleInstance* child : plan_.instances(module, block).children)
+      if (child != nullptr)
+        add({child,
+             child->facts.module.find(grammar::output_block.name, {first_attribute(reference)})});
   }
 
   PlanContext& plan_;
+  std::vector<Part> pending_{};
+  std::set<std::tuple<const ModuleInstance*, NodeRef, NodeRef>> seen_{};
+  bool is_found_ = false;
 };
 
 }  // namespace detail

@@ -72,7 +72,8 @@ class PlanExpression {
 
   /// Terraform may get more out of the unknown arguments of other functions than tfpp does.
   static constexpr std::string_view exact_functions =
-      "compact concat distinct element flatten formatdate join jsondecode jsonencode keys length "
+      "can try compact concat distinct element flatten formatdate join jsondecode jsonencode keys "
+      "length "
       "lower max md5 merge min range replace setproduct setunion sha256 slice sort split substr "
       "timestamp tolist tomap tonumber toset tostring trimspace upper uuid values yamldecode "
       "zipmap";

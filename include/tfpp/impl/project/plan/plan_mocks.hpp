@@ -94,9 +94,10 @@ class PlanMocks {
 
     MockMisfit operator()(const Mock& mock, std::string_view name,
                           const EvaluatedValue& value) const {
+      const bool is_own = mock.origin == Mock::Origin::call;
       if (schema)
-        return misfit(schema, name, value, shape.types(),
-                      shape.may_have_defaults() && mock.origin == Mock::Origin::call);
+        return misfit(schema, name, value, shape.types(), is_own && shape.may_have_defaults(),
+                      is_own);
       if (called == nullptr) return {};
       const BlockView output = called->find(grammar::output_block.name, {name});
       if (!output)

@@ -109,7 +109,7 @@ class PlanObject {
   }
 
   [[nodiscard]] unsigned reason_to_wait(const PlannedBody::Attributes& given) const {
-    if (PendingChanges(plan_).precede(block_)) return Causes::late;
+    if (PendingChanges::precede(plan_, block_)) return Causes::late;
     unsigned flags = 0;
     for (const PlannedAttribute& one : given) {
       if (one.shown.is_wholly_known()) continue;

@@ -121,6 +121,13 @@ class PlanScope final : public InstanceScope {
 
   void leaves_unknown(std::string_view function) override {
     CauseNotes& notes = plan_.inputs.notes;
+    lacks_file_ = lacks_file_ || std::exchange(has_large_file_, false);
+    if (function == "fileset" && !plan_.root_module.folder().empty()) {
+      lacks_file_ = true;
+      return causes_.add(
+          notes.offline("fileset meets Terraform's own files, a broken link, or a directory that "
+                        "tfpp cannot list"));
+    }
     causes_.add(grammar::is_impure_function(function)
                     ? notes.cause(Causes::late, joined({function, " is called during apply"}))
                     : notes.offline(joined({"tfpp cannot compute this call of ", function})));
@@ -139,6 +146,7 @@ class PlanScope final : public InstanceScope {
     ReferencedFile file =
         InstanceScope::file_at(functions::pathnames::from_working_directory(*this, path));
     const bool is_found = file.kind == ReferencedFile::Kind::file;
+    has_large_file_ = is_found && !file.content;
     if (file.kind == ReferencedFile::Kind::unknown || (is_found && !file.content)) {
       causes_.add(plan_.inputs.notes.offline(
           joined({"tfpp cannot read the file ",
@@ -213,6 +221,7 @@ class PlanScope final : public InstanceScope {
     if (!source.parsed().ok()) return Traced::failed();
     current_ = &source;
     causes_ = {};
+    lacks_file_ = false;
     argument_ = value;
     BudgetShare share(budget(), PlanReport::most_expression_steps);
     const bool is_whole_share = share.budget().left() == PlanReport::most_expression_steps;
@@ -236,6 +245,12 @@ class PlanScope final : public InstanceScope {
     if (has_object && source.mentions({"id"})) result.causes.flags |= Causes::new_id;
     if (result.causes.has(Causes::unset) && source.mentions(plan_.unset_names))
       result.causes.flags |= Causes::offline;
+    if (lacks_file_ && result.causes.has(Causes::offline) &&
+        plan_.findings.is_new(result.causes.text()))
+      plan_.findings.warn("Value is not computed",
+                          text::printable("It is unknown, and Terraform may refuse it: " +
+                                          result.causes.text() + '.'),
+                          site(), part_of(value));
     for (const std::string& operation : lacking) {
       if (!plan_.findings.is_new("library " + operation)) continue;
       plan_.findings.warn("Value is not computed",
@@ -350,6 +365,8 @@ class PlanScope final : public InstanceScope {
   std::vector<std::string> lacking_{};
   bool is_in_splat_ = false;
   bool is_partial_ = false;
+  bool lacks_file_ = false;
+  bool has_large_file_ = false;
   /// Whether the current argument depends on the instance or on an iterator.
   bool reads_instance_ = false;
   /// Whether any value so far has been sensitive or ephemeral.

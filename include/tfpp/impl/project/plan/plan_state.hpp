@@ -65,7 +65,6 @@ struct PlannedBlock {
   /// The arguments that are the same for all instances.
   std::map<NodeRef, Traced> invariants{};
   /// See `PendingChanges`.
-  std::optional<bool> has_changes{};
   std::optional<bool> follows_changes{};
 };
 

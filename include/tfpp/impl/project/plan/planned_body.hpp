@@ -282,9 +282,12 @@ class PlannedBody {
     const EvaluatedValue mock = mock_for(found.mock, found.shown.size());
     ++found.count;
     const bool has_stack = scope_.plan().findings.has_stack(++depth_, scope_.site());
-    const Attributes given = has_stack ? attributes(block, found.item, mock) : Attributes();
+    Attributes given = has_stack ? attributes(block, found.item, mock) : Attributes();
     --depth_;
-    for (const PlannedAttribute& attribute : given) found.causes.add(attribute.causes);
+    for (PlannedAttribute& attribute : given) {
+      found.causes.add(attribute.causes);
+      attribute.referenced = attribute.referenced.with_marks(found.marks);
+    }
     std::vector<std::string_view> defaults;
     EvaluatedValue shown = shape_.shown(found.item, given, defaults);
     defaults_.insert(defaults.begin(), defaults.end());
@@ -335,7 +338,6 @@ class PlannedBody {
         out.referenced = convert(all, shape_.types().exact(found.item.type())).value;
     }
     out.shown = out.shown.with_marks(found.marks);
-    out.referenced = out.referenced.with_marks(found.marks);
     return out;
   }
 
