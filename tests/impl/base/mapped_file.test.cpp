@@ -14,7 +14,7 @@ BOOST_AUTO_TEST_SUITE(base_mapped_file)
 BOOST_AUTO_TEST_CASE(gives_the_contents_or_the_error) {
   const tfpp_test::ScratchDirectory folder;
   folder.write({{"full", "abc"}, {"empty", ""}});
-  BOOST_TEST(detail::MappedFile(PathText(folder.path() / "full")).bytes() == "abc");
+  BOOST_TEST(detail::MappedFile(PathText(folder.path() / "full")).contents() == "abc");
   BOOST_TEST(detail::MappedFile(PathText(folder.path() / "empty")).error() == 0);
 #ifndef _WIN32  // Needs a POSIX device.
   BOOST_TEST(detail::MappedFile("/dev/null").error() == 0);

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/function_ref.hpp>
-#include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
-#include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/evaluate/value.hpp>
+#include <tfpp/impl/base/function_ref.hpp>
+#include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/language/syntax/address/instance_address.hpp>
+#include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/view/block_view.hpp>
 
@@ -40,45 +40,50 @@ struct InstanceList {
   /// In the order of their keys. A single block that is not enabled has none.
   std::vector<Instance> all{};
 
-/// `check` treats more instances of one block as unknown.
-static constexpr std::size_t most_checked = 1000;
+  /// `check` treats more instances of one block as unknown.
+  static constexpr std::size_t most_checked = 1000;
 
-static InstanceList unknown(Kind of_kind) { return {of_kind, false, {{"[*]"}}}; }
+  static InstanceList unknown(Kind of_kind) { return {of_kind, false, {{"[*]"}}}; }
 
-/// Returns the argument that decides the instances of a block, if it has one.
-/// @param block has its overrides applied
-static ValueReader source_in(const BlockView& block) {
-if (ValueReader count = block.get("count")) return count;
-if (ValueReader each = block.get("for_each")) return each;
-return block.block(grammar::resource_lifecycle_block.name).get("enabled");
-}
+  /// Returns the argument that decides the instances of a block, if it has one.
+  /// @param block has its overrides applied
+  static ValueReader source_in(const BlockView& block) {
+    if (ValueReader count = block.get("count")) return count;
+    if (ValueReader each = block.get("for_each")) return each;
+    return block.block(grammar::resource_lifecycle_block.name).get("enabled");
+  }
 
-/// Returns why Terraform refuses `value` for that argument.
-static std::optional<Finding> problem_of(const CheckedModule& module, grammar::Role role, const EvaluatedValue& value) {
-if (role == grammar::Role::count) return check_count(value, !module.is_for_terraform());
-return role == grammar::Role::enabled ? check_enabled(value) : check_for_each(value);
-}
+  /// Returns why Terraform refuses `value` for that argument.
+  static std::optional<Finding> problem_of(const CheckedModule& module, grammar::Role role,
+                                           const EvaluatedValue& value) {
+    if (role == grammar::Role::count) return check_count(value, !module.is_for_terraform());
+    return role == grammar::Role::enabled ? check_enabled(value) : check_for_each(value);
+  }
 
-/// Returns the instances for the value of `source`. They are unknown if it is invalid, or unless `admits(their number)`.
-static InstanceList of(const ValueReader& source, const EvaluatedValue& value, FunctionRef<bool(std::size_t)> admits) {
-if (source && source.place().role() == grammar::Role::count) {
-const std::optional<std::size_t> count = count_of(value);
-return count && admits(*count) ? counted(*count) : unknown(Kind::by_count);
-}
-if (source && source.place().role() != grammar::Role::enabled) return admits(value.size()) ? keyed(value) : unknown(Kind::by_for_each);
-const EvaluatedValue is_on = source ? convert(value, EvaluatedType::boolean()).value : EvaluatedValue::boolean(true);
-if (!is_on.has_content() || !admits(1)) return unknown(Kind::single);
-return is_on.as_bool() ? InstanceList{.all = {Instance()}} : InstanceList();
-}
+  /// Returns the instances for the value of `source`. They are unknown if it is invalid, or unless
+  /// `admits(their number)`.
+  static InstanceList of(const ValueReader& source, const EvaluatedValue& value,
+                         FunctionRef<bool(std::size_t)> admits) {
+    if (source && source.place().role() == grammar::Role::count) {
+      const std::optional<std::size_t> count = count_of(value);
+      return count && admits(*count) ? counted(*count) : unknown(Kind::by_count);
+    }
+    if (source && source.place().role() != grammar::Role::enabled)
+      return admits(value.size()) ? keyed(value) : unknown(Kind::by_for_each);
+    const EvaluatedValue is_on =
+        source ? convert(value, EvaluatedType::boolean()).value : EvaluatedValue::boolean(true);
+    if (!is_on.has_content() || !admits(1)) return unknown(Kind::single);
+    return is_on.as_bool() ? InstanceList{.all = {Instance()}} : InstanceList();
+  }
 
-/// Returns whether an instance is certain to exist.
-[[nodiscard]] bool has_any() const noexcept { return is_known && !all.empty(); }
+  /// Returns whether an instance is certain to exist.
+  [[nodiscard]] bool has_any() const noexcept { return is_known && !all.empty(); }
 
-/// Returns whether it is certain that no instance has this number or string as its key.
-[[nodiscard]] bool lacks(const EvaluatedValue& key) const {
-const Kind wanted = key.kind() == EvaluatedKind::string ? Kind::by_for_each : Kind::by_count;
-return kind != wanted || (is_known && find(key) == all.size());
-}
+  /// Returns whether it is certain that no instance has this number or string as its key.
+  [[nodiscard]] bool lacks(const EvaluatedValue& key) const {
+    const Kind wanted = key.kind() == EvaluatedKind::string ? Kind::by_for_each : Kind::by_count;
+    return kind != wanted || (is_known && find(key) == all.size());
+  }
 
   /// Returns the value of a `count`, or nothing if it is unknown or invalid.
   static std::optional<std::size_t> count_of(const EvaluatedValue& value) {
@@ -99,14 +104,15 @@ return kind != wanted || (is_known && find(key) == all.size());
   /// Returns the instances for a `for_each`. They are unknown if it is invalid.
   static InstanceList keyed(const EvaluatedValue& value) {
     const bool is_set = value.kind() == EvaluatedKind::set;
-    if (!value.has_content() || value.marks() != EvaluatedMarks::none || value.type().is_primitive() ||
-        (value.type().is_sequence() && !is_set))
+    if (!value.has_content() || value.marks() != EvaluatedMarks::none ||
+        value.type().is_primitive() || (value.type().is_sequence() && !is_set))
       return unknown(Kind::by_for_each);
     InstanceList list{Kind::by_for_each};
     for (std::size_t i = 0; i < value.size(); ++i) {
       const EvaluatedValue& element = value.elements()[i];
       const EvaluatedValue key = is_set ? element : EvaluatedValue::string(value.key(i));
-      if (!key.has_content() || key.kind() != EvaluatedKind::string) return unknown(Kind::by_for_each);
+      if (!key.has_content() || key.kind() != EvaluatedKind::string)
+        return unknown(Kind::by_for_each);
       list.all.push_back({InstanceAddress::text_key(key.as_string()), key, element});
     }
     return list;
@@ -156,7 +162,7 @@ inline EvaluatedValue iterator_at(const EvaluatedValue& all, std::size_t i) {
 /// Returns the address of a block, without an instance key.
 /// @param prefix the start of the addresses in its module: `module.a[0].`, or nothing
 inline std::string address_after(std::string_view prefix, const BlockView& block) {
-if (block.label_count() == 0) return joined({prefix, block.type()});
+  if (block.label_count() == 0) return joined({prefix, block.type()});
   if (&block.row() == &grammar::resource_block)
     return joined({prefix, block.label(0), ".", block.label(1)});
   const std::string_view word = &block.row() == &grammar::variable_block ? "var" : block.type();

@@ -46,20 +46,22 @@ class MoveGraph {
   /// Returns what is wrong with a statement, next to the first `others` statements of the graph.
   [[nodiscard]] Fault fault_of(const MoveStatement& move, std::size_t others) const {
     if (declarations_.instances.has_within(move.from)) return Fault::declared;
-return std::max(declarations_.may_declare(move.from) ? Fault::maybe : Fault::none, conflict_of(move, others).first);
-}
+    return std::max(declarations_.may_declare(move.from) ? Fault::maybe : Fault::none,
+                    conflict_of(move, others).first);
+  }
 
-/// Returns the worst conflict with one of the first `others` statements, and that statement.
-[[nodiscard]] std::pair<Fault, std::size_t> conflict_of(const MoveStatement& move, std::size_t others) const {
-std::pair<Fault, std::size_t> worst(Fault::none, 0);
-const auto compare = [&](std::size_t index) {
-const Fault fault = index < others ? conflict_between(move, statements_[index]) : Fault::none;
-if (fault > worst.first) worst = {fault, index};
-};
-froms_.for_each_around(move.from, compare);
-tos_.for_each_around(move.to, compare);
-return worst;
-}
+  /// Returns the worst conflict with one of the first `others` statements, and that statement.
+  [[nodiscard]] std::pair<Fault, std::size_t> conflict_of(const MoveStatement& move,
+                                                          std::size_t others) const {
+    std::pair<Fault, std::size_t> worst(Fault::none, 0);
+    const auto compare = [&](std::size_t index) {
+      const Fault fault = index < others ? conflict_between(move, statements_[index]) : Fault::none;
+      if (fault > worst.first) worst = {fault, index};
+    };
+    froms_.for_each_around(move.from, compare);
+    tos_.for_each_around(move.to, compare);
+    return worst;
+  }
 
   /// Returns the addresses that the objects of `state` have after all moves.
   /// @param on_move Called with the object, the statement and the new address.

@@ -51,8 +51,10 @@ struct ModulePlace {
     if (real.empty() || at.empty()) return PathText(written);
     const fs::path relative = real.lexically_relative(at);
     if (relative == written) return PathText(written);
-    for (const fs::path& name : written)
-      if (fs::read_symlink(at /= name, error).is_absolute()) return PathText(real);
+    for (const fs::path& name : written) {
+      at /= name;
+      if (fs::read_symlink(at, error).is_absolute()) return PathText(real);
+    }
     return PathText(relative);
   }
 };
