@@ -60,11 +60,15 @@ add_custom_target(tfpp_unit_tests)
 # The programs that `./dev hunt` runs with new seeds.
 add_custom_target(tfpp_random_tests)
 
-# tfpp_add_test(NAME [JUDGED] [RANDOM] SOURCE...): adds one program and one ctest entry. JUDGED
-# programs run a real Terraform, so CI builds them with one compiler only. RANDOM programs contain
-# randomized tests.
+# The programs of `./dev conformance`.
+add_custom_target(tfpp_conformance_tests)
+
+# tfpp_add_test(NAME [JUDGED|CONFORMANCE] [RANDOM] SOURCE...): adds one program and one ctest entry.
+# JUDGED programs run a real Terraform, so CI builds them with one compiler only. So do CONFORMANCE
+# programs, which take long: they are built on request, and run only with `ctest -C conformance`.
+# RANDOM programs contain randomized tests.
 function(tfpp_add_test name)
-  cmake_parse_arguments(PARSE_ARGV 1 test "JUDGED;RANDOM" "" "")
+  cmake_parse_arguments(PARSE_ARGV 1 test "JUDGED;CONFORMANCE;RANDOM" "" "")
   set(sources ${test_UNPARSED_ARGUMENTS})
   set(target tfpp_${name}_tests)
   add_executable(${target} ${sources})
@@ -73,9 +77,14 @@ function(tfpp_add_test name)
   # A unity build compiles the library's templates and inline functions once per program, which is
   # six times faster.
   set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
-  add_test(NAME ${name} COMMAND ${target})
   set(labels)
-  if(test_JUDGED)
+  set(configurations)
+  if(test_CONFORMANCE)
+    set(labels terraform)
+    set(configurations CONFIGURATIONS conformance)
+    set_target_properties(${target} PROPERTIES EXCLUDE_FROM_ALL ON)
+    add_dependencies(tfpp_conformance_tests ${target})
+  elseif(test_JUDGED)
     list(APPEND labels terraform)
   else()
     add_dependencies(tfpp_unit_tests ${target})
@@ -84,6 +93,7 @@ function(tfpp_add_test name)
     list(APPEND labels random)
     add_dependencies(tfpp_random_tests ${target})
   endif()
+  add_test(NAME ${name} ${configurations} COMMAND ${target})
   set_tests_properties(${name} PROPERTIES LABELS "${labels}")
   set(listed_tests ${listed_tests} ${sources} PARENT_SCOPE)
 endfunction()
@@ -404,6 +414,7 @@ tfpp_add_test(project RANDOM
   testing/documented_guards.test.cpp
   testing/golden.test.cpp
   testing/growth.test.cpp
+  testing/guard_slips.test.cpp
   testing/guards.test.cpp
   testing/matchers.test.cpp
   testing/misspelled_type.test.cpp
@@ -437,12 +448,12 @@ tfpp_add_test(running
   terraform/options.test.cpp
   terraform/program.test.cpp
   terraform/results.test.cpp)
-tfpp_add_test(check_judged JUDGED RANDOM
+tfpp_add_test(check_judged CONFORMANCE RANDOM
   conformance/bug_cases.test.cpp
   conformance/check_verdicts.test.cpp
   conformance/grammar_acceptance.test.cpp
   conformance/mutations.test.cpp)
-tfpp_add_test(expr_judged JUDGED RANDOM
+tfpp_add_test(expr_judged CONFORMANCE RANDOM
   conformance/escaping.test.cpp
   conformance/evaluate.test.cpp
   conformance/evaluation.test.cpp
@@ -453,9 +464,8 @@ tfpp_add_test(expr_judged JUDGED RANDOM
   conformance/syntax_evaluation.test.cpp
   conformance/syntax_verdicts.test.cpp
   conformance/typed.test.cpp
-  conformance/types.test.cpp
-  laws/composition.test.cpp)
-tfpp_add_test(files_judged JUDGED RANDOM
+  conformance/types.test.cpp)
+tfpp_add_test(files_judged CONFORMANCE RANDOM
   conformance/editing.test.cpp
   conformance/json_scanner.test.cpp
   conformance/load_corpus.test.cpp
@@ -468,12 +478,14 @@ tfpp_add_test(files_judged JUDGED RANDOM
   conformance/round_trip.test.cpp
   conformance/schemas.test.cpp
   conformance/test_files.test.cpp
-  conformance/variable_values.test.cpp
+  conformance/variable_values.test.cpp)
+tfpp_add_test(laws_judged JUDGED RANDOM
+  laws/composition.test.cpp
   laws/deployments.test.cpp
   laws/guards.test.cpp
   laws/modules.test.cpp)
 # judges.sh runs these two again with other versions of Terraform and with OpenTofu.
-tfpp_add_test(functions_judged JUDGED RANDOM
+tfpp_add_test(functions_judged CONFORMANCE RANDOM
   conformance/functions/collections.test.cpp
   conformance/functions/encodings.test.cpp
   conformance/functions/files.test.cpp
@@ -497,7 +509,7 @@ tfpp_add_test(runner_judged JUDGED
   terraform/working_directory.test.cpp)
 
 # Start the slow tests first.
-set_tests_properties(check expr_judged files_judged load PROPERTIES COST 30)
+set_tests_properties(check expr_judged files_judged laws_judged load project PROPERTIES COST 30)
 
 set(tool_tests
   built_in.test.cpp

@@ -5,7 +5,7 @@
 #
 #     tests/judges.sh BUILD_DIR [JUDGES_DIR]
 #
-# BUILD_DIR is a finished build, such as build/dev. JUDGES_DIR is build/judges by default.
+# BUILD_DIR has the targets `all` and `tfpp_conformance_tests` built. JUDGES_DIR is build/judges by default.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 build=${1:?usage: tests/judges.sh BUILD_DIR [JUDGES_DIR]}
@@ -39,7 +39,7 @@ judge_with() {
   fi
   echo "Runner and examples with $1"
   # aws_web_stack and tour are judged by the program that replays provider schemas, whatever TFPP_TERRAFORM says.
-  TFPP_TERRAFORM=$2 "$root/tools/counted_ctest.py" --test-dir "$build" --output-on-failure --no-tests=error \
+  TFPP_TERRAFORM=$2 "$root/tools/counted_ctest.py" --test-dir "$build" -C conformance --output-on-failure --no-tests=error \
     --parallel "$(getconf _NPROCESSORS_ONLN)" -R '^(functions|runner)_judged$|^examples/.*/terraform$' \
     -E '^examples/(aws_web_stack|tour)/' || status=1
   verify_recording "$@"

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: BSL-1.0
+// Guards that are meant to stop what the subject has, and have an ordinary mistake.
+#include "support/offline_plans.hpp"
+#include "support/written.hpp"
+#include <tfpp/plan.hpp>
+#include <tfpp/project.hpp>
+#include <tfpp/schema.hpp>
+#include <tfpp/testing.hpp>
+#include <tfpp/tfpp.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <string>
+
+namespace testing_guard_slips_tests {
+
+using namespace tfpp;
+using namespace tfpp::testing;
+using tfpp_test::says;
+
+Loaded native(const std::string& text) { return load(text, {.name = "main.tf"}); }
+
+bool warns(const Verdict& verdict, const std::string& advice) {
+  return verdict && says(verdict.message(), {"warning:", advice});
+}
+
+const Plan& real_plan() {
+  static const Plan plan = parse_plan(R"({"format_version": "1.2", "resource_changes": [
+    {"address": "t_db.gone[\"prod\"]", "type": "t_db", "change": {"actions": ["delete"], "before": {}}},
+    {"address": "t_db.one", "type": "t_db", "change": {"actions": ["delete"], "before": {}}},
+    {"address": "module.m[\"a\"].t_disk.main", "module_address": "module.m[\"a\"]", "type": "t_disk",
+     "change": {"actions": ["delete"], "before": {}}},
+    {"address": "t_key.new", "type": "t_key",
+     "change": {"actions": ["create"], "after": {"value_wo": null}}},
+    {"address": "t_key.old", "type": "t_key",
+     "change": {"actions": ["update"], "before": {"public": false}, "after": {"public": true}}}],
+    "output_changes": {"password": {"actions": ["create"], "after": "x", "after_sensitive": false}}})");
+  return plan;
+}
+
+BOOST_AUTO_TEST_SUITE(guard_slips)
+
+BOOST_AUTO_TEST_CASE(a_regex_can_ask_for_lines) {
+  const Document doc =
+      Document().add(Resource("t_vm", "a").set("script", "sh\nexport KEY\ndone\n"));
+  const auto guard = [&](const char* pattern) {
+    return none(doc, resources(), with("script", regex(pattern)));
+  };
+  for (const char* found : {"(?m)^export", "(?m)KEY$", "(?m:^done)", "sh.*KEY"})
+    BOOST_TEST((!guard(found) && !guard(found).undecided()), found);
+  BOOST_TEST(guard("done$").undecided());
+  BOOST_TEST(warns(guard("^export"), "(?m)"));
+  BOOST_TEST(!warns(guard("^KEY"), "(?m)"));
+}
+
+BOOST_AUTO_TEST_CASE(a_star_in_front_excuses_no_key_and_no_name) {
+  for (const char* pattern :
+       {"*t_db.gone[prod]", "*.gone[prod]", "*t_db.gone[0]", "*t_db.one[0]", "*module.m[0].*",
+        "t_db.gone[\"Prod\"]", "*t_disk.mian", "*.t_db.one", "*.t_db.*"})
+    BOOST_TEST(none(real_plan(), destroys(pattern)).undecided(), pattern);
+  for (const char* pattern : {"*t_db.gone[\"dev\"]", "t_disk.*mian", "module.*.t_db.one"})
+    BOOST_TEST(none(real_plan(), destroys(pattern)), pattern);
+}
+
+BOOST_AUTO_TEST_CASE(a_plan_does_not_show_whether_these_are_set) {
+  BOOST_TEST(all(real_plan(), planned_outputs(), with("sensitive")).undecided());
+  BOOST_TEST(none(real_plan(), planned_outputs(), without("sensitive")).undecided());
+  BOOST_TEST(all(real_plan(), planned_outputs(), with("sensitive", false)));
+  BOOST_TEST(none(real_plan(), creates("t_key"), with("value_wo")).undecided());
+  BOOST_TEST(none(real_plan(), creates("t_key"), with("value_wo", "x")).undecided());
+}
+
+BOOST_AUTO_TEST_CASE(the_data_source_of_a_check_is_selected) {
+  const Loaded doc = native(R"(check "up" {
+      data "http" "site" { insecure = true }
+      assert {
+        condition     = data.http.site.status_code == 200
+        error_message = "Down."
+      }
+    })");
+  BOOST_TEST(has_data_source(doc, "http.site", with("insecure", true)));
+  BOOST_TEST(count_is(doc, data_sources(), 1));
+}
+
+BOOST_AUTO_TEST_CASE(a_selector_or_path_of_another_kind_cannot_tell) {
+  const Loaded doc = native("resource t_db prod_db {}\nlocals { tags = { Env = \"prod\" } }");
+  BOOST_TEST(none(doc, resources("prod_*"), with("public", true)).undecided());
+  BOOST_TEST(none(real_plan(), destroys("gone*")).undecided());
+  BOOST_TEST(none(doc, blocks("t_db")).undecided());
+  BOOST_TEST(none(doc, providers("hashicorp/t")).undecided());
+  for (const char* path : {"value.Env", "tags.Env"})
+    BOOST_TEST(none(doc, locals("tags"), with(path, "prod")).undecided(), path);
+  BOOST_TEST(none(doc, resources(), with("lifecycle", superset({{"prevent_destroy", false}})))
+                 .undecided());
+}
+
+BOOST_AUTO_TEST_CASE(a_directory_without_files_is_not_clean) {
+  const tfpp_test::ScratchDirectory folder;
+  folder.write({{"prod/main.tf", "output o { value = var.none }"}});
+  BOOST_TEST(checks_clean(folder.path()).undecided());
+}
+
+BOOST_AUTO_TEST_CASE(the_schemas_of_a_file_check_and_plan_its_root) {
+  const Document file =
+      conform(Document().add(Resource("a_vm", "v").set("sise", 1)), *tfpp_test::plan_schemas());
+  const Root root = Root("r").file("main.tf.json", file);
+  BOOST_TEST(has_diagnostic(root, "unsupported-argument"));
+  BOOST_TEST(has_diagnostic(Project().add(root), "unsupported-argument"));
+  BOOST_TEST(!plan_offline(root).ok);
+  BOOST_TEST(!plan_offline(Project().add(root)).at("r").ok);
+}
+
+BOOST_AUTO_TEST_CASE(what_may_be_meant_gets_a_warning) {
+  const Loaded doc = native("resource t_db a {\nzones = [\"a\"]\nencrypted = false\n}");
+  BOOST_TEST(warns(none(doc, resources(), with("zones", contains("a", "b"))), "one_of"));
+  BOOST_TEST(warns(none(doc, resources(), with("port", 22), with("port", 3389)), "one_of"));
+  BOOST_TEST(warns(all(doc, resources(), with("encrypted")), "count as set"));
+  BOOST_TEST(warns(none(doc, resources(), with("days", less_than(7))), "no number"));
+  BOOST_TEST(warns(none(plan_offline(*doc), destroys()), "empty state"));
+  BOOST_TEST(warns(none(real_plan(), creates("t_key"), with("public", true)), "t_key.old"));
+}
+
+BOOST_AUTO_TEST_CASE(a_message_hides_what_a_schema_calls_sensitive) {
+  const Schemas schemas = *parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
+    "registry.terraform.io/hashicorp/t": {"resource_schemas": {"t_db": {"block": {
+      "attributes": {"password": {"type": "string", "optional": true, "sensitive": true}},
+      "block_types": {"user": {"nesting_mode": "list", "block": {"attributes": {
+        "key": {"type": "string", "optional": true, "sensitive": true}}}}}}}}}}})");
+  const Loaded doc =
+      load("resource t_db a {\npassword = \"hunter2\"\nuser { key = \"hunter2\" }\n}",
+           {.name = "main.tf", .schemas = &schemas});
+  for (const Expectation& wrong : {with("password", "x"), without("password"), without("user")}) {
+    const Verdict verdict = all(doc, resources(), wrong);
+    BOOST_TEST(says(verdict.message(), {"(sensitive)"}), verdict);
+    BOOST_TEST(verdict.message().find("hunter2") == std::string::npos);
+  }
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace testing_guard_slips_tests
