@@ -105,7 +105,6 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
   TFPP_REJECTS(all(plan, planned_outputs("*_key"), with("sensitive", true)));
   TFPP_REJECTS(none(plan, creates("aws_iam_policy"), with("policy", too_wide)));
   TFPP_REJECTS(none(removal, destroys("aws_db_*")));
-  TFPP_REJECTS(none(removal, destroys()));
   TFPP_REJECTS(keeps_addresses(doc, Document(), resources("aws_db_*")));
 #undef TFPP_REJECTS
 

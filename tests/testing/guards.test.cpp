@@ -561,6 +561,9 @@ BOOST_AUTO_TEST_CASE(an_argument_that_reads_an_unset_one_is_not_certainly_set) {
   BOOST_TEST(is_set("size = 1") == "yyyy");
   BOOST_TEST(is_set("") == "y?yn");
   BOOST_TEST(is_set("size = null").find('y') == std::string::npos);
+  BOOST_TEST(
+      matches("name = acme_server.b.name", with("name"), "resource acme_server b {}").find('y') ==
+      std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(an_alternative_for_text_cannot_tell_about_a_number) {

@@ -48,6 +48,8 @@ class Expectation {
   void match(const detail::Place& block, detail::MatchRecord& record) const;
   /// Internal: returns why it cannot apply to a block of this shape, or an empty string.
   [[nodiscard]] std::string misfit(detail::Shape block) const;
+  /// Internal: returns whether the two expect different single values at one path.
+  [[nodiscard]] bool contradicts(const Expectation& other) const;
 
  private:
   void follow(const detail::Place& from, std::size_t step, detail::MatchRecord& record) const;

@@ -3,6 +3,7 @@
 
 #include <tfpp/compare.hpp>
 #include <tfpp/impl/base/graph.hpp>
+#include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/project/remote_state.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/source_map.hpp>
@@ -98,6 +99,15 @@ class Assembly {
   [[nodiscard]] const std::vector<std::string>& order() const noexcept { return order_; }
   [[nodiscard]] const std::map<std::string, Document, std::less<>>& documents() const noexcept {
     return documents_;
+  }
+
+  /// Returns `options` with the schemas that a document was loaded or conformed with, unless they
+  /// have others.
+  template <class Options>
+  [[nodiscard]] Options with_own_schemas(Options options) const {
+    for (const auto& entry : documents_)
+      if (options.schemas == nullptr) options.schemas = supplied_schemas(entry.second);
+    return options;
   }
 
   /// Returns the files that are not documents.

@@ -28,7 +28,7 @@ class LoneFolder {
   [[nodiscard]] Diagnostics checked(const CheckOptions& options) {
     Diagnostics out;
     const LoadedDirectory module = staging_.load_folder(folder_.path);
-    const Diagnostics found = check(module, options);
+    const Diagnostics found = check(module, assembly_.with_own_schemas(options));
     for (Diagnostic& diagnostic : staging_.located(found).with_notes()) {
       if (!misses_called_module(diagnostic, *module)) out.add(std::move(diagnostic));
     }
@@ -43,7 +43,8 @@ class LoneFolder {
   }
 
   [[nodiscard]] Plan planned(const OfflineOptions& options) {
-    OfflineSession session(options, /*is_staged=*/true);
+    const OfflineOptions own = assembly_.with_own_schemas(options);
+    OfflineSession session(own, /*is_staged=*/true);
     if (!folder_.calls.empty()) session.allow_missing_modules();
     Plan plan = session.plan(staging_.load_folder(folder_.path));
     for (Diagnostic& diagnostic :

@@ -171,6 +171,7 @@ inline Diagnostics check_project(const Assembly& assembly, const FolderContent& 
   Diagnostics out = enabled(check_as_a_whole(assembly, own_files, roots, modules), options);
   std::map<std::string, ReadRoot> read_roots;
   std::set<std::string> reported;
+  const CheckOptions described = assembly.with_own_schemas(options);
   const auto check_folder = [&](const LoadedDirectory& directory, const FolderContent& folder) {
     ReadRoots read;
     for (const FolderLink& link : folder.reads) {
@@ -181,7 +182,7 @@ inline Diagnostics check_project(const Assembly& assembly, const FolderContent& 
                            ReadRoot{link.path, &*other, NullOutputs(other, options.target)});
       read[remote_state_name(link.path)] = &read_roots.at(link.path);
     }
-    CheckOptions own = options;
+    CheckOptions own = described;
     const std::string path = directory.path() + (directory.path().ends_with('/') ? "" : "/");
     own.rules.push_back(
         root_output_rule(rules::undeclared_root_output, path, read, check_output_exists));

@@ -43,7 +43,7 @@ class NullSearch {
  public:
   /// @param block the top-level block that has the value
   static bool finds(const ValueReader& value, const BlockView& block, const TestedModule& module) {
-    return NullSearch().in_value(value, {block, &module}, std::nullopt);
+    return NullSearch(block).in_value(value, {block, &module}, std::nullopt);
   }
 
   /// Returns the names of the arguments and members in `block`, at any depth, that it `finds`.
@@ -55,6 +55,8 @@ class NullSearch {
   }
 
  private:
+  explicit NullSearch(BlockView origin) : origin_(std::move(origin)) {}
+
   /// Past this many values and operations, anything may be null.
   static constexpr std::size_t deepest = 96;
 
@@ -257,7 +259,11 @@ class NullSearch {
                           (steps[at].text() == "input" || steps[at].text() == "output");
     if (!is_input && (item.is_computed() || item.is_required())) return false;
     const ValueReader value = site.block.get(is_input ? "input" : steps[at].text());
-    if (!value) return is_input || (item && !item.is_block());
+    // Without a schema, another block of the type shows that it is an argument.
+    const bool is_argument =
+        item ? !item.is_block()
+             : origin_.label(0) == site.block.label(0) && origin_.get(steps[at].text());
+    if (!value) return is_input || is_argument;
     return in_value(value, site, at + 1 < steps.size() ? through(steps.back(), outer) : outer);
   }
 
@@ -274,6 +280,7 @@ class NullSearch {
     return false;
   }
 
+  BlockView origin_;
   std::set<std::pair<const void*, Sought>> seen_{};
 };
 

@@ -18,8 +18,8 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The top-level blocks of a document, so that a predicate about one address need not read the
-/// rest.
+/// The top-level blocks of a document and the data sources of its checks, so that a predicate about
+/// one address need not read the rest.
 class BlockIndex {
  public:
   using Blocks = std::vector<BlockView>;
@@ -34,12 +34,10 @@ class BlockIndex {
   explicit BlockIndex(const Document& document) {
     for (const BlockView& block : document.blocks()) {
       by_address_[block.address()].push_back(block);
-      std::string key(block.type());
-      by_labels_[key].push_back(block);
-      for (const std::string_view label : block.labels())
-        by_labels_[key.append(".").append(label)].push_back(block);
-      if (schema_kind_of(block.row()))
-        names_[std::string(block.type())].add(block.label(0), block.label(1));
+      add(block);
+      if (&block.row() != &grammar::check_block) continue;
+      for (const BlockView& nested : block.blocks())
+        if (&nested.row() == &grammar::scoped_data_block) add(nested);
     }
   }
 
@@ -58,6 +56,15 @@ class BlockIndex {
  private:
   template <class T>
   using Map = std::map<std::string, T, std::less<>>;
+
+  void add(const BlockView& block) {
+    std::string key(block.type());
+    by_labels_[key].push_back(block);
+    for (const std::string_view label : block.labels())
+      by_labels_[key.append(".").append(label)].push_back(block);
+    if (schema_kind_of(block.row()))
+      names_[std::string(block.type())].add(block.label(0), block.label(1));
+  }
 
   template <class T>
   static const T& in(const Map<T>& map, std::string_view key) {

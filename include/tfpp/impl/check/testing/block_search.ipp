@@ -37,19 +37,33 @@ TFPP_INLINE testing::Verdict BlockSearch::judge(Quantifier quantifier, std::size
   const bool is_count = quantifier == Quantifier::exactly;
   testing::Verdict verdict = is_count ? exactly(count) : is_all ? all() : none();
   if (!verdict || (is_count && count != 0)) return verdict;
-  for (const Candidate& other : others_) {
-    if (const MatchRecord record = compared(other); is_all ? !record.differs() : !record.matches())
-      continue;
-    const std::string why = joined({name_of(other), ": ", other.doubt});
-    if (!is_all)
-      return testing::Verdict::cannot_tell("cannot tell whether the guard is meant to stop " + why);
-    // `all` also serves to describe just the objects that it selects.
-    verdict = {true, joined({verdict.message(), "\nwarning: the guard does not cover ", why})};
-    break;
+  for (auto one = expected_.begin(); !is_all && one != expected_.end(); ++one) {
+    for (auto other = expected_.begin(); other != one; ++other)
+      if (one->contradicts(*other))
+        verdict = {true, verdict.message() +
+                             "\nwarning: nothing equals two values at one path; use one_of"};
   }
+  std::string offender = first_offender(others_, is_all);
+  // `all` also serves to describe just the objects that it selects.
+  if (!offender.empty() && !is_all)
+    return testing::Verdict::cannot_tell("cannot tell whether the guard is meant to stop " +
+                                         offender);
+  if (offender.empty()) offender = first_offender(unlikely_, is_all);
+  if (!offender.empty())
+    verdict = {true, joined({verdict.message(), "\nwarning: the guard does not cover ", offender})};
   if (candidates_.empty() && !expected_.empty())
     return {true, verdict.message() + "\n  nothing is selected, so no expectation was tested"};
   return reading_.is_worthwhile() ? reread(verdict, is_all) : verdict;
+}
+
+TFPP_INLINE std::string BlockSearch::first_offender(const std::vector<Candidate>& others,
+                                                    bool wants_match) const {
+  for (const Candidate& other : others) {
+    const MatchRecord record = compared(other);
+    if (wants_match ? record.differs() : record.matches())
+      return joined({name_of(other), ": ", other.doubt});
+  }
+  return {};
 }
 
 TFPP_INLINE testing::Verdict BlockSearch::reread(const testing::Verdict& passed,

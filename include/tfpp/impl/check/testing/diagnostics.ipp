@@ -51,6 +51,8 @@ TFPP_INLINE Verdict checks_clean(const Subject& subject, const CheckOptions& opt
   if (subject.held() != nullptr && subject.held()->reached().empty())
     return Verdict::cannot_tell(subject.problem());
   const Diagnostics found = detail::check_subject(subject, options);
+  if (found.empty() && subject.directory() != nullptr && subject.directory()->files().empty())
+    return Verdict::cannot_tell(subject.problem());
   if (found.empty() || detail::unchecked_folders(found) != found.size())
     return detail::is_clean(found);
   return Verdict::cannot_tell(

@@ -47,6 +47,12 @@ TFPP_INLINE void Expectation::follow(const detail::Place& from, std::size_t step
     const bool is_missing = below.form() == detail::Found::unset && !below.value();
     if (steps_[step].is_index && !at.has_known_order() && below.value())
       return follow_any_element(at, step, record);
+    // Only the place of a local value has a value of its own.
+    if (step == 0 && steps_.size() > 1 && is_missing && !at.is_in_plan() && at.value() &&
+        at.at(steps_[1]).value() &&
+        record.reading().assumes(detail::Rereading::Slip::likely,
+                                 "a path starts inside a local value; omit its first step"))
+      continue;
     if (is_missing && !steps_[step].is_index) {
       if (const std::string nearby = at.nearest_name(steps_[step].name); !nearby.empty())
         hint = detail::joined({"; did you mean ", nearby, "?"});
@@ -76,6 +82,11 @@ TFPP_INLINE void Expectation::follow_any_element(const detail::Place& set, std::
 TFPP_INLINE std::string Expectation::misfit(detail::Shape block) const {
   for (const detail::PathStep& step : steps_) block = block.at(step);
   return matcher_.misfit(block);
+}
+
+TFPP_INLINE bool Expectation::contradicts(const Expectation& other) const {
+  return path_ == other.path_ && matcher_.is_one_value() && other.matcher_.is_one_value() &&
+         matcher_.description() != other.matcher_.description();
 }
 
 }  // namespace testing

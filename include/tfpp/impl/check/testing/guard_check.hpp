@@ -69,7 +69,7 @@ struct GuardCheck {
     for (const NameIndex* index : present) {
       if (type == "*" && index->types().contains(name))
         return doubt("*." + name, "that is a type, not a name", name);
-      if (index->types().contains(type)) return doubt_about_name(present, presumes_object);
+      if (index->types().contains(plain_type())) return doubt_about_name(present, presumes_object);
       types.insert(types.end(), index->types().begin(), index->types().end());
     }
     if (std::ranges::any_of(types, [&](std::string_view one) { return matches_glob(type, one); }) ||
@@ -82,11 +82,20 @@ struct GuardCheck {
           is_plural_of(std::string_view(type).substr(skips_star ? 1 : 0), other))
         return doubt(type, "the type looks misspelled", other);
     }
+    // A name may also be that of a provider or of its type, as in `random_suffix`.
+    const std::string provider = type.substr(0, type.find('_')) + '_';
+    const bool may_be_name = presumes_object && !type.starts_with('*') && name == "*" &&
+                             std::ranges::none_of(types, [&](std::string_view one) {
+                               return one.starts_with(provider);
+                             });
     for (const NameIndex* index : present) {
-      for (const NameIndex::Entry* entry : index->resembling({}, type)) {
-        if (entry->second == type && type.find('_') == std::string::npos)
-          return doubt(type, "that is a name, not a type", joined({entry->first, ".", type}));
-      }
+      const NameIndex::Entry* named =
+          may_be_name && has_wildcards(type) ? index->named_like(type) : nullptr;
+      for (const NameIndex::Entry* entry : index->resembling({}, type))
+        if (entry->second == type && (may_be_name || type.find('_') == std::string::npos))
+          named = entry;
+      if (named != nullptr)
+        return doubt(type, "that is a name, not a type", joined({named->first, ".", type}));
     }
     return doubt_about_type(types, presumes_object);
   }
@@ -94,18 +103,20 @@ struct GuardCheck {
   /// Returns a doubt if `name` is not among `present`, but a name is that it may mean.
   [[nodiscard]] std::string doubt_about_name(const std::vector<const NameIndex*>& present,
                                              bool presumes_object) const {
+    const std::string_view plain = plain_type();
     if (has_wildcards(name) || (schemas == nullptr && !presumes_object) ||
-        std::ranges::any_of(present, [&](const NameIndex* one) { return one->has(type, name); }))
+        std::ranges::any_of(present, [&](const NameIndex* one) { return one->has(plain, name); }))
       return {};
     for (const NameIndex* index : present) {
-      for (const NameIndex::Entry* entry : index->resembling(type, name)) {
+      for (const NameIndex::Entry* entry : index->resembling(plain, name)) {
         const std::string& other = entry->second;
         // Short names are often acronyms, but hardly differ by a dropped letter.
         const bool is_near = other.ends_with("_" + name) ||
                              (name.size() != other.size() && is_slip_in_word(name, other, 3));
-        if (entry->first == type && (is_slip_of(name, other) || (presumes_object && is_near)))
+        if (entry->first == plain && (is_slip_of(name, other) || (presumes_object && is_near)))
           return doubt(joined({type, ".", name}), "the name looks mistaken",
-                       joined({type, ".", other}));
+                       joined({type, ".", other}), false) +
+                 way_out(joined({type, ".*", name}));
       }
     }
     return {};
@@ -116,6 +127,11 @@ struct GuardCheck {
 
   static bool has_wildcards(std::string_view pattern) noexcept {
     return pattern.find_first_of("*?") != std::string_view::npos;
+  }
+
+  /// A star in front vouches only for the spelling of the type.
+  [[nodiscard]] std::string_view plain_type() const noexcept {
+    return std::string_view(type).substr(type.starts_with('*') ? 1 : 0);
   }
 
   static bool can_be_type(std::string_view pattern) noexcept {
@@ -153,7 +169,7 @@ struct GuardCheck {
                                              bool presumes_object) const {
     const bool has_star = type.starts_with('*');
     const bool is_vouched_for = has_star && (schemas == nullptr || !presumes_object);
-    const std::string_view plain = std::string_view(type).substr(has_star ? 1 : 0);
+    const std::string_view plain = plain_type();
     const std::string_view provider = plain.substr(0, plain.find('_'));
     const std::string no_such = joined({"the schemas have no such ", row_of(*kind).noun});
     for (const std::string_view other : present) {
@@ -198,10 +214,11 @@ struct GuardCheck {
     return text::printable(
                joined({"cannot tell whether \"", given, "\" is absent, because ", cause,
                        meant.empty() ? "" : "; did you mean ", meant, meant.empty() ? "" : "?"})) +
-           (given.starts_with('*') || !may_be_right
-                ? ""
-                : joined({"\n  if it is right, put a * before it: \"*", text::printable(given),
-                          "\""}));
+           (given.starts_with('*') || !may_be_right ? "" : way_out(joined({"*", given})));
+  }
+
+  static std::string way_out(std::string_view pattern) {
+    return joined({"\n  if it is right, put a * before it: \"", text::printable(pattern), "\""});
   }
 };
 

@@ -34,6 +34,7 @@ class ListRule final : public MatcherRule {
   void match(const Place& place, MatchRecord& record) const override {
     if (place.form() == Found::unset) return match_unset(place, record);
     const std::vector<Place> found = place.elements();
+    if (is_taken_for_any(found, record)) return;
     const bool is_shorter =
         kind_ == Kind::equal && !expected_.empty() && expected_.size() < found.size();
     if (kind_ == Kind::any_order ||
@@ -75,6 +76,19 @@ class ListRule final : public MatcherRule {
     // Providers supply single blocks of defaults, but do not invent rules or disks.
     if (has_no_blocks && place.is_repeatable()) return record.fail(description(), place.text());
     record.reject(description(), place);
+  }
+
+  /// Returns whether this reading takes `contains(a, b)` to ask for either, and one is there.
+  [[nodiscard]] bool is_taken_for_any(const std::vector<Place>& found,
+                                      const MatchRecord& record) const {
+    if (kind_ != Kind::any_order || expected_.size() < 2 ||
+        !record.reading().assumes(Rereading::Slip::possible,
+                                  "contains needs all its elements; did you mean one_of in it?"))
+      return false;
+    return std::ranges::any_of(expected_, [&](const testing::Matcher& expected) {
+      return std::ranges::any_of(
+          found, [&](const Place& one) { return attempted(expected, one, record).matches(); });
+    });
   }
 
   void match_exactly(const std::vector<Place>& found, MatchRecord& record) const {

@@ -22,10 +22,14 @@ class PresenceRule final : public MatcherRule {
 
   [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
   void match(const Place& place, MatchRecord& record) const override {
-    const std::optional<bool> is_set = place.is_set();
+    std::optional<bool> is_set = place.is_set();
+    if (is_set == true && is_off(place) &&
+        record.reading().assumes(Rereading::Slip::possible,
+                                 "false and null count as set; did you mean to test the value?"))
+      is_set = false;
     if (is_set == expects_value_) return;
     if (!is_set && !place.value()) return record.doubt(description(), place.text());
-    if (!is_set) return record.doubt(description(), place, "it may turn out not to be set");
+    if (!is_set) return record.doubt(description(), place, why_unsure(place));
     record.fail(description(),
                 place.text() + (expects_value_ && place.value() ? " (it is not set)" : ""));
   }
@@ -34,6 +38,16 @@ class PresenceRule final : public MatcherRule {
   }
 
  private:
+  static bool is_off(const Place& place) {
+    return place.form() == Found::null ||
+           (place.form() == Found::boolean && !place.primitive().as_bool());
+  }
+  static std::string_view why_unsure(const Place& place) {
+    if (place.form() == Found::unset) return place.doubt();
+    return is_off(place) ? "that may be a default; compare it with true or false"
+                         : "it may turn out not to be set";
+  }
+
   bool expects_value_;
 };
 

@@ -10,6 +10,22 @@
 
 namespace tfpp {
 inline namespace v1 {
+namespace detail {
+
+/// Returns whether `reading` takes a matcher to be meant for the default of an unset argument too.
+inline bool is_taken_for_default(const testing::Matcher& matcher, const Place& place,
+                                 Rereading& reading) {
+  if (place.blank() == Place::Blank::nothing) return false;
+  if (matcher.wanted() == Wanted::number && !matcher.is_one_value())
+    return reading.assumes(Rereading::Slip::possible,
+                           "what is not set is no number; did you mean not_ with the opposite?");
+  return matcher.wanted() == Wanted::boolean && matcher.description() == "false" &&
+         reading.assumes(Rereading::Slip::possible,
+                         "what is not set does not equal false; did you mean not_(true)?");
+}
+
+}  // namespace detail
+
 namespace testing {
 
 TFPP_INLINE Matcher Matcher::invalid(std::string error) {
@@ -41,11 +57,7 @@ TFPP_INLINE void Matcher::match(const detail::Place& place, detail::MatchRecord&
           usual.form() != detail::Found::unset &&
           detail::attempted(*this, usual, record).matches()) {
         own.doubt(description(), place, "that is Terraform's default; use not_ with the opposite");
-      } else if (wanted() != detail::Wanted::boolean ||
-                 place.blank() == detail::Place::Blank::nothing || description() != "false" ||
-                 !record.reading().assumes(
-                     detail::Rereading::Slip::possible,
-                     "what is not set does not equal false; did you mean not_(true)?")) {
+      } else if (!detail::is_taken_for_default(*this, place, record.reading())) {
         own.reject(description(), place);
       }
       break;

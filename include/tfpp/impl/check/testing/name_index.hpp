@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/glob.hpp>
+
 #include <cstddef>
 #include <functional>
 #include <map>
@@ -51,6 +53,13 @@ class NameIndex {
         out.insert(out.end(), found->second.begin(), found->second.end());
     }
     return out;
+  }
+
+  /// Returns an entry whose name matches a pattern, or null. Linear.
+  [[nodiscard]] const Entry* named_like(std::string_view pattern) const {
+    for (const Entry& entry : entries_)
+      if (matches_glob(pattern, entry.second)) return &entry;
+    return nullptr;
   }
 
  private:

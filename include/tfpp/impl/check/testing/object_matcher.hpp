@@ -104,6 +104,12 @@ class ObjectRule final : public MatcherRule {
     const auto accepts_nothing = [&](const Member& member) {
       return attempted(member.matcher, Place(), record).matches();
     };
+    for (const Member& member : members_) {
+      const Place usual = place.at({.name = member.name}).by_default();
+      if (usual.form() != Found::unset && attempted(member.matcher, usual, record).matches())
+        return record.doubt(description(), place,
+                            "that is Terraform's default; use not_ with the opposite");
+    }
     if (members_.empty() || place.item().is_block() ||
         !std::ranges::all_of(members_, accepts_nothing))
       return record.reject(description(), place);

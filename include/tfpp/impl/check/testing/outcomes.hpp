@@ -58,7 +58,8 @@ constexpr std::string_view remedy_for(Wanted wanted, Found form) noexcept {
     case Found::object:
       return "an object; name a member in the path, or use superset";
     case Found::text:
-      if (wanted == Wanted::list) return "a string; use substring, or is_or_contains";
+      if (wanted == Wanted::list)
+        return "a string; use substring for a part of it, or is_or_contains for the whole";
       return wanted == Wanted::object ? "a string; use json_text to test JSON in it"
                                       : "a string; compare it with a string";
     case Found::number:

@@ -175,6 +175,8 @@ class Place {
   bool is_element_ = false;
   bool follows_generator_ = false;
   bool counts_as_unset_ = false;
+  /// Whether a plan shows null here even if the argument is set.
+  bool is_write_only_ = false;
 
   // Parts inherit these.
 

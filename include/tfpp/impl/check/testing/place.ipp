@@ -91,7 +91,8 @@ TFPP_INLINE bool Place::is_marked(std::vector<ValueRef> PlanMarks::*list) const 
 TFPP_INLINE void Place::hold(ValueRef value, grammar::Reading reading) {
   value_ = value;
   reading_ = reading;
-  is_sensitive_ = is_sensitive_ || is_marked(&PlanMarks::sensitive);
+  is_sensitive_ = is_sensitive_ || is_marked(&PlanMarks::sensitive) ||
+                  (!is_in_plan() && item_.is_sensitive() && !is_expression());
   is_not_computed_ = is_not_computed_ || is_marked(&PlanMarks::not_computed);
   may_be_blocks_ = may_be_blocks_ && !is_marked(&PlanMarks::plain);
   const ValueReader read = reader();
@@ -205,6 +206,7 @@ TFPP_INLINE Found Place::form(Wanted wanted) const {
 }
 
 TFPP_INLINE std::optional<bool> Place::is_set() const {
+  if (is_write_only_) return std::nullopt;
   if (form_ == Found::unset || counts_as_unset_) return false;
   if (form_ == Found::unknown && !value_) return std::nullopt;
   if (is_marked(&PlanMarks::unsure) && !item_.is_required()) return std::nullopt;
@@ -353,6 +355,10 @@ TFPP_INLINE Place Place::in_object(std::string_view name) const {
   }
   if (found) {
     out.hold_member(found, member_reading(reading_, name));
+    // Without a schema, only the name shows it.
+    out.is_write_only_ =
+        is_in_plan() && out.form_ == Found::unset && !out.item_ && name.ends_with("_wo");
+    if (out.is_write_only_) out.doubt_ = "it is write-only, so no plan has it; test the document";
   } else if (has_computed_key) {
     return unknown("nothing (a key is an expression)");
   } else {
@@ -438,7 +444,14 @@ TFPP_INLINE bool Place::is_declared_sensitive(const BlockView& block) {
 }
 
 TFPP_INLINE bool Place::has_sensitive_part() const {
-  if (is_sensitive_ || marks_ == nullptr || !value_) return is_sensitive_;
+  if (is_sensitive_) return true;
+  if (!is_in_plan()) {
+    if (Shape::body_of(type_).kind() != SchemaType::Kind::object) return false;
+    const auto has_one = [](const Place& part) { return part.has_sensitive_part(); };
+    return form_ == Found::list ? std::ranges::any_of(elements(), has_one)
+                                : std::ranges::any_of(members(), has_one, &Member::place);
+  }
+  if (!value_) return false;
   const auto next = std::lower_bound(marks_->sensitive.begin(), marks_->sensitive.end(), value_);
   return next != marks_->sensitive.end() && value_.contains(*next);
 }
@@ -465,7 +478,7 @@ TFPP_INLINE std::string Place::text() const {
 TFPP_INLINE std::string Place::text_of_parts() const {
   constexpr std::size_t enough = 200;
   std::string out;
-  if (value_.is_list()) {
+  if (form_ == Found::list) {
     for (const Place& one : elements())
       if (out.size() <= enough) out.append(out.empty() ? "" : ",").append(one.text());
     return joined({"[", out, "]"});

@@ -40,6 +40,11 @@ class SubjectSearch {
     testing::Verdict verdict = search.judge(quantifier, count, check_);
     if (!verdict) return verdict;
     if (search.candidates().empty()) {
+      if (selector_.block_type() != "local" && find_top_level(selector_.block_type()) == nullptr) {
+        return testing::Verdict::cannot_tell(text::printable(
+            joined({"cannot tell, because there is no block type \"", selector_.block_type(),
+                    "\"; use resources for a resource type, and a path for a nested block"})));
+      }
       std::vector<const NameIndex*> present;
       present.reserve(indexes_.size());
       for (const auto& index : indexes_) present.push_back(&index->names(selector_.block_type()));

@@ -84,13 +84,14 @@ class SubstringRule final : public MatcherRule {
 class RegexRule final : public MatcherRule {
  public:
   /// @throws std::runtime_error if `pattern` is invalid.
-  explicit RegexRule(std::string pattern) : pattern_(std::move(pattern)), regex_(pattern_) {}
+  explicit RegexRule(std::string pattern)
+      : pattern_(std::move(pattern)), regex_(pattern_, boost::regex::no_mod_m) {}
 
   [[nodiscard]] Wanted wanted() const override { return Wanted::text; }
   void match(const Place& place, MatchRecord& record) const override {
     try {
       if (place.form() == Found::text) {
-        if (!is_in(place.primitive().as_string())) record.fail(description(), place.text());
+        match_text(place, record);
       } else if (place.is_expression() && !place.is_in_plan()) {
         match_expression(place, record);
       } else {
@@ -107,10 +108,26 @@ class RegexRule final : public MatcherRule {
 
  private:
   [[nodiscard]] bool is_in(const std::string& text) const {
-    return boost::regex_search(text, regex_, boost::match_single_line);
+    return boost::regex_search(text, regex_);
   }
   [[nodiscard]] bool has(std::string_view part) const noexcept {
     return pattern_.find(part) != std::string::npos;
+  }
+
+  void match_text(const Place& place, MatchRecord& record) const {
+    const std::string& text = place.primitive().as_string();
+    if (is_in(text)) return;
+    // Perl and Terraform disagree about that.
+    if (text.ends_with('\n') && has("$") && is_in(text.substr(0, text.size() - 1)))
+      return record.doubt(description(), place, R"(it ends in a newline; write \n?$ or \z)");
+    if (text.find('\n') == std::string::npos || !is_in_a_line(text) ||
+        !record.reading().assumes(Rereading::Slip::possible,
+                                  "^ and $ mean the whole text; for lines, start with (?m)"))
+      record.fail(description(), place.text());
+  }
+
+  [[nodiscard]] bool is_in_a_line(const std::string& text) const {
+    return (has("^") || has("$")) && boost::regex_search(text, boost::regex(pattern_));
   }
 
   void match_expression(const Place& place, MatchRecord& record) const {
@@ -136,9 +153,7 @@ class RegexRule final : public MatcherRule {
   [[nodiscard]] bool rules_out_start(const std::string& prefix) const {
     return pattern_.starts_with('^') && !has("|") && !has("(?") && !has("\\b") && !has("\\B") &&
            !prefix.empty() &&
-           !boost::regex_search(
-               prefix, regex_,
-               boost::match_single_line | boost::match_partial | boost::match_continuous);
+           !boost::regex_search(prefix, regex_, boost::match_partial | boost::match_continuous);
   }
 
   /// Splits the pattern at each `.*` that is in no group or class. Those may span an unknown part.
@@ -171,15 +186,17 @@ class RegexRule final : public MatcherRule {
   [[nodiscard]] bool matches_any_result(const OpenText& known) const {
     // These look at text beyond what they match.
     if (has("(?=") || has("(?!") || has("(?<") || has("\\B") || has("\\G")) return false;
+    // A flag that is turned off would not reach the later sections.
+    if (has("(?-")) return false;
     std::size_t piece = 0;
     std::size_t start = 0;
     for (const std::string& section : sections()) {
-      const boost::regex part(section, boost::regex::no_except);
+      const boost::regex part(section, boost::regex::no_except | boost::regex::no_mod_m);
       if (part.status() != 0) return false;
       for (boost::smatch found;; ++piece, start = 0) {
         if (piece == known.pieces.size()) return false;
         const std::string& text = known.pieces[piece];
-        boost::match_flag_type flags = boost::match_single_line;
+        boost::match_flag_type flags = boost::match_default;
         if (piece != 0 || start != 0)
           flags |= boost::match_not_bob | boost::match_not_bol | boost::match_not_bow;
         if (start != 0) flags |= boost::match_prev_avail;

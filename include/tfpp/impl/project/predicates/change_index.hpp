@@ -4,6 +4,7 @@
 #include <tfpp/impl/check/stamp.hpp>
 #include <tfpp/impl/check/testing/name_index.hpp>
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
+#include <tfpp/impl/project/connection_text.hpp>
 #include <tfpp/impl/project/predicates/plan_sources.hpp>
 #include <tfpp/plan/values.hpp>
 
@@ -90,6 +91,13 @@ class ChangeIndex {
     return keyed_.contains({name, is_text});
   }
 
+  /// Returns a key of this resource or module that differs from its own only in case, or nothing.
+  [[nodiscard]] std::string_view key_like(const InstanceAddress::Step& step) const {
+    const auto found = keys_.find(step.name + in_lowercase(step.key));
+    if (found == keys_.end() || by_step_.contains(step.name + step.key)) return {};
+    return found->second == step.key ? std::string_view() : found->second;
+  }
+
   /// Returns whether a resource or module of this name has an instance without a key.
   [[nodiscard]] bool is_single(const std::string& name) const { return single_.contains(name); }
 
@@ -97,10 +105,11 @@ class ChangeIndex {
 
  private:
   static constexpr std::size_t most_compared = 256;
+  static constexpr std::size_t sample_size = 16;
 
   [[nodiscard]] bool is_current(const Plan& plan) const {
     ++uses_;
-    for (std::size_t i = 0; i < size_; i += is_sampled() ? 1 + size_ / most_compared : 1) {
+    for (std::size_t i = 0; i < size_; i += is_sampled() ? size_ / sample_size : 1) {
       if (plan.changes[i].address != addresses_[i].first ||
           plan.changes[i].previous_address != addresses_[i].second)
         return false;
@@ -115,8 +124,11 @@ class ChangeIndex {
 
   void add_keys(const std::optional<InstanceAddress>& address) {
     if (!address) return;
-    for (const InstanceAddress::Step& step : address->steps)
-      if (!step.key.empty()) keyed_.emplace(step.name, step.key.starts_with("[\""));
+    for (const InstanceAddress::Step& step : address->steps) {
+      const bool is_text = step.key.starts_with("[\"");
+      if (!step.key.empty()) keyed_.emplace(step.name, is_text);
+      if (is_text) keys_.emplace(step.name + in_lowercase(step.key), step.key);
+    }
   }
 
   std::optional<InstanceAddress> add_names(std::string_view text) {
@@ -138,6 +150,7 @@ class ChangeIndex {
   std::vector<std::size_t> unreadable_{};
   NameIndex names_{};
   std::set<std::pair<std::string, bool>> keyed_{};
+  std::map<std::string, std::string> keys_{};
   std::set<std::string> single_{};
 };
 

@@ -45,7 +45,7 @@ class ChangeSearch {
     BlockSearch search(description(), expected, std::move(candidates),
                        [this] { return nothing_selected(); });
     search.leave_out(left_out());
-    search.beware_of(std::move(others_));
+    search.beware_of(std::move(others_), std::move(unlikely_));
     search.hide([this](std::string_view text) { return is_secret(text); });
     const GuardCheck check = guard_check();
     testing::Verdict verdict = search.judge(quantifier, count, check);
@@ -60,7 +60,8 @@ class ChangeSearch {
       if (!doubt.empty()) return testing::Verdict::cannot_tell(std::move(doubt));
     }
     if (verdict && quantifier == Quantifier::some) return verdict;
-    return {static_cast<bool>(verdict), verdict.message() + remark_on_mocks() + remark_on_edits()};
+    return {static_cast<bool>(verdict),
+            verdict.message() + remark_on_state() + remark_on_mocks() + remark_on_edits()};
   }
 
  private:
@@ -128,12 +129,15 @@ class ChangeSearch {
       is_in_plan_ = true;
       if (may_have_action(change))
         out.push_back(present(has_action(change) ? "" : "its action is not known"));
+      if (selector_.action == ChangeAction::create && tests_values_ && forbids_ &&
+          !may_have_action(change) && (change.is_import || change.action == ChangeAction::update))
+        unlikely_.push_back(present("it exists already, so creates does not select it"));
       if (change.action != ChangeAction::replace || change.forgets_old || !tests_values_) continue;
       if (selector_.action == ChangeAction::create)
         others_.push_back(present("it is created as a replacement, which only replaces selects"));
-      if (selector_.action == ChangeAction::destroy && forbids_)
-        others_.push_back(present(
-            "it is replaced, and only its old values match; replaces tests the new ones", true));
+      constexpr const char* old = "it is replaced, and only its new values are tested";
+      if (selector_.action == ChangeAction::destroy) others_.push_back(present(old, true));
+      if (selector_.action == ChangeAction::replace) unlikely_.push_back(present(old, true));
     }
   }
 
@@ -162,6 +166,19 @@ class ChangeSearch {
     return {};
   }
 
+  [[nodiscard]] const char* remark_on_state() const {
+    const auto is_offline = [](const auto& one) {
+      const std::vector<ResourceChange>& changes = one.second->changes;
+      return !changes.empty() && changes.front().json["change"][offline_member].exists();
+    };
+    const ChangeAction action = selector_.action;
+    if (action == ChangeAction::create || action == ChangeAction::read ||
+        !std::ranges::all_of(plans_, is_offline))
+      return "";
+    return "\nwarning: an offline plan starts from an empty state, so it only creates; test a real "
+           "plan, or use keeps_addresses";
+  }
+
   [[nodiscard]] std::string remark_on_mocks() const {
     std::vector<std::string> mocked;
     for (const auto& [root, plan] : plans_)
@@ -180,16 +197,17 @@ class ChangeSearch {
   /// An address starts at the root module, unlike the name of a block in a directory.
   [[nodiscard]] std::string doubt_about_modules() const {
     if (is_in_plan_ && !pattern_.has_wildcards()) return {};
-    for (const AddressPattern::Deeper& deeper : pattern_.deeper()) {
-      const AddressPattern wider(deeper.pattern);
+    for (const AddressPattern::Wider& other : pattern_.wider()) {
+      const AddressPattern wider(other.pattern);
       for (std::size_t i = 0; i < plans_.size(); ++i) {
         for (const std::size_t position : indexes_[i]->narrowed(pattern_)) {
           const ResourceChange& change = plans_[i].second->changes[position];
           const bool counts = may_have_action(change) || (!is_in_plan_ && !change.is_data);
           if (!counts || !wider.selects(change.address, {})) continue;
           return joined({"cannot tell, because \"", selector_.pattern, "\" does not select ",
-                         change.address, ", which is inside a module; write \"", deeper.advice,
-                         "\""});
+                         change.address, ", which is ",
+                         change.address.starts_with("module.") ? "inside a" : "in no",
+                         " module; write \"", other.advice, "\""});
         }
       }
     }
@@ -224,19 +242,11 @@ class ChangeSearch {
     for (const auto& index : indexes_) present.push_back(&index->names());
     // Only an object that exists can be changed.
     const bool presumes_object = has_expectations || selector_.action != ChangeAction::create;
-    for (const InstanceAddress::Step& step : pattern_.certain_steps()) {
-      const auto has = [&](bool is_text) {
-        return std::ranges::any_of(
-            indexes_, [&](const auto& one) { return one->has_key(step.name, is_text); });
-      };
-      const bool is_text = step.key.starts_with("[\"");
-      if (!step.key.empty() && !has(is_text) && has(!is_text)) {
-        return joined({"cannot tell, because the keys of ", step.name, " are ",
-                       is_text ? "numbers, as in [0]" : "strings, as in [\"a\"]"});
-      }
-      const auto is_single = [&](const auto& one) { return one->is_single(step.name); };
-      if (!step.key.empty() && !has(is_text) && std::ranges::any_of(indexes_, is_single))
-        return joined({"cannot tell, because ", step.name, " has no keys; omit ", step.key});
+    // A star in front stands for a module path, which does not excuse the rest.
+    const std::string_view given = selector_.pattern;
+    const std::size_t start = given.starts_with("*.") ? 2 : given.starts_with('*') ? 1 : 0;
+    for (const InstanceAddress::Step& step : AddressPattern(given.substr(start)).certain_steps()) {
+      if (std::string doubt = doubt_about_key(step, presumes_object); !doubt.empty()) return doubt;
       if (!step.is_module()) continue;
       GuardCheck call = check;
       call.type = grammar::module_block.name;
@@ -245,6 +255,28 @@ class ChangeSearch {
         return doubt;
     }
     return check.doubt_about_absence(present, presumes_object);
+  }
+
+  [[nodiscard]] std::string doubt_about_key(const InstanceAddress::Step& step,
+                                            bool presumes_object) const {
+    if (step.key.empty()) return {};
+    const auto has = [&](bool is_text) {
+      return std::ranges::any_of(indexes_,
+                                 [&](const auto& one) { return one->has_key(step.name, is_text); });
+    };
+    const bool is_text = step.key.starts_with("[\"");
+    if (!has(is_text) && has(!is_text)) {
+      return joined({"cannot tell, because the keys of ", step.name, " are ",
+                     is_text ? "numbers, as in [0]" : "strings, as in [\"a\"]"});
+    }
+    for (const auto& index : indexes_) {
+      if (!has(is_text) && index->is_single(step.name))
+        return joined({"cannot tell, because ", step.name, " has no keys; omit ", step.key});
+      if (const std::string_view other = index->key_like(step); presumes_object && !other.empty())
+        return text::printable(joined({"cannot tell, because ", step.name, " has no key ", step.key,
+                                       "; did you mean ", other, "?"}));
+    }
+    return {};
   }
 
   /// One name stands for one value, but each root of a project may have its own.
@@ -292,6 +324,7 @@ class ChangeSearch {
   /// The values that the candidates refer to.
   std::deque<ChangedObject> objects_{};
   std::vector<Candidate> others_{};
+  std::vector<Candidate> unlikely_{};
   std::vector<PlanSecrets> secrets_{};
   bool tests_values_ = false;
   bool forbids_ = false;

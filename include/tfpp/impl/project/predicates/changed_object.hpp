@@ -119,8 +119,12 @@ class ChangedObject {
       : value_({{"value", WithUnknowns{view(output.after), view(output.after_unknown)}},
                 {"sensitive", output.sensitive}}) {
     read_causes(details);
-    if (output.sensitive)
-      marks_.sensitive.push_back(ValueReader(value_.node(), {})["value"].node());
+    const ValueReader both(value_.node(), {});
+    if (output.sensitive) {
+      marks_.sensitive.push_back(both["value"].node());
+    } else {
+      marks_.unsure.push_back(both["sensitive"].node());
+    }
   }
   ChangedObject(const ChangedObject&) = delete;
   ChangedObject& operator=(const ChangedObject&) = delete;

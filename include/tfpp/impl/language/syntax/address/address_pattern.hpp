@@ -66,7 +66,8 @@ class AddressPattern {
     return std::ranges::any_of(parts_, [](const Part& part) {
       if (part.name.empty()) return true;
       if (part.key.empty() || has_wildcards(part.key)) return false;
-      return !InstanceAddress::parse("a.b" + unescaped(part.key));
+      return part.key.find_first_of("\"0123456789") != part.key.find_first_not_of("[ ") ||
+             !InstanceAddress::parse("a.b" + unescaped(part.key));
     });
   }
 
@@ -125,15 +126,17 @@ class AddressPattern {
     return false;
   }
 
-  /// A pattern for what this one would select further down in modules, and how users write it.
-  struct Deeper {
+  /// A pattern for what this one would select at another depth of modules, and how users write it.
+  struct Wider {
     std::string pattern{};
     std::string advice{};
   };
-  [[nodiscard]] std::vector<Deeper> deeper() const {
-    std::vector<Deeper> out;
+  [[nodiscard]] std::vector<Wider> wider() const {
+    std::vector<Wider> out;
     if (parts_.size() == 1) return out;
     if (!given_.starts_with('*')) out.push_back({"*." + completed(), "*" + completed()});
+    if (given_.starts_with("*.") && object_at_ == 1)
+      out.push_back({completed().substr(2), "*" + completed().substr(2)});
     if (object_at_ != 0 && object_at_ != parts_.size() &&
         !parts_[object_at_].name.starts_with('*')) {
       const std::string modules = text_of(0, object_at_);
