@@ -203,6 +203,8 @@ class Trial {
 
   void judge_moves() {
     if (!real_.ok) return;
+    // The search refuses a variable file with a reference, even if a later file replaces the value.
+    if (summaries_of(own_.deletion.diagnostics) == Names{"Variables not allowed"}) return;
     Names lost = lost_in(own_.deletion);
     Names planned = instances_in(real_);
     if (tree_.needs == Knowledge::attributes) {

@@ -109,6 +109,43 @@ BOOST_AUTO_TEST_CASE(a_mocked_module_keeps_its_types_and_may_have_more_outputs) 
   BOOST_TEST(output_is(plan, "b", "abc"));
 }
 
+BOOST_AUTO_TEST_CASE(a_provider_block_that_the_test_replaces_is_not_evaluated) {
+  const std::string root =
+      "variable v { default = {} }\nprovider a { key = var.v.none }\nresource a_vm v {}";
+  const auto with = [&](const std::string& test) {
+    return plan_of(root, {.mocks = mocks_in(test)}).ok;
+  };
+  BOOST_TEST(!with(""));
+  BOOST_TEST(with("mock_provider a {}"));
+  BOOST_TEST(with("provider a {}"));
+}
+
+BOOST_AUTO_TEST_CASE(a_mock_provider_imports_only_what_is_overridden) {
+  const std::string root = "resource a_vm v {}\nimport {\nto = a_vm.v\nid = \"i\"\n}";
+  BOOST_TEST(!tested("mock_provider a {}", root).ok);
+  BOOST_TEST(tested("mock_provider a {}\noverride_resource { target = a_vm.v }", root).ok);
+}
+
+BOOST_AUTO_TEST_CASE(a_run_that_plans_something_else_gets_a_warning) {
+  for (const std::string choice :
+       {"module { source = \"./m\" }", "plan_options { target = [a.b] }"})
+    BOOST_TEST(says(tested("run r {\n" + choice + "\n}").diagnostics.text(), {"warning", "run"}));
+}
+
+BOOST_AUTO_TEST_CASE(opentofu_refuses_what_terraform_ignores) {
+  const auto with = [](const std::string& test) {
+    return plan_of_files(
+               {{"main.tf", "module m {\nsource = \"./m\"\ncount = 1\n}"}, {"m/main.tf", zones}},
+               {.schemas = tfpp_test::plan_schemas(),
+                .target = target(opentofu, "1.11"),
+                .mocks = mocks_in(test)})
+        .ok;
+  };
+  BOOST_TEST(with(with_values("names = []", "module.m.data.a_zones.z")));
+  BOOST_TEST(!with(with_values("none = 1", "module.m.data.a_zones.z")));
+  BOOST_TEST(!with(with_values("names = []", "module.m[0].data.a_zones.z")));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace plan_overrides_tests

@@ -34,8 +34,9 @@ std::string verdict_on(const std::string& text, const Mocks& mocks = {},
 BOOST_AUTO_TEST_SUITE(plan_verdicts)
 
 BOOST_AUTO_TEST_CASE(a_mistake_in_dynamic_content_counts_once_it_is_generated) {
-  for (const std::string mistake : {"each.value", "count.index", "var.none", "local.none",
-                                    "a_vm.none.id", "module.none.o", "[][0]", "none"}) {
+  for (const std::string mistake :
+       {"each.value", "count.index", "var.none", "local.none", "a_vm.none.id", "module.none.o",
+        "[][0]", "none", "self.id", "path.none", "terraform.none", "template.x"}) {
     const auto text = [&](const std::string& disks) {
       return "variable d { default = " + disks +
              " }\nresource a_vm v {\ndynamic disk {\nfor_each = var.d\ncontent { size = " +
@@ -190,6 +191,103 @@ BOOST_AUTO_TEST_CASE(a_link_is_resolved_before_the_source_of_a_module) {
   BOOST_TEST(output_is(plan_offline(load_directory(folder.path() / "env")), "o", "../lib/net"));
 }
 #endif
+
+BOOST_AUTO_TEST_CASE(a_broken_test_file_neither_fails_a_plan_nor_hides_an_error) {
+  const auto with = [](const std::string& module) {
+    return plan_of_files({{"main.tf", module}, {"a.tftest.hcl", "run {"}}).ok;
+  };
+  BOOST_TEST(with("resource terraform_data a {}"));
+  BOOST_TEST(!with("resource terraform_data a { none = 1 }"));
+  BOOST_TEST(!with("resource terraform_data a { depends_on = [terraform_data.none] }"));
+}
+
+BOOST_AUTO_TEST_CASE(a_new_id_is_unknown_through_any_function) {
+  for (const std::string key : {R"(format("%s", a_vm.v.id))", R"(coalesce(a_vm.v.id, "x"))"})
+    BOOST_TEST(verdict_on("resource a_vm v {}\nresource a_vm w { for_each = toset([" + key +
+                          "]) }") == "Invalid for_each argument");
+}
+
+BOOST_AUTO_TEST_CASE(a_required_argument_is_not_null_even_without_instances) {
+  const auto with = [](const std::string& backend) {
+    return plan_of(
+               "variable v { default = null }\nlocals { l = null }\n"
+               "data terraform_remote_state s {\ncount = 0\nbackend = " +
+               backend + "\n}")
+        .ok;
+  };
+  BOOST_TEST(!with("local.l"));
+  BOOST_TEST(with("var.v"));
+}
+
+BOOST_AUTO_TEST_CASE(an_import_without_elements_needs_a_resource_but_no_id) {
+  const auto with = [](const std::string& arguments) {
+    return plan_of("resource terraform_data a {}\nimport {\nfor_each = []\n" + arguments + "\n}")
+        .ok;
+  };
+  BOOST_TEST(with("to = terraform_data.a\nid = var.none"));
+  BOOST_TEST(!with("to = terraform_data.none[each.key]\nid = \"i\""));
+}
+
+BOOST_AUTO_TEST_CASE(opentofu_refuses_missing_triggers_and_more_imports) {
+  const auto with = [](const std::string& text) {
+    return plan_of("resource terraform_data a { count = 1 }\n" + text,
+                   {.target = target(opentofu, "1.11")})
+        .ok;
+  };
+  const std::string trigger = "resource terraform_data b {\nlifecycle { replace_triggered_by = [";
+  BOOST_TEST(with(trigger + "terraform_data.a[0]] }\n}"));
+  BOOST_TEST(!with(trigger + "terraform_data.a[1]] }\n}"));
+  const std::string import = "import {\nto = terraform_data.a[0]\n";
+  BOOST_TEST(with(import + "id = \"i\"\n}"));
+  BOOST_TEST(!with(import + "id = sensitive(\"i\")\n}"));
+  BOOST_TEST(!with(import + "for_each = [\"i\", \"j\"]\nid = each.value\n}"));
+}
+
+BOOST_AUTO_TEST_CASE(a_file_that_depends_on_the_machine_gets_a_warning) {
+  const Plan plan = plan_of_files({{"main.tf", R"(locals { l = file("~/none") })"}});
+  BOOST_TEST(says(plan.diagnostics.text(), {"warning: Value is not computed"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_module_waits_for_all_that_its_dependencies_depend_on) {
+  const auto with = [](const std::string& count) {
+    return plan_of_files(
+               {{"main.tf", "resource a_vm v { size = 0 }\nresource a_vm off { count = " + count +
+                                " }\nmodule m {\nsource = \"./m\"\ndepends_on = [a_vm.off]\n}"},
+                {"m/main.tf",
+                 "data a_zones z {}\nresource a_vm w { count = length(data.a_zones.z.names) }"}},
+               {.schemas = tfpp_test::plan_schemas(),
+                .mocks = Mocks().data("a_zones", {{"names", List{"a"}}})})
+        .ok;
+  };
+  BOOST_TEST(with("0"));
+  BOOST_TEST(!with("a_vm.v.size"));
+}
+
+BOOST_AUTO_TEST_CASE(a_cycle_of_moves_counts_even_next_to_a_dormant_mistake) {
+  const auto moved = [](const std::string& from, const std::string& to) {
+    return "moved {\nfrom = t_a." + from + "\nto = t_a." + to + "\n}\n";
+  };
+  const auto with = [](const std::string& moves) {
+    return plan_of_files(
+               {{"main.tf", "module m {\nsource = \"./m\"\ncount = 0\n}"}, {"m/main.tf", moves}})
+        .ok;
+  };
+  BOOST_TEST(with(moved("a", "b") + moved("c", "b")));
+  BOOST_TEST(!with(moved("a", "b") + moved("b", "c") + moved("c", "b")));
+}
+
+BOOST_AUTO_TEST_CASE(check_finds_an_import_into_an_instance_that_never_exists) {
+  const auto has_error = [](const std::string& count, const std::string& import) {
+    return check(load("variable n { default = 1 }\nresource terraform_data a { count = " + count +
+                          " }\nimport {\nid = \"i\"\n" + import + "\n}",
+                      {.name = "main.tf"}))
+        .has_errors();
+  };
+  BOOST_TEST(!has_error("1", "to = terraform_data.a[0]"));
+  BOOST_TEST(has_error("1", "to = terraform_data.a[1]"));
+  BOOST_TEST(has_error("1", "for_each = [1, 2]\nto = terraform_data.a[each.key]"));
+  BOOST_TEST(!has_error("var.n", "to = terraform_data.a[1]"));
+}
 
 BOOST_AUTO_TEST_SUITE_END()
 

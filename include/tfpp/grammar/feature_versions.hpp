@@ -70,6 +70,8 @@ inline constexpr Since required_version_ignored_since{never, {1, 12}};
 /// An `import` block in a child module is not an error. It has no effect before
 /// `nested_imports_since`.
 inline constexpr Since tolerated_nested_imports_since{{1, 15}, never};
+/// The attributes that `replace_triggered_by` names are not compared with the schema.
+inline constexpr Since unchecked_triggers_since{{1, 15}, never};
 /// Child modules may contain `import` blocks.
 inline constexpr Since nested_imports_since{{1, 16}, never};
 

@@ -43,6 +43,10 @@ struct TestSettings {
   std::vector<Entry> variables{};
   /// The members of a run's `providers`.
   std::vector<Entry> providers{};
+  /// The file's provider configurations. The value says whether it is a mock.
+  std::vector<Entry> configurations{};
+  /// The `source` of a run's module, and its `plan_options` that select objects.
+  std::vector<Entry> choices{};
 };
 
 }  // namespace detail

@@ -88,7 +88,7 @@ BOOST_AUTO_TEST_CASE(an_import_address_with_computed_keys_must_name_a_resource) 
 
 BOOST_AUTO_TEST_CASE(an_import_into_a_repeated_resource_must_name_an_instance) {
   BOOST_TEST(broken_rules(imported("terraform_data.a[0]", R"("count": 1)")) == "");
-  BOOST_TEST(broken_rules(imported(R"(terraform_data.a[\"k\"])", R"("for_each": {})")) == "");
+  BOOST_TEST(broken_rules(imported(R"(terraform_data.a[\"k\"])", R"("for_each": {"k": 1})")) == "");
   BOOST_TEST(broken_rules(imported("terraform_data.a", R"("count": 1)")) == "import-instance");
   BOOST_TEST(broken_rules(imported("terraform_data.a", R"("for_each": {})")) == "import-instance");
   BOOST_TEST(broken_rules(imported("terraform_data.a[0]")) == "import-instance");

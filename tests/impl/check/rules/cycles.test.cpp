@@ -5,6 +5,7 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <string>
 #include <vector>
@@ -164,6 +165,34 @@ BOOST_AUTO_TEST_CASE(follows_dependencies_from_the_outputs_of_a_child_module_to_
   BOOST_TEST(feeding("used").at(0) ==
              "main.tf.json:1 Cycle: module.m.var.used (expand), module.m.output.o (expand), "
              "module.m.local.l (expand)");
+}
+
+BOOST_AUTO_TEST_CASE(a_provider_must_not_depend_on_a_module_that_uses_it) {
+  const auto has_cycle = [](const std::string& setting, const std::string& call) {
+    const Diagnostics found = tfpp_test::check_folder_fully(
+        {{"main.tf", "provider p { x = " + setting + " }\nprovider p { alias = \"other\" }\n" +
+                         "module a {\nsource = \"./a\"\n" + call + "\n}"},
+         {"a/main.tf",
+          "module b { source = \"../b\" }\noutput o { value = module.b.o }\n"
+          "output plain { value = 1 }"},
+         {"b/main.tf", "resource p_r r {}\noutput o { value = p_r.r.id }"}});
+    return std::ranges::any_of(found,
+                               [](const Diagnostic& one) { return one.violates(rules::cycle); });
+  };
+  BOOST_TEST(has_cycle("module.a.o", ""));
+  BOOST_TEST(!has_cycle("module.a.plain", ""));
+  BOOST_TEST(!has_cycle("module.a.o", "providers = { p = p.other }"));
+}
+
+BOOST_AUTO_TEST_CASE(a_repeated_call_must_not_lead_to_a_provider_configuration) {
+  const auto with = [](const std::string& argument) {
+    return tfpp_test::check_folder_fully(
+        {{"main.tf", "module a {\nsource = \"./a\"\n" + argument + "\n}"},
+         {"a/main.tf", "module b { source = \"../b\" }"},
+         {"b/main.tf", "provider p { x = 1 }\nresource p_r r {}"}});
+  };
+  BOOST_TEST(!with("").has_errors());
+  BOOST_TEST(with("count = 1").has_errors());
 }
 
 BOOST_AUTO_TEST_SUITE_END()

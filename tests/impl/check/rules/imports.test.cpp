@@ -38,7 +38,8 @@ BOOST_AUTO_TEST_CASE(evaluates_the_id_for_each_element) {
   BOOST_TEST(repeated(R"({"k": "x"})", named) == "");
   BOOST_TEST(repeated(R"({"k": {}})", named) == "value-type");
   BOOST_TEST(repeated(R"({"k": null})", named) == "invalid-import-id");
-  BOOST_TEST(repeated(R"({"k": "x", "l": ""})", named) == "invalid-import-id");
+  BOOST_TEST(repeated(R"({"k": "x", "l": ""})", R"("for_each": {"k": 1, "l": 2})") ==
+             "invalid-import-id");
   // Without elements nothing is evaluated.
   const std::string empty_id = R"("to": "terraform_data.a[each.key]", "id": "", "for_each": )";
   BOOST_TEST(rules_of(empty_id + "{}", named) == "");

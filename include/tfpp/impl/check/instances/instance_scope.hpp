@@ -167,7 +167,8 @@ class InstanceScope : public ForwardingScope {
       const std::optional<Traced> one = attribute(tree, block, i, name);
       if (!one) return EvaluatedValue::object({});
       all.causes.add(one->causes);
-      return name.empty() ? one->value : EvaluatedValue::object({{name, one->value}});
+      if (name.empty()) return one->value;
+      return EvaluatedValue::object({{name, one->value}});
     });
     if (!all.value.is_known()) return {all.value, {Causes::other | Causes::offline}};
     const std::optional<EvaluatedType> type = declared_type(tree, block, name);

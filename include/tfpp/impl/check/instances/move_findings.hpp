@@ -4,6 +4,7 @@
 #include <tfpp/impl/check/instances/instance_tree.hpp>
 #include <tfpp/impl/check/instances/move_graph.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <map>
 #include <set>
@@ -51,7 +52,9 @@ class MoveFindings {
   }
 
   /// Returns the faults that involve a block at most `depth` calls below the root.
-  [[nodiscard]] std::vector<CheckProblem> problems(std::size_t depth) const {
+  /// @param may_not_exist whether the top module may have no instance, which excuses all but cycles
+  [[nodiscard]] std::vector<CheckProblem> problems(std::size_t depth,
+                                                   bool may_not_exist = false) const {
     const MoveGraph graph(declared_, statements_);
     std::vector<CheckProblem> out;
     for (std::size_t i = 0; i < statements_.size(); ++i) {
@@ -74,7 +77,8 @@ class MoveFindings {
         add_conflict(out, i, other, fault == MoveGraph::Fault::ambiguous);
     }
     // Terraform looks for cycles only if there are no other errors.
-    if (out.empty()) add_cycles(out, graph, depth);
+    if (may_not_exist || std::ranges::count(out, Severity::error, &CheckProblem::severity) == 0)
+      add_cycles(out, graph, depth);
     return out;
   }
 

@@ -17,8 +17,7 @@ class TriggerFindings {
  public:
   /// @param resource a merged block
   static void report(InstanceTree& tree, ModuleInstance& module, const BlockView& resource) {
-    if (&resource.row() != &grammar::resource_block || module.facts.module.is_for_opentofu())
-      return;
+    if (&resource.row() != &grammar::resource_block) return;
     for (const ValueReader element :
          resource.block(grammar::resource_lifecycle_block.name).get("replace_triggered_by")) {
       const BlockInstances& own = tree.instances(module, resource);
@@ -30,15 +29,13 @@ class TriggerFindings {
 
  private:
   using Kind = InstanceList::Kind;
-  static constexpr std::string_view invalid = "Invalid replace_triggered_by expression";
 
   TriggerFindings(InstanceTree& tree, const BlockInstances& own, const ValueReader& element)
       : tree_(tree), own_(own), element_(element) {}
 
   void check(const SyntaxNode& reference) {
     if (reference.kind() != SyntaxKind::reference)
-      return fail(
-          invalid,
+      return fail_form(
           "Each element must be a plain reference to a resource, such as aws_instance.web.");
     const ReferenceSteps steps(reference);
     const auto [resource, key] = ReferencedBlock::of(own_.module.facts.module, steps);
@@ -65,8 +62,8 @@ class TriggerFindings {
     const SyntaxNode key = step.kind() == SyntaxKind::index ? *step.begin() : step;
     const ReferenceSteps steps(key);
     if (key.kind() != SyntaxKind::reference || !is_instance_key(steps[0], steps[1]))
-      return fail(invalid, joined({"The index of ", address,
-                                   " must be a number, a string, count.index or each.key."}));
+      return fail_form(joined(
+          {"The index of ", address, " must be a number, a string, count.index or each.key."}));
     const bool is_index = steps.starts_with(AddressKind::count);
     if (own_.list.kind != (is_index ? Kind::by_count : Kind::by_for_each)) {
       return fail(is_index ? "Reference to \"count\" in non-counted context"
@@ -77,6 +74,12 @@ class TriggerFindings {
     }
     for (const Instance& one : own_.list.all)
       if (all.lacks(one.index)) return fail_missing(address + one.key);
+  }
+
+  /// OpenTofu allows more kinds of expressions.
+  void fail_form(std::string_view detail) {
+    if (!own_.module.facts.module.is_for_opentofu())
+      fail("Invalid replace_triggered_by expression", detail);
   }
 
   void fail_missing(const std::string& address) {

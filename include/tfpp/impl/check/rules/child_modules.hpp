@@ -38,6 +38,7 @@ class ChildModuleCheck : public RuleCheck {
         is_root_(context.is_root),
         overrides_(context.overrides),
         children_(context.children),
+        folders_(context.folders),
         providers_(context.module) {}
 
   /// Reports the sources that lead nowhere. `ModuleSourceCheck` covers the form of those that are
@@ -90,9 +91,27 @@ class ChildModuleCheck : public RuleCheck {
       const std::size_t before = problems_.list().size();
       check_arguments(call);
       PassedProviderCheck(module_, providers_, *call.folder, overrides_, problems_)
-          .check(call.block);
+          .check(call.block, [&] { return leads_to_provider(*call.child); });
       if (problems_.list().size() != before) reported = call.block;
     }
+  }
+
+  /// Returns whether a module below `top` has a provider configuration.
+  bool leads_to_provider(const CheckedModule& top) {
+    if (without_providers_.contains(&top)) return false;
+    std::unordered_set<const CheckedModule*> seen{&top};
+    for (std::vector pending{&top}; !pending.empty();) {
+      const CheckedModule& module = *pending.back();
+      pending.pop_back();
+      for (const BlockView& call : module.merged().blocks(grammar::module_block.name)) {
+        const CheckedModule* const child = folders_.child_of(module, call);
+        if (child == nullptr || !seen.insert(child).second) continue;
+        if (!ModuleProviders(*child).configured().empty()) return true;
+        if (!without_providers_.contains(child)) pending.push_back(child);
+      }
+    }
+    without_providers_.merge(seen);
+    return false;
   }
 
   /// Reports blocks that belong only in a root module.
@@ -233,7 +252,10 @@ class ChildModuleCheck : public RuleCheck {
   bool is_root_;
   const Overrides& overrides_;
   const ChildModules& children_;
+  ModuleFolders& folders_;
   ModuleProviders providers_;
+  /// The modules for which `leads_to_provider` is false.
+  std::unordered_set<const CheckedModule*> without_providers_{};
 };
 
 /// Reports the calls whose source is unknown or not installed, unless it already has an error. It

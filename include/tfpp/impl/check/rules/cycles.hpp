@@ -29,11 +29,14 @@ namespace detail {
 
 /// Finds dependency cycles. The graph uses Terraform's nodes and their names: each variable
 /// validation, module argument and module output is a separate node, as are the start and end of a
-/// module call. Dependencies inside local child modules are followed one level deep.
+/// module call. Dependencies inside local child modules are followed one level deep, and further if
+/// a provider configuration may depend on a module that uses it.
 class CycleCheck : public RuleCheck {
  public:
   explicit CycleCheck(const RuleContext& context)
-      : CycleCheck(context.module, context.overrides, &context.children, context.problems) {}
+      : CycleCheck(context.module, context.overrides, &context.children, context.problems) {
+    folders_ = &context.folders;
+  }
 
   void on_expression(const CheckedExpression& expression) override {
     if (overrides_.replace(expression.position)) return;
@@ -44,6 +47,7 @@ class CycleCheck : public RuleCheck {
     current_block_ = block;
     const std::string& name = current_;
     if (name.empty()) return;
+    if (is_of(block, grammar::provider_block)) computed_providers_.insert(name);
     for_each_reference(expression.tree, expression.position.local_names,
                        [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
                          check_reference(expression, name, ReferenceSteps(node));
@@ -53,12 +57,14 @@ class CycleCheck : public RuleCheck {
   /// Reports the cycles, in linear time.
   void on_finish() override {
     // Reading the child modules is needless if there is no cycle whatever their outputs depend on.
-    if (children_->has_calls() && !has_nested_call_value_ &&
+    follows_providers_ = may_cycle_through_provider();
+    if (children_->has_calls() && !has_nested_call_value_ && !follows_providers_ &&
         !graph_.has_cycle_with(widest_outputs_))
       return;
-    for (const std::string& name : read_calls_) {
-      if (const CheckedModule* child = children_->called(name)) add_child(name, *child);
-    }
+    children_->for_each_readable_call([&](const BlockView& call, const CheckedModule& child) {
+      if (follows_providers_ || read_calls_.contains(std::string(call.label(0))))
+        add_child(module_.merged_block(call), graph_of(child, 0));
+    });
     for (std::vector<Edge>& cycle : graph_.cycles()) {
       if (problems_.is_full()) return;
       report(std::move(cycle));
@@ -67,6 +73,7 @@ class CycleCheck : public RuleCheck {
 
  private:
   using Edge = DependencyGraph::Edge;
+  static constexpr char supplied_mark = '^';
 
   /// @param children null if the graph is built for the module's caller
   CycleCheck(const CheckedModule& module, const Overrides& overrides, const ChildModules* children,
@@ -115,6 +122,16 @@ class CycleCheck : public RuleCheck {
     if (source.empty()) source = source_of_provider(provider.name);
     if (provider.alias.empty()) return joined({"provider[\"", source, "\"]"});
     return joined({"provider[\"", source, "\"].", provider.alias});
+  }
+  /// In a child module, a configuration that the caller supplies has a marked name. In the checked
+  /// module, one without a block has an empty name.
+  std::string configuration_node(const ProviderName& provider) {
+    if (!is_child())
+      return module_.find_provider(provider.name, provider.alias) ? provider_node(provider) : "";
+    if (!own_providers_) own_providers_.emplace(module_);
+    const std::string name = ModuleProviders::joined_name(provider.name, provider.alias);
+    return own_providers_->configured().contains(name) ? provider_node(provider)
+                                                       : supplied_mark + name;
   }
   [[nodiscard]] std::string source_of_provider(std::string_view name) const {
     for (const BlockView& settings : module_.merged().blocks(grammar::terraform_block.name)) {
@@ -177,8 +194,7 @@ class CycleCheck : public RuleCheck {
                                         : ProviderName{grammar::implied_local_name(type), {}};
       if (provider.name != last_provider_.name || provider.alias != last_provider_.alias) {
         last_provider_ = provider;
-        const bool is_configured = module_.find_provider(provider.name, provider.alias).exists();
-        last_provider_node_ = is_configured ? provider_node(provider) : "";
+        last_provider_node_ = configuration_node(provider);
       }
       if (!last_provider_node_.empty())
         add(resource_node(prefix_of(block), type, block.label(1)), last_provider_node_, part);
@@ -251,19 +267,51 @@ class CycleCheck : public RuleCheck {
 
   // Child modules.
 
-  /// Copies the dependencies of a child module, which lead from its outputs to its variables.
-  void add_child(std::string_view call, const CheckedModule& child) {
-    constexpr std::size_t max_edges = 200'000;
-    if (graph_.edges().size() > max_edges) return;
-    const auto [entry, is_new] = child_graphs_.try_emplace(&child);
-    if (is_new) entry->second = graph_of_child(child);
-    const DependencyGraph& inner = entry->second;
-    for (const Edge& edge : inner.edges())
-      add(joined({"module.", call, ".", inner.name(edge.from)}),
-          joined({"module.", call, ".", inner.name(edge.to)}), {});
+  /// Returns whether there would be a cycle if every called module used every provider.
+  bool may_cycle_through_provider() {
+    if (computed_providers_.empty() || !children_->has_calls()) return false;
+    std::vector<Edge> edges = widest_outputs_;
+    const DependencyGraph::Node any = graph_.node("provider");
+    for (const ChildModules::Call& call : children_->calls())
+      edges.push_back({graph_.node(end_of_call_node(call.block.label(0))), any});
+    for (const std::string& name : computed_providers_) edges.push_back({any, graph_.node(name)});
+    return graph_.has_cycle_with(edges);
   }
 
-  static DependencyGraph graph_of_child(const CheckedModule& child) {
+  /// Copies the dependencies of a child module, which lead from its outputs to its variables and
+  /// providers.
+  void add_child(const BlockView& call, const DependencyGraph& inner) {
+    constexpr std::size_t max_edges = 200'000;
+    if (graph_.edges().size() > max_edges) return;
+    const std::string prefix = joined({"module.", call.label(0), "."});
+    for (const Edge& edge : inner.edges()) {
+      const std::string from = joined({prefix, inner.name(edge.from)});
+      const std::string_view to = inner.name(edge.to);
+      if (!to.starts_with(supplied_mark)) {
+        add(from, joined({prefix, to}), {});
+      } else if (const std::string provider = supplied_by(call, to.substr(1)); !provider.empty()) {
+        add(from, provider, {});
+        add(end_of_call_node(call.label(0)), provider, {});
+      }
+    }
+  }
+
+  /// Returns the node of the configuration that a called module knows by `name`, if there is one.
+  std::string supplied_by(const BlockView& call, std::string_view name) {
+    const ProviderName inner = provider_name(name);
+    for (const ObjectMember& passed : call.get("providers").members()) {
+      const ProviderName key = provider_name(passed.name);
+      if (key.name == inner.name && key.alias == inner.alias)
+        return configuration_node(provider_name(text_in(passed.value)));
+    }
+    return inner.alias.empty() ? configuration_node(inner) : "";
+  }
+
+  const DependencyGraph& graph_of(const CheckedModule& child, std::size_t depth) {
+    constexpr std::size_t deepest = 8;
+    const auto [entry, is_new] = child_graphs_.try_emplace(&child);
+    DependencyGraph& graph = entry->second;
+    if (!is_new) return graph;
     const Overrides overrides(child);
     CheckProblems ignored;
     CycleCheck inner(child, overrides, nullptr, ignored);
@@ -275,7 +323,12 @@ class CycleCheck : public RuleCheck {
         });
       });
     }
-    return std::move(inner.graph_);
+    for (const BlockView& call : child.merged().blocks(grammar::module_block.name)) {
+      if (!follows_providers_ || depth == deepest) break;
+      if (const CheckedModule* const called = folders_->child_of(child, call))
+        inner.add_child(call, graph_of(*called, depth + 1));
+    }
+    return graph = std::move(inner.graph_);
   }
 
   // Resources that refer to themselves.
@@ -359,7 +412,12 @@ class CycleCheck : public RuleCheck {
 
   const Overrides& overrides_;
   const ChildModules* children_;
+  ModuleFolders* folders_ = nullptr;
   DependencyGraph graph_{};
+  /// The nodes of the provider configurations that have expressions.
+  std::set<std::string> computed_providers_{};
+  bool follows_providers_ = false;
+  std::optional<ModuleProviders> own_providers_{};
   /// The block of the most recent expression, and its node.
   BlockView current_block_{};
   std::string current_{};

@@ -3,7 +3,7 @@
 
 #include <tfpp/grammar/address_words.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
-#include <tfpp/impl/check/instances/instances.hpp>
+#include <tfpp/impl/check/instances/instance_tree.hpp>
 #include <tfpp/impl/check/module/scope.hpp>
 #include <tfpp/impl/check/module/value_problem.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
@@ -12,6 +12,7 @@
 #include <tfpp/impl/meaning/evaluate/certain_references.hpp>
 
 #include <cstddef>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -57,6 +58,32 @@ class ImportCheck {
         is_valid = (!target || check_to(to, *target, scope_)) && check_id(id, scope_);
       });
     }
+  }
+
+  /// Reports only a target that is certainly not among the instances of its resource.
+  static void check_instances(InstanceTree& tree, ModuleScope& scope, const BlockView& block,
+                              CheckProblems& problems) {
+    CheckProblems others;
+    ImportCheck own(tree.root().facts.module, scope, others);
+    const ValueReader to = block.get("to");
+    const std::optional<ParsedSyntax> parsed = parse_bare_reference(to);
+    const std::optional<Target> target =
+        parsed ? own.read_target(parsed->tree().root()) : std::nullopt;
+    if (!target || !target->resource || !target->key) return;
+    const InstanceList& list = tree.instances(tree.root(), target->resource).list;
+    bool is_missing = false;
+    own.on_key_ = [&](const EvaluatedValue& key) { is_missing = is_missing || list.lacks(key); };
+    if (block.get("for_each")) {
+      own.check(block);
+    } else {
+      own.check_to(to, *target, scope);
+    }
+    if (!is_missing) return;
+    problems.add({rules::planned_value, rules::import_target.summary,
+                  joined({address_of(*target),
+                          " has no instance with this key. Declare it, or remove the import "
+                          "block. Terraform reports this when it plans."})},
+                 part_of(to));
   }
 
  private:
@@ -220,7 +247,10 @@ class ImportCheck {
           part_of(to));
       return false;
     }
-    if (is_text ? has_for_each : has_count) return true;
+    if (is_text ? has_for_each : has_count) {
+      if (on_key_) on_key_(key);
+      return true;
+    }
     return fail_instance(
         to, joined({"The index is a ", is_text ? "string" : "number", ", but ", address_of(target),
                     " does not use ", is_text ? "for_each." : "count."}));
@@ -237,6 +267,8 @@ class ImportCheck {
   const CheckedModule& module_;
   ModuleScope& scope_;
   CheckProblems& problems_;
+  /// Gets each known key of the right kind.
+  std::function<void(const EvaluatedValue&)> on_key_{};
 };
 
 }  // namespace detail

@@ -30,7 +30,7 @@ class MoveCheck : public RuleCheck {
     if (!has_moves) return;
     MoveFindings findings(tree());
     findings.add(tree().root());
-    for (CheckProblem& problem : findings.problems(0)) {
+    for (CheckProblem& problem : findings.problems(0, !context_.is_root)) {
       // `CallFlowCheck` reports an error instead if it finds an instance.
       if (!context_.is_root && problem.severity == Severity::error &&
           !problem.violates(rules::move_cycle)) {

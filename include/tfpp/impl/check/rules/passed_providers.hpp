@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/check/module/overrides.hpp>
 #include <tfpp/impl/check/module/report.hpp>
@@ -28,7 +29,8 @@ class PassedProviderCheck {
         parent_providers_(parent_providers),
         providers_(child.providers()) {}
 
-  void check(const BlockView& call) {
+  /// @param leads_to_provider whether a module further down has a provider configuration
+  void check(const BlockView& call, FunctionRef<bool()> leads_to_provider) {
     std::unordered_set<std::string> passed;
     for (const ObjectMember& member : overrides_.get(call, "providers").members()) {
       const ProviderName name = provider_name(member.name);
@@ -45,7 +47,7 @@ class PassedProviderCheck {
                    provider_name(name).name, "\"}."})},
           part_of(call));
     }
-    check_repetition(call);
+    check_repetition(call, leads_to_provider);
   }
 
  private:
@@ -102,15 +104,17 @@ class PassedProviderCheck {
   }
 
   /// Rejects meta-arguments that are incompatible with a module's own provider configurations.
-  void check_repetition(const BlockView& call) {
-    if (providers_.configured().empty()) return;
+  void check_repetition(const BlockView& call, FunctionRef<bool()> leads_to_provider) {
+    const bool is_own = !providers_.configured().empty();
     for (const std::string_view name : {"count", "for_each", "depends_on"}) {
       const ValueReader value = overrides_.get(call, name);
       if (!value) continue;
+      if (!is_own && !leads_to_provider()) return;
       return problems_.add(
           {rules::repeated_provider_configuration,
            joined({"The module \"", call.label(0),
-                   "\" has its own provider configurations, so the call cannot use ", name,
+                   is_own ? "\" has" : "\" leads to a module that has",
+                   " its own provider configurations, so the call cannot use ", name,
                    ". Configure the providers in the calling module and pass them in the providers "
                    "argument."})},
           part_of(value));

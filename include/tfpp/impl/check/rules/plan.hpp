@@ -4,6 +4,7 @@
 #include <tfpp/grammar/address_words.hpp>
 #include <tfpp/impl/check/instances/triggers.hpp>
 #include <tfpp/impl/check/rules/evaluation.hpp>
+#include <tfpp/impl/check/rules/imports.hpp>
 #include <tfpp/impl/check/rules/marks.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
 #include <tfpp/impl/check/rules/typed_values.hpp>
@@ -80,6 +81,10 @@ class PlanCheck : public RuleCheck {
       MarkCheck(in_plan).on_finish();
       for (const BlockView& block : tree.root().facts.blocks)
         TriggerFindings::report(tree, tree.root(), block);
+    }
+    for (const BlockView& block : module_.merged().blocks(grammar::import_block.name)) {
+      if (knows_instances() && !reported_.contains(block.get("to").node()))
+        ImportCheck::check_instances(tree, scope, block, problems_);
     }
     for (CheckProblem& problem : std::exchange(found.list(), {})) {
       if (!reported_.contains(problem.part.node) && is_new(problem) &&

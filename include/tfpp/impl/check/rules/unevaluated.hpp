@@ -76,6 +76,11 @@ class UnevaluatedParts : public RuleCheck {
         DocumentAccess::source(*found.document).syntax == Syntax::json &&
         problem.rule->stage == RuleStage::evaluation && is_in_validation_message(block, part))
       return literal_message_note;
+    if (&block.row() == &grammar::import_block && needs_evaluation(problem) &&
+        is_in_id_without_elements(block, part))
+      return " This is an error as soon as for_each has an element.";
+    if (problem.violates(rules::attribute_path) && is_in_unchecked_trigger(block, part))
+      return " This version of Terraform does not check it while the object is new.";
     if (needs_evaluation(problem) && is_in_latent_content(block, part))
       return " This is an error as soon as the dynamic block generates a block.";
     return {};
@@ -84,11 +89,28 @@ class UnevaluatedParts : public RuleCheck {
   /// An offline plan finds these in the blocks that it generates.
   static bool needs_evaluation(const Finding& finding) noexcept {
     return finding.rule->stage == RuleStage::evaluation ||
-           finding.violates(rules::undeclared_variable, rules::undeclared_local,
-                            rules::undeclared_module, rules::undeclared_resource,
-                            rules::each_out_of_place, rules::count_out_of_place,
-                            rules::invalid_each, rules::invalid_count, rules::invalid_reference,
-                            rules::missing_instance_key, rules::unexpected_instance_key);
+           finding.violates(
+               rules::undeclared_variable, rules::undeclared_local, rules::undeclared_module,
+               rules::undeclared_resource, rules::each_out_of_place, rules::count_out_of_place,
+               rules::invalid_each, rules::invalid_count, rules::invalid_reference,
+               rules::missing_instance_key, rules::unexpected_instance_key,
+               rules::invalid_instance_key, rules::self_out_of_place, rules::invalid_path,
+               rules::invalid_terraform, rules::reserved_symbol, rules::attribute_path);
+  }
+
+  bool is_in_id_without_elements(const BlockView& import, const DocumentPart& part) {
+    if (module_.is_for_opentofu() || !import.get("for_each") ||
+        argument_around(import, part) != "id")
+      return false;
+    const EvaluatedValue all = scope_.evaluate(import.get("for_each")).value;
+    return all.has_content() && !all.type().is_primitive() && all.size() == 0;
+  }
+
+  [[nodiscard]] bool is_in_unchecked_trigger(const BlockView& resource,
+                                             const DocumentPart& part) const {
+    const BlockView lifecycle = resource.block(grammar::resource_lifecycle_block.name);
+    return lifecycle && module_.target() && module_.has(grammar::unchecked_triggers_since) &&
+           argument_around(lifecycle, part) == "replace_triggered_by";
   }
 
   bool is_in_latent_content(const BlockView& block, const DocumentPart& part) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/address_words.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/impl/check/instances/module_instance.hpp>
 #include <tfpp/impl/check/module/referenced_block.hpp>
 
@@ -24,7 +26,17 @@ inline std::optional<Finding> latent_problem(const Site& site, const SyntaxNode&
                                  ", which does not exist here. Correct the name, or use the "
                                  "iterator of the dynamic block."}));
   };
-  if (!steps.is_name(1)) return unless(false, rules::invalid_reference);
+  if (kind == AddressKind::self_) return unless(false, rules::self_out_of_place);
+  if (is_reserved_root(steps[0])) return unless(false, rules::reserved_symbol);
+  if (!steps.is_name(1) || (kind == AddressKind::action &&
+                            !module.reads_as_resource_type(steps[0], grammar::action_block.since)))
+    return unless(false, rules::invalid_reference);
+  if (kind == AddressKind::path)
+    return unless(has_built_in_attribute(steps[0], steps[1]), rules::invalid_path);
+  if (kind == AddressKind::terraform &&
+      (steps[0] != tofu_root ||
+       !module.reads_as_resource_type(steps[0], grammar::tofu_object_since)))
+    return unless(has_built_in_attribute(steps[0], steps[1]), rules::invalid_terraform);
   if (kind == AddressKind::local)
     return unless(module.has_local(steps[1]), rules::undeclared_local);
   if (kind == AddressKind::variable)
@@ -40,9 +52,11 @@ inline std::optional<Finding> latent_problem(const Site& site, const SyntaxNode&
                : unless(false, rules::invalid_each);
   if (kind != AddressKind::module && kind != AddressKind::unknown && !is_resource_mode(kind))
     return std::nullopt;
+  const ReferencedBlock found = ReferencedBlock::of(module, steps);
+  if (found.block)
+    return unless(!is_impossible_key(steps, found.steps), rules::invalid_instance_key);
   return unless(
-      ReferencedBlock::of(module, steps).block.exists(),
-      kind == AddressKind::module ? rules::undeclared_module : rules::undeclared_resource);
+      false, kind == AddressKind::module ? rules::undeclared_module : rules::undeclared_resource);
 }
 
 }  // namespace detail

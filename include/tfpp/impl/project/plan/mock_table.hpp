@@ -41,6 +41,8 @@ class MockTable {
     std::string provider{};
     bool is_for_opentofu = false;
     const CheckedModule* called = nullptr;
+    /// Whether the root module itself requires, configures or uses its provider.
+    bool has_root_provider = true;
   };
   using Misfit = FunctionRef<MockMisfit(const Mock&, std::string_view, const EvaluatedValue&)>;
 
@@ -63,11 +65,27 @@ class MockTable {
     }
     for (const TestSettings::Entry& passed : mocks.settings().providers)
       providers_[passed.name] = passed.value.node().text();
+    for (const TestSettings::Entry& one : mocks.settings().configurations)
+      is_mocked_[one.name] = ValueReader(one.value.node(), {}).as_bool();
   }
 
   [[nodiscard]] bool empty() const noexcept { return entries_.empty(); }
 
   [[nodiscard]] bool has(Mock::Kind kind) const { return kinds_.contains(kind); }
+
+  /// Returns whether a test replaces the root module's provider configuration of this name.
+  [[nodiscard]] bool replaces(const std::string& provider) const {
+    return is_mocked_.contains(passed_for(provider));
+  }
+
+  /// Returns whether an import would have to ask a mock provider, which Terraform refuses.
+  bool lacks_override(const Subject& subject, EvaluationBudget& budget) {
+    const auto provider = is_mocked_.find(passed_for(subject.provider));
+    return provider != is_mocked_.end() && provider->second && !subject.is_for_opentofu &&
+           std::ranges::all_of(entries_for(subject, budget), [](const Entry* entry) {
+             return entry->mock.origin == Mock::Origin::defaults;
+           });
+  }
 
   /// Returns an object with the mocked attributes that fit, or an unknown value if there is no
   /// mock.
@@ -87,6 +105,7 @@ class MockTable {
     }
     for (Entry* entry : found) {
       entry->is_matched = true;
+      if (entry->is_block()) entry->note_product(subject);
       if (!entry->problem.empty() || !budget.spend(entry->values.weight())) continue;
       for (std::size_t i = 0; i < entry->values.size(); ++i) {
         const EvaluatedValue::Member member{entry->values.key(i), entry->values.elements()[i]};
@@ -171,8 +190,12 @@ class MockTable {
       if (entry.lacks_key)
         out.add(error(entry.mock,
                       "does not apply in Terraform, because it omits the key of a module.", true));
+      if (entry.lacks_provider)
+        out.add(error(entry.mock,
+                      "does not apply in Terraform unless the root module requires its provider.",
+                      true));
       for (const Entry::Use& use : entry.uses) {
-        const bool is_ignored = entry.is_block() && use.problem.is_ignored;
+        const bool is_ignored = entry.is_block() && !entry.is_strict && use.problem.is_ignored;
         if (!use.fits && !use.problem.text.empty())
           out.add(error(
               entry.mock,
@@ -235,6 +258,18 @@ class MockTable {
       return out;
     }
 
+    /// Applies the rules in which the test commands of the two products differ.
+    void note_product(const Subject& subject) {
+      if (!subject.is_for_opentofu) {
+        lacks_provider = lacks_provider || (!mock.provider.empty() && !subject.has_root_provider);
+        return;
+      }
+      is_strict = mock.kind != Mock::Kind::module;
+      for (const InstanceAddress::Step& step : pattern.certain_steps())
+        if (step.is_module() && !step.key.empty())
+          problem = "OpenTofu does not allow the key of a module in a target.";
+    }
+
     /// Returns whether the attribute fits.
     bool note(std::size_t attribute, MockMisfit found) {
       Use& use = uses[attribute];
@@ -253,6 +288,9 @@ class MockTable {
     std::vector<Use> uses;
     bool is_matched = false;
     bool lacks_key = false;
+    bool lacks_provider = false;
+    /// Whether a value that cannot apply is an error even in a block of a test.
+    bool is_strict = false;
   };
 
   static bool is_weaker(const Entry* a, const Entry* b) { return a->rank < b->rank; }
@@ -267,13 +305,17 @@ class MockTable {
     return out;
   }
 
+  [[nodiscard]] std::string passed_for(const std::string& provider) const {
+    const auto passed = providers_.find(provider);
+    return passed == providers_.end() ? provider : passed->second;
+  }
+
   /// Returns the mocks that apply, the weakest first.
   std::vector<Entry*> entries_for(const Subject& subject, EvaluationBudget& budget) {
     constexpr std::size_t steps_per_pattern = 16;
     const InstanceAddress address =
         InstanceAddress::parse(subject.address).value_or(InstanceAddress());
-    const auto passed = providers_.find(subject.provider);
-    const std::string& provider = passed == providers_.end() ? subject.provider : passed->second;
+    const std::string provider = passed_for(subject.provider);
     std::set<std::string> words{"", std::string(subject.type)};
     for (std::string& word : words_of(address)) words.insert(std::move(word));
     std::vector<Entry*> found;
@@ -374,6 +416,8 @@ class MockTable {
   std::unordered_map<std::string, std::vector<Entry*>> by_word_{};
   /// The configurations that a run passes, by their names in the root module.
   std::unordered_map<std::string, std::string> providers_{};
+  /// By the name of each configuration in the test.
+  std::unordered_map<std::string, bool> is_mocked_{};
   AddressTree without_instances_{};
   std::vector<std::string> excused_{};
   /// What could be mocked, for suggestions.

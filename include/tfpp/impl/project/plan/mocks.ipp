@@ -17,6 +17,11 @@ inline namespace v1 {
 
 namespace detail {
 
+inline std::string configuration_name(const BlockView& provider) {
+  return joined(
+      {provider.label(0), provider.get("alias") ? "." : "", text_in(provider.get("alias"))});
+}
+
 /// Adds the mocks in a block of a test or mock file. Returns false if it is of another type.
 /// @param mock holds what the enclosing block has decided
 inline bool read_mocks(std::vector<Mock>& out, TestSettings& settings, const BlockView& block,
@@ -27,12 +32,15 @@ inline bool read_mocks(std::vector<Mock>& out, TestSettings& settings, const Blo
     mock.applies_to_plan = text_in(during) != "apply";
   if (type == mock_provider_block.name) {
     mock.origin = Mock::Origin::provider;
-    mock.provider =
-        joined({block.label(0), block.get("alias") ? "." : "", text_in(block.get("alias"))});
+    mock.provider = configuration_name(block);
+    settings.configurations.push_back({mock.provider, true});
   } else if (type == run_block.name) {
     mock.origin = Mock::Origin::run;
     for (const ObjectMember& passed : block.get("providers").members())
       settings.providers.push_back({std::string(passed.name), text_in(passed.value)});
+    if (const ValueReader source = block.block(run_module_block.name).get("source"))
+      settings.choices.push_back({"source", text_in(source)});
+    if (block.block(plan_options_block.name).get("target")) settings.choices.push_back({"target"});
   } else if (type == "variables") {
     for (const ArgumentView& one : block.arguments())
       settings.variables.push_back(
@@ -112,8 +120,11 @@ TFPP_INLINE Mocks& Mocks::add(const Document& file) TFPP_LIFETIMEBOUND {
   detail::Mock outer;
   outer.origin =
       file.kind() == FileKind::mock ? detail::Mock::Origin::provider : detail::Mock::Origin::file;
-  for (const BlockView& block : file.blocks())
+  for (const BlockView& block : file.blocks()) {
+    if (block.type() == grammar::provider_block.name)
+      settings_.configurations.push_back({detail::configuration_name(block), false});
     if (block.type() != grammar::run_block.name) detail::read_mocks(all_, settings_, block, outer);
+  }
   return *this;
 }
 

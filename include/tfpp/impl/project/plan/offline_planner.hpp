@@ -100,8 +100,13 @@ class OfflinePlanner {
              Cause::none);
       return;
     }
-    if (!is_known)
-      return leave_out(block, "Its instances are unknown: " + block.causes.text() + ".");
+    if (!is_known) {
+      return leave_out(
+          block, joined({"Its instances are unknown: ", block.causes.text(), ".",
+                         block.causes.has(Causes::offline)
+                             ? ""
+                             : " Terraform refuses that, unless the provider plans the value."}));
+    }
     if (!block.is_call()) return;
     bool is_left_out = false;
     for (std::size_t i = 0; i < plan_.planned(block).objects.size(); ++i) {
@@ -149,6 +154,10 @@ class OfflinePlanner {
     const Site site = block.site();
     const bool is_resource = &block.block.row() == &grammar::resource_block;
     if (is_resource && !plan_.planned(block).objects.empty()) add_resource(block);
+    if (block.schema && (!block.list.has_any() || block.is_data())) {
+      PlanScope scope(plan_, site);
+      PlannedBody(scope, ObjectShape(block)).validate(block.block, block.schema);
+    }
     for (std::size_t i = 0; i < plan_.planned(block).objects.size() && !plan_.findings.refusal();
          ++i) {
       const PlannedObject& object = plan_.planned(block).objects[i];
@@ -159,6 +168,7 @@ class OfflinePlanner {
       conditions_.check(block, i);
       PlanObject(plan_, block, i).ensure();
       if (!is_resource) continue;
+      if (object.origin == PlannedOrigin::imported) PlanMocks(plan_).check_import(block.site(i));
       plan_.spend((2 * block.module.prefix.size() + 2 * block.list.all[i].key.size()) / 16, site);
       for (const PlannedAttribute& attribute : object.attributes)
         spend_on(attribute.shown, attribute.causes, site);
@@ -185,7 +195,10 @@ class OfflinePlanner {
   }
 
   bool is_used_provider(const ModuleInstance& module, const BlockView& block) {
-    if (&block.row() != &grammar::provider_block) return false;
+    if (&block.row() != &grammar::provider_block ||
+        (module.call == nullptr && plan_.inputs.mocks.replaces(ModuleProviders::joined_name(
+                                       block.label(0), alias_of(block)))))
+      return false;
     const CheckedModule& own = module.facts.module;
     const ChildLookup child_of = [this, &own](const BlockView& call) {
       return plan_.folders().child_of(own, call);

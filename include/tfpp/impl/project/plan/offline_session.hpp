@@ -11,6 +11,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -141,7 +142,18 @@ class OfflineSession {
 
   [[nodiscard]] LoadedDirectory described(const LoadedDirectory& root,
                                           const Schemas* schemas) const {
-    return with_schemas(root, {.target = options_.target, .schemas = schemas});
+    const LoadOptions options{.target = options_.target, .schemas = schemas};
+    // A plan does not read tests and queries, so an error in one must not cut the check short.
+    const auto is_read = [](FileKind kind) {
+      return kind != FileKind::test && kind != FileKind::query;
+    };
+    std::vector<LoadedFile> files;
+    for (const LoadedFile& file : root.files())
+      if (is_read(file.document.kind())) files.push_back(file);
+    Diagnostics problems;
+    for (const Diagnostic& problem : root.diagnostics())
+      if (is_read(file_kind(problem.range.file))) problems.add(problem);
+    return with_schemas({root.path(), *root, std::move(files), std::move(problems)}, options);
   }
 
   Plan planned(const LoadedDirectory& module, LoadedFolders called, const RemoteStates& states) {
@@ -151,11 +163,33 @@ class OfflineSession {
     OfflinePlanner planner(module, std::move(called), inputs_, states);
     Plan result = planner.run();
     if (const Schemas* const schemas = schemas_for(*module)) result.schemas = *schemas;
+    warn_of_choices(module, result);
     // A plan that was refused has not come to all instances.
     has_seen_all_ = has_seen_all_ && result.json.exists();
     outputs_.reset();
     if (result.ok) outputs_.emplace(planner.outputs().begin(), planner.outputs().end());
     return result;
+  }
+
+  /// Says where the run of a test would plan something else.
+  void warn_of_choices(const LoadedDirectory& module, Plan& plan) const {
+    const auto last_name = [](std::string_view path) {
+      path = path.substr(0, path.find_last_not_of("/.") + 1);
+      return path.substr(path.rfind('/') + 1);
+    };
+    for (const TestSettings::Entry& choice : options_.mocks.settings().choices) {
+      const bool is_source = choice.name == "source";
+      const std::string_view source = is_source ? choice.value.node().text() : "";
+      if (is_source && (last_name(source).empty() || last_name(source) == last_name(module.path())))
+        continue;
+      Diagnostic warning = to_diagnostic(
+          {rules::invalid_mock,
+           is_source ? joined({"The run plans the module ", quoted_text(source),
+                               ", which this is not. Pass its directory to plan_offline."})
+                     : "The run has a target, but an offline plan has all objects."});
+      warning.severity = Severity::warning;
+      plan.diagnostics.add(std::move(warning));
+    }
   }
 
   /// Returns the plan for a configuration with errors.
@@ -167,12 +201,10 @@ class OfflineSession {
     return result;
   }
 
-  /// The options may replace the values in `.tfvars` files. The planner checks those that remain. A
-  /// plan does not read tests.
+  /// The options may replace the values in `.tfvars` files. The planner checks those that remain.
   static Diagnostics without_replaced_values(const Diagnostics& problems) {
     Diagnostics out;
     for (const Diagnostic& problem : problems) {
-      if (file_kind(problem.range.file) == FileKind::test) continue;
       if (file_kind(problem.range.file) != FileKind::variables ||
           !problem.violates(rules::failed_validation, rules::invalid_variable_value,
                             rules::null_module_argument))

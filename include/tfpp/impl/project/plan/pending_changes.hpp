@@ -45,7 +45,8 @@ class PendingChanges {
   explicit PendingChanges(PlanContext& plan) : plan_(plan) {}
 
   bool search(BlockInstances& start) {
-    follow(start.module, start.block.get("depends_on"), Reach::listed);
+    follow(start.module, start.block.get("depends_on"),
+           start.is_call() ? Reach::all : Reach::listed);
     // A direct reference counts as if `depends_on` listed it. With a condition, an indirect one
     // does too.
     const bool has_condition =
@@ -55,6 +56,7 @@ class PendingChanges {
     while (!pending_.empty() && !is_found_ && plan_.spend(16, start.site())) {
       const Part next = pending_.back();
       pending_.pop_back();
+      add_calls_around(*next.module);
       next.block ? enter(*next.module, next.block) : follow(*next.module, next.value, Reach::all);
     }
     return is_found_;
@@ -63,6 +65,14 @@ class PendingChanges {
   void add(const Part& part) {
     if (seen_.emplace(part.module, part.block.node(), part.value.node()).second)
       pending_.push_back(part);
+  }
+
+  /// Everything in a module depends on what decides the instances of its calls.
+  void add_calls_around(const ModuleInstance& module) {
+    for (BlockInstances* call = module.call; call != nullptr; call = call->module.call) {
+      for (const std::string_view name : {"count", "for_each", "depends_on"})
+        if (const ValueReader value = call->block.get(name)) add({&call->module, {}, value});
+    }
   }
 
   void note_resource(ModuleInstance& module, const BlockView& block) {

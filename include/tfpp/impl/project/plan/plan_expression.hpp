@@ -28,8 +28,6 @@ class PlanExpression {
       if (node.kind() == SyntaxKind::attribute || node.kind() == SyntaxKind::text)
         names_.emplace_back(node.text());
       if (node.kind() == SyntaxKind::call) note_lookup(node);
-      is_exact_ = is_exact_ && (node.kind() != SyntaxKind::call ||
-                                grammar::has_word(exact_functions, node.text()));
     });
   }
 
@@ -42,9 +40,6 @@ class PlanExpression {
   [[nodiscard]] bool mentions(const std::set<std::string_view>& names) const {
     return std::ranges::any_of(names_, [&](const std::string& one) { return names.contains(one); });
   }
-
-  /// Returns whether an unknown result is as unknown in Terraform, if its inputs are.
-  [[nodiscard]] bool is_exact() const noexcept { return is_exact_; }
 
   /// Returns whether it looks for a name that `value` has nowhere, and would take a default
   /// instead.
@@ -70,20 +65,11 @@ class PlanExpression {
     sought_.emplace_back(name);
   }
 
-  /// Terraform may get more out of the unknown arguments of other functions than tfpp does.
-  static constexpr std::string_view exact_functions =
-      "can try compact concat distinct element flatten formatdate join jsondecode jsonencode keys "
-      "length "
-      "lower max md5 merge min range replace setproduct setunion sha256 slice sort split substr "
-      "timestamp tolist tomap tonumber toset tostring trimspace upper uuid values yamldecode "
-      "zipmap";
-
   std::string_view source_;
   ParsedSyntax parsed_;
   std::vector<std::string> names_{};
   std::vector<std::string> sought_{};
   bool has_loop_ = false;
-  bool is_exact_ = true;
 };
 
 }  // namespace detail

@@ -33,6 +33,10 @@ class PlanImports {
   static void report_unmatched(PlanContext& plan, const AddressTree& unplanned) {
     for (auto& [resource, imports] : plan.imports) {
       ensure(plan, imports, plan.root().site(imports.blocks.front()));
+      // An empty `for_each` does not excuse a resource that is not declared.
+      if (imports.named.empty() && !resource.starts_with("module.") &&
+          !plan.root_module.merged().find(resource))
+        imports.unmatched.emplace(resource, imports.blocks.front());
       for (const auto& [text, block] : imports.unmatched) {
         if (unplanned.has_around(InstanceAddress::parse(text).value_or(InstanceAddress())))
           continue;
@@ -65,6 +69,10 @@ class PlanImports {
     const EvaluatedValue id = needed(block.get("id"), rules::invalid_import_id);
     if (auto problem = check_import_id(id, scope_.plan().root_module.is_for_opentofu()))
       scope_.report(*std::move(problem), block.get("id"), id);
+    if (scope_.plan().root_module.is_for_opentofu() &&
+        has_mark(id.marks(), EvaluatedMarks::sensitive))
+      scope_.report({rules::invalid_import_id, "id is sensitive; wrap it in nonsensitive."},
+                    block.get("id"), id);
   }
 
   PlanImports(PlanContext& plan, PlannedImports& imports, const BlockView& block)
@@ -100,8 +108,14 @@ class PlanImports {
       imports_.others = PlannedOrigin::either;
       return;
     }
-    const auto entry = imports_.named.emplace(to.text(), origin).first;
+    const auto [entry, is_new] = imports_.named.emplace(to.text(), origin);
     if (origin != PlannedOrigin::imported) return;
+    if (!is_new && entry->second == origin && scope_.plan().root_module.is_for_opentofu()) {
+      scope_.report({rules::import_target,
+                     text::printable("Duplicate import configuration for \"" + entry->first + '"'),
+                     "OpenTofu imports each instance only once. Give each object its own key."},
+                    scope_.site().block.get("to"));
+    }
     entry->second = origin;
     imports_.unmatched.emplace(entry->first, scope_.site().block);
   }

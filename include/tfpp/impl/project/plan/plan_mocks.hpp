@@ -7,6 +7,7 @@
 
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -72,8 +73,7 @@ class PlanMocks {
   /// Returns an object with the mocked attributes or outputs of an instance, or an unknown value.
   EvaluatedValue of(BlockInstances& block, std::size_t index) {
     if (!table_.has(kind_of(block.block))) return {};
-    for (const BlockInstances* call = block.module.call; call != nullptr; call = call->module.call)
-      calls_.insert(calls_.begin(), call->block);
+    enter(block.module);
     const Misfit misfit_of{block.schema, block.called, ObjectShape(block)};
     const Site site = block.site(index);
     MockTable::Subject own = subject(site);
@@ -81,9 +81,27 @@ class PlanMocks {
     return table_.values(own, misfit_of, plan_.findings.budget());
   }
 
+  /// Reports an imported instance that the test does not let Terraform read.
+  void check_import(const Site& site) {
+    enter(*site.module);
+    if (!table_.lacks_override(subject(site), plan_.findings.budget())) return;
+    plan_.findings.add({rules::invalid_mock, "Invalid import request",
+                        "A mock provider cannot import. Add an override_resource block for it."},
+                       site, part_of(site.block));
+  }
+
   /// Declares all blocks, so that a mock may be meant for one that has no instances in this plan.
   void declare_all() {
-    if (!table_.empty()) declare(plan_.root_module, {});
+    if (table_.empty()) return;
+    const CheckedModule& root = plan_.root_module;
+    for_each_provider_block(root.merged(), [&](const BlockView& block) {
+      root_names_.emplace(root.schemas().local_name(block));
+    });
+    for (const BlockView& call : root.merged().blocks(grammar::module_block.name))
+      for (const ObjectMember& passed : call.get("providers").members())
+        root_names_.emplace(provider_name(text_in(passed.value)).name);
+    root_providers_.emplace(root);
+    declare(root, {});
   }
 
  private:
@@ -109,6 +127,11 @@ class PlanMocks {
       return {typed.ok() ? "" : wrong_output_type(output, typed).detail};
     }
   };
+
+  void enter(const ModuleInstance& module) {
+    for (const BlockInstances* call = module.call; call != nullptr; call = call->module.call)
+      calls_.insert(calls_.begin(), call->block);
+  }
 
   static Mock::Kind kind_of(const BlockView& block) {
     if (&block.row() == &grammar::module_block) return Mock::Kind::module;
@@ -158,7 +181,11 @@ class PlanMocks {
         is_call ? plan_.folders().child_of(facts.module, site.block) : nullptr;
     const SchemaItem schema = is_call ? SchemaItem() : facts.module.schemas().of(site.block);
     const Misfit misfit_of{schema, called, ObjectShape(facts, site.block, schema)};
-    table_.declare(subject(site), misfit_of, plan_.findings.budget());
+    MockTable::Subject own = subject(site);
+    const std::string provider(provider_name(own.provider).name);
+    own.has_root_provider = is_call || root_names_.contains(provider) ||
+                            (root_providers_ && root_providers_->requires_name(provider));
+    table_.declare(own, misfit_of, plan_.findings.budget());
     if (called == nullptr || open_.contains(called) || calls_.size() == InstanceTree::deepest_call)
       return;
     calls_.push_back(site.block);
@@ -169,6 +196,9 @@ class PlanMocks {
   PlanContext& plan_;
   MockTable& table_;
   std::vector<BlockView> calls_{};
+  /// The providers that the blocks of the root module name, and those that it requires.
+  std::set<std::string> root_names_{};
+  std::optional<ModuleProviders> root_providers_{};
   std::set<const CheckedModule*> seen_{};
   std::set<const CheckedModule*> open_{};
 };

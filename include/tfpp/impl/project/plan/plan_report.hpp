@@ -45,15 +45,18 @@ class PlanReport {
     return !refusal_;
   }
 
+  static Finding too_large(std::string_view reason) {
+    return {rules::unplanned, "Configuration is too large to plan offline",
+            joined({reason,
+                    ", which is the limit of plan_offline. Use fewer instances, less nesting or "
+                    "smaller loops, or plan with Terraform."})};
+  }
+
   /// Ends the plan.
   void refuse(std::string_view reason, const Site& site) {
     if (refusal_) return;
     budget_.spend(most_steps);
-    refusal_ = to_diagnostic(
-        {rules::unplanned, "Configuration is too large to plan offline",
-         joined({reason,
-                 ", which is the limit of plan_offline. Use fewer instances, less nesting "
-                 "or smaller loops, or plan with Terraform."})});
+    refusal_ = to_diagnostic(too_large(reason));
     refusal_->address = text::printable(site.address());
   }
 

@@ -54,6 +54,7 @@ class PlanScope final : public InstanceScope {
           plan_.inputs.notes.offline(site().address() +
                                      " has a value that is too large for tfpp, which allows 128 "
                                      "levels, 67,108,864 parts and numbers up to 2^4096"));
+      warn_of(result.causes, value);
     }
     if (is_repeated && !reads_instance_) invariants->emplace(value.node(), result);
     return result;
@@ -121,7 +122,7 @@ class PlanScope final : public InstanceScope {
 
   void leaves_unknown(std::string_view function) override {
     CauseNotes& notes = plan_.inputs.notes;
-    lacks_file_ = lacks_file_ || std::exchange(has_large_file_, false);
+    lacks_file_ = lacks_file_ || std::exchange(has_unread_file_, false);
     if (function == "fileset" && !plan_.root_module.folder().empty()) {
       lacks_file_ = true;
       return causes_.add(
@@ -146,7 +147,9 @@ class PlanScope final : public InstanceScope {
     ReferencedFile file =
         InstanceScope::file_at(functions::pathnames::from_working_directory(*this, path));
     const bool is_found = file.kind == ReferencedFile::Kind::file;
-    has_large_file_ = is_found && !file.content;
+    has_unread_file_ = is_found ? !file.content
+                                : file.kind == ReferencedFile::Kind::unknown &&
+                                      !plan_.root_module.folder().empty();
     if (file.kind == ReferencedFile::Kind::unknown || (is_found && !file.content)) {
       causes_.add(plan_.inputs.notes.offline(
           joined({"tfpp cannot read the file ",
@@ -228,9 +231,13 @@ class PlanScope final : public InstanceScope {
     Evaluated found =
         tfpp::evaluate(source.parsed().tree(), source.source(), *this, share.budget());
     if (share.budget().has_stopped_for_stack()) plan_.findings.refuse(PlanReport::too_deep, site());
-    if (is_whole_share && share.budget().is_exhausted())
-      plan_.findings.refuse("An expression takes more than 8,000,000 steps", site());
     current_ = nullptr;
+    // The rest is still planned, so that its errors are found.
+    if (is_whole_share && share.budget().is_exhausted()) {
+      report(PlanReport::too_large("An expression takes more than 8,000,000 steps"), value);
+      lacking_.clear();
+      return Traced::failed();
+    }
     Traced result{std::move(found.value), std::move(causes_)};
     has_secret_ = has_secret_ || result.value.deep_marks() != EvaluatedMarks::none;
     for (const EvaluationProblem& problem : found.TFPP_RENAMED(problems, faults)) {
@@ -240,17 +247,11 @@ class PlanScope final : public InstanceScope {
     const std::vector<std::string> lacking = std::exchange(lacking_, {});
     if (result.value.is_wholly_known()) return result;
     const bool has_object = result.causes.has(Causes::whole);
-    if (!source.is_exact() || (has_object && source.mentions(plan_.computed_names)))
-      result.causes.flags |= Causes::other;
+    if (has_object && source.mentions(plan_.computed_names)) result.causes.flags |= Causes::other;
     if (has_object && source.mentions({"id"})) result.causes.flags |= Causes::new_id;
     if (result.causes.has(Causes::unset) && source.mentions(plan_.unset_names))
       result.causes.flags |= Causes::offline;
-    if (lacks_file_ && result.causes.has(Causes::offline) &&
-        plan_.findings.is_new(result.causes.text()))
-      plan_.findings.warn("Value is not computed",
-                          text::printable("It is unknown, and Terraform may refuse it: " +
-                                          result.causes.text() + '.'),
-                          site(), part_of(value));
+    if (lacks_file_ && result.causes.has(Causes::offline)) warn_of(result.causes, value);
     for (const std::string& operation : lacking) {
       if (!plan_.findings.is_new("library " + operation)) continue;
       plan_.findings.warn("Value is not computed",
@@ -260,6 +261,14 @@ class PlanScope final : public InstanceScope {
                           site(), part_of(value));
     }
     return result;
+  }
+
+  void warn_of(const Causes& causes, const ValueReader& value) {
+    if (!plan_.findings.is_new(causes.text())) return;
+    plan_.findings.warn(
+        "Value is not computed",
+        text::printable("It is unknown, and Terraform may refuse it: " + causes.text() + '.'),
+        site(), part_of(value));
   }
 
   void report_problem(const ValueProblem& error) {
@@ -366,7 +375,7 @@ class PlanScope final : public InstanceScope {
   bool is_in_splat_ = false;
   bool is_partial_ = false;
   bool lacks_file_ = false;
-  bool has_large_file_ = false;
+  bool has_unread_file_ = false;
   /// Whether the current argument depends on the instance or on an iterator.
   bool reads_instance_ = false;
   /// Whether any value so far has been sensitive or ephemeral.

@@ -5,6 +5,7 @@
 #include <tfpp/impl/check/rules/body_report.hpp>
 #include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
 #include <tfpp/impl/project/plan/object_shape.hpp>
+#include <tfpp/impl/project/plan/pending_changes.hpp>
 #include <tfpp/impl/project/plan/plan_scope.hpp>
 #include <tfpp/impl/project/plan/planned_json.hpp>
 #include <tfpp/load/json_value.hpp>
@@ -65,6 +66,20 @@ class PlannedBody {
     return out;
   }
 
+  /// Reports the required arguments that are null whatever the variables are. A provider refuses
+  /// those even in a block without instances.
+  void validate(const BlockView& body, SchemaItem schema) {
+    body.for_each_argument([&](std::string_view name, const ValueReader& value) {
+      if (schema[name].is_required() && grammar::find_argument(body.row(), name) == nullptr &&
+          scope_.module().facts.scope.evaluate(value).value.is_null())
+        report_null(schema, schema[name], value);
+    });
+    for_each_block_in(body, [&](const BlockView& nested) {
+      if (&nested.row() == &grammar::provider_nested_block && schema[nested.type()].is_block())
+        validate(nested, schema[nested.type()]);
+    });
+  }
+
   /// Returns the mocked attributes that `given` lacks.
   [[nodiscard]] Attributes mocked(const Attributes& given, SchemaItem schema,
                                   const EvaluatedValue& mock) const {
@@ -112,14 +127,8 @@ class PlannedBody {
     Traced given = scope_.evaluate(source);
     // A provider may take its settings from the environment.
     if (given.value.is_null() && item.is_required() && is_stored() &&
-        !body.is_attribute_as_blocks()) {
-      scope_.report({rules::missing_argument,
-                     shape_.may_have_defaults() ? rules::missing_argument.summary
-                                                : "Missing Configuration for Required Attribute",
-                     joined({body.name(), " requires the argument \"", item.name(),
-                             "\", but its value is null."})},
-                    source);
-    }
+        !body.is_attribute_as_blocks() && !is_read_later())
+      report_null(body, item, source);
     if (item.is_write_only()) return;
     const EvaluatedType& type = shape_.types().constraint(item.type());
     if (given.value.is_null()) {
@@ -144,6 +153,20 @@ class PlannedBody {
     if (is_refused(given.value, item, source)) given = Traced::failed();
     const EvaluatedValue value = ObjectShape::marked(given.value, item);
     out.push_back({item.name(), value, value, std::move(given.causes), std::move(unset)});
+  }
+
+  [[nodiscard]] bool is_read_later() const {
+    BlockInstances& own = *scope_.site().owner;
+    return own.is_data() && PendingChanges::precede(scope_.plan(), own);
+  }
+
+  void report_null(SchemaItem body, SchemaItem item, const ValueReader& source) {
+    scope_.report({rules::missing_argument,
+                   shape_.may_have_defaults() ? rules::missing_argument.summary
+                                              : "Missing Configuration for Required Attribute",
+                   joined({body.name(), " requires the argument \"", item.name(),
+                           "\", but its value is null."})},
+                  source);
   }
 
   /// Reports a value that is ephemeral although the state would keep it, and then returns true.
