@@ -96,8 +96,6 @@ class Loaded {
 
 namespace detail {
 
-Syntax syntax_of(const LoadOptions& options) noexcept;
-
 /// Loads a text with the target and schemas that `source` records.
 Loaded load_source(Source source, FileKind kind, bool is_override);
 

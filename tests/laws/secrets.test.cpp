@@ -48,6 +48,10 @@ constexpr std::pair<const char*, const char*> places[] = {
     {"a.tf", "terraform {\n  backend s3 {\n    secretkey = \"#\"\n  }\n}\n"},
     {"a.tf", "module m {\n  source = \"./m\"\n  db_password = \"#\"\n}\n"},
     {"a.tf", "provider p {\n  tokne = \"#\"\n}\n"},
+    {"override.tf", "variable pw {\n  default = \"#\"\n}\n"},
+    {"a.tf.bak", "variable v {\n  default = \"#\"\n  sensitive = true\n}\n"},
+    {".env", "TF_VAR_pw=\"#\"\n"},
+    {"env.sh", "export AWS_SECRET_ACCESS_KEY=\"#\"\n"},
     {"backend.hcl", "secret_key = \"#\"\n"},
     {"a.tf", "module m {\n  source = \"./m\"\n  pin = \"#\"\n  pin = \"#\"\n}\n"},
     {"a.tf", "resource t r {\n  for_each = toset([sensitive(\"#\")])\n}\n"},
@@ -85,7 +89,7 @@ std::string messages_about(const Files& before, const Files& after) {
   for (const auto& [name, text] : after) both["new/" + name] = text;
   const tfpp_test::ProcessResult run = tfpp_command_test::Sandbox(both).run(
       "tfpp diff old new; tfpp check --format sarif new; tfpp graph new; tfpp cpp new >/dev/null; "
-      "tfpp fmt --check new");
+      "tfpp fmt --check new; tfpp fmt --diff new");
   return all + run.out + run.err;
 }
 
@@ -157,6 +161,17 @@ BOOST_AUTO_TEST_CASE(lint_does_not_quote_the_password_that_it_warns_about) {
       check(Document().add(Resource("t_db", "a").set("password", "hunter2")), {.lint = true});
   BOOST_TEST(has_diagnostic(found, "sensitive-literal"));
   BOOST_TEST(!has(found.text(), mark), found);
+}
+
+BOOST_AUTO_TEST_CASE(a_module_outside_the_folder_says_which_inputs_are_secret) {
+  const auto call = [](const std::string& pin) {
+    return Files{{"a.tf", "module m {\n source = \"../../m\"\n pin = \"" + pin + "\"\n}\n"}};
+  };
+  const tfpp_test::ScratchDirectory top;
+  top.write({{"m/main.tf", "variable pin { sensitive = true }"}});
+  project_of(call("hunter1")).save(top.path() / "out");
+  const std::string message = project_of(call("hunter2")).is_current(top.path() / "out").message();
+  BOOST_TEST((has(message, "pin") && !has(message, mark)), message);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
 #include <tfpp/impl/base/text/line_diff.hpp>
+#include <tfpp/impl/project/file_difference.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/tfpp.hpp>
@@ -8,6 +9,7 @@
 
 #include <filesystem>
 #include <iostream>
+#include <map>
 #include <system_error>
 #include <utility>
 
@@ -39,18 +41,42 @@ tfpp::WriteOptions write_options(const FormatArguments& arguments) {
   return options;
 }
 
-void print_diff(const std::string& name, const std::string& before, const std::string& after) {
-  const std::string shown = tfpp::detail::text::printable(name);
-  print_changes(std::cout, "--- " + shown + "\n+++ " + shown + " (formatted)\n" +
-                               tfpp::detail::text::LineDiff(before, after).unified());
+bool is_native(const tfpp::LoadOptions& options) {
+  return options.syntax.value_or(tfpp::file_syntax(options.name)) == tfpp::Syntax::native;
 }
+
+/// Prints differences, unless the file may hold a secret.
+class DiffPrinter {
+ public:
+  void print(const std::string& name, const std::string& before, const std::string& after) {
+    const std::string shown = tfpp::detail::text::printable(name);
+    const bool is_secret = tfpp::detail::may_hold_secret(
+        tfpp::detail::FileName(name), before, is_native(load_options(name, before)), around(name));
+    print_changes(std::cout,
+                  "--- " + shown + "\n+++ " + shown + " (formatted)\n" +
+                      (is_secret ? std::string(tfpp::detail::lines_not_shown)
+                                 : tfpp::detail::text::LineDiff(before, after).unified()));
+  }
+
+ private:
+  /// Returns the secrets that are declared in the directory of a file, or below it.
+  const tfpp::detail::SecretNames& around(const std::string& name) {
+    const std::string folder =
+        name == "-" ? "" : (files::path(".") / name).parent_path().generic_string() + '/';
+    const auto [known, is_new] = by_folder_.try_emplace(folder);
+    if (is_new && !folder.empty()) known->second = tfpp::detail::secret_names_in(folder, {});
+    return known->second;
+  }
+
+  std::map<std::string, tfpp::detail::SecretNames> by_folder_{};
+};
 
 /// Returns `text` in tfpp's layout if it is JSON, and otherwise in that of `terraform fmt`.
 /// @throws CommandError if it has errors, or if formatting would change its meaning.
 std::string formatted(const std::string& name, const std::string& text,
                       const tfpp::WriteOptions& options) {
   tfpp::LoadOptions load_options = tfpp_command::load_options(name, text);
-  if (tfpp::detail::syntax_of(load_options) == tfpp::Syntax::native) {
+  if (is_native(load_options)) {
     tfpp::Formatted native = tfpp::format_hcl(text, load_options.name);
     if (native.diagnostics.empty()) return std::move(native.text);
     print(std::cerr, native.diagnostics);
@@ -76,6 +102,7 @@ Exit format(const FormatArguments& arguments) {
   const std::vector<std::string> paths = files_of(arguments);
   bool has_changes = false;
   bool has_failure = false;
+  DiffPrinter differences;
   Progress progress("formatting", paths.size());
   for (const std::string& path : paths) {
     progress.next(path);
@@ -84,7 +111,7 @@ Exit format(const FormatArguments& arguments) {
       const std::string after = formatted(path, before, options);
       const bool is_changed = before != after;
       has_changes = has_changes || is_changed;
-      if (arguments.diff && is_changed) print_diff(path, before, after);
+      if (arguments.diff && is_changed) differences.print(path, before, after);
       const bool writes = !arguments.check && !arguments.diff;
       if (path == "-" && writes) {
         std::cout << after;

@@ -7,6 +7,7 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <filesystem>
 #include <string>
 
 namespace move_recorder_tests {
@@ -122,7 +123,7 @@ BOOST_AUTO_TEST_CASE(an_edit_by_hand_is_reported_once_if_it_can_change_an_addres
        {tfpp_test::Files{{"a/d/p/k.json", "{}"}}, tfpp_test::Files{{"env/p.tfvars", "n = 1"}},
         tfpp_test::Files{{"m/main.tf", "resource t_a b {}"}}}) {
     out.write(edit);
-    BOOST_TEST(says(save(root, out).text(), {"files that the project does not write"}));
+    BOOST_TEST(says(save(root, out).text(), {"outside a save with moves"}));
     BOOST_TEST(save(root, out).moves.empty());
   }
 }
@@ -158,6 +159,123 @@ BOOST_AUTO_TEST_CASE(a_block_that_follows_another_is_safe_while_their_keys_stay)
   BOOST_TEST(guard(version("var.v.a", 2)));
   BOOST_TEST(guard(version("var.v.b", 1)).undecided());
 }
+
+BOOST_AUTO_TEST_CASE(whatever_changes_the_folder_between_two_saves_is_reported) {
+  const Root counted =
+      Root("a").add(Variable("n").default_(3), Resource("terraform_data", "x").count(var("n")));
+  const Folder first_own_file;
+  save(counted, first_own_file);
+  first_own_file.write({{"a/terraform.tfvars", "n = 1"}});
+  BOOST_TEST(says(save(counted, first_own_file).text(), {"terraform_data.x cannot be compared"}));
+
+  const Folder deleted;
+  save(root_with("a", "x"), deleted);
+  std::filesystem::remove(deleted.path() / "a/main.tf.json");
+  BOOST_TEST(says(save(root_with("a", "y"), deleted).text(), {"terraform_data.x"}));
+
+  const Folder without_moves;
+  save(root_with("a", "x"), without_moves);
+  Project().add(root_with("a", "y")).save(without_moves.path());
+  BOOST_TEST(says(save(root_with("a", "y"), without_moves).text(), {"terraform_data.x"}));
+
+  const Folder never_recorded;
+  Project().add(root_with("a", "x")).save(never_recorded.path());
+  std::filesystem::remove(never_recorded.path() / "a/main.tf.json");
+  BOOST_TEST(says(save(root_with("a", "y"), never_recorded).text(), {"edited or deleted"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_version_with_errors_hides_no_rename) {
+  const Folder out;
+  save(root_with("a", "x"), out);
+  save(Root("a").file("main.tf", "resource {"), out);
+  BOOST_TEST(says(save(root_with("a", "y"), out).text(), {"terraform_data.x"}));
+}
+
+BOOST_AUTO_TEST_CASE(harmless_edits_by_hand_are_not_reported) {
+  const Root root = Root("a").add(
+      Variable("n"), Resource("t_a", "x").for_each(expr(R"(jsondecode(file(abspath("d.json"))))")));
+  const Folder out;
+  out.write({{"a/d.json", R"({"k": 1})"}, {"a/h.tf", "resource t_a h { count = var.n+1 }"}});
+  save(root, out);
+  out.write({{"a/notes.json", "1"},
+             {"env/p.tfvars", "other = 1"},
+             {"a/h.tf", "resource t_a h { count = var.n + 1 }\nresource t_a more {}"}});
+  const SaveReport report = save(root, out);
+  BOOST_TEST(report.moves.empty(), report);
+}
+
+BOOST_AUTO_TEST_CASE(a_new_move_outlives_the_limit_that_was_set_before_it) {
+  const Folder out;
+  const ProjectOptions options{.moves = MoveHistory{.version = 4, .drop_before = 5}};
+  for (const char* name : {"x", "y", "y"})
+    Project().add(root_with("a", name)).save(out.path(), options);
+  BOOST_TEST(says(tfpp_test::read_file(out.path() / "a/moved.tf.json"), {"terraform_data.x"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_variable_file_counts_after_it_is_renamed_or_removed) {
+  const Root root =
+      Root("a").add(Variable("n").default_(1), Resource("terraform_data", "x").count(var("n")));
+  const auto after = [&](const char* name, const char* text) {
+    const Folder out;
+    save(Root(root).file("prod.tfvars", "n = 2"), out);
+    return save(Root(root).file(name, text), out);
+  };
+  BOOST_TEST(after("envs/production.tfvars", "n = 2").moves.empty());
+  BOOST_TEST(says(after("prod.tfvars.json", R"({"n": 1})").text(), {"terraform_data.x[1]"}));
+  BOOST_TEST(says(after("README.md", "").text(), {"terraform_data.x[1]"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_move_that_the_manifest_has_lost_is_named) {
+  const Folder out;
+  for (const char* name : {"x", "y"}) save(root_with("a", name), out);
+  std::filesystem::remove(out.path() / ".tfpp-manifest.json");
+  save(root_with("a", "y"), out);
+  const SaveReport report =
+      Project()
+          .add(root_with("a", "z"))
+          .save(out.path(), {.overwrite_edits = true, .moves = MoveHistory{}});
+  BOOST_TEST(says(report.text(), {"terraform_data.x", "not in the manifest"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_folder_is_not_current_while_a_warning_is_due) {
+  const Folder out;
+  const Body state{{"path", "../s.tfstate"}};
+  save(root_with("a", "x").backend("local", state), out);
+  const Project renamed = Project().add(root_with("b", "y").backend("local", state));
+  renamed.save(out.path());
+  const ProjectOptions options{.moves = MoveHistory{}};
+  BOOST_TEST(says(renamed.is_current(out.path(), options).message(), {"the root a"}));
+  BOOST_TEST(says(renamed.save(out.path(), options).text(), {"the root a"}));
+  BOOST_TEST(renamed.is_current(out.path(), options));
+}
+
+BOOST_AUTO_TEST_CASE(line_ends_that_stay_on_the_disk_move_nothing) {
+  const Root root = Root("a")
+                        .file("n.txt", "k\n")
+                        .add(Resource("terraform_data", "x")
+                                 .for_each(expr(R"(toset(compact(split("\n", file("n.txt")))))"))
+                                 .set("input", expr("trimspace(each.key)")));
+  const Folder out;
+  save(root, out);
+  out.write({{"a/n.txt", "k\r\n"}});
+  BOOST_TEST(!save(root, out).has_changes());
+  BOOST_TEST(save(root, out).moves.empty());
+}
+
+#ifndef _WIN32
+BOOST_AUTO_TEST_CASE(a_variable_file_counts_behind_a_link_to_a_directory) {
+  const Root root = Root("a").add(Variable("n"), Resource("terraform_data", "x").count(var("n")));
+  const Folder out;
+  const Folder other;
+  other.write({{"p.tfvars", "n = 2"}});
+  std::filesystem::create_directory(out.path() / "a");
+  std::filesystem::create_directory_symlink(other.path(), out.path() / "a/envs");
+  std::filesystem::create_directory_symlink(out.path(), other.path() / "back");
+  save(root, out);
+  other.write({{"p.tfvars", "n = 1"}});
+  BOOST_TEST(says(save(root, out).text(), {"terraform_data.x"}));
+}
+#endif
 
 BOOST_AUTO_TEST_SUITE_END()
 

@@ -6,24 +6,74 @@
 #include <tfpp/impl/language/hcl/secret_defaults.hpp>
 #include <tfpp/impl/meaning/compare/secret_changes.hpp>
 #include <tfpp/impl/project/assembly.hpp>
+#include <tfpp/impl/project/connection_text.hpp>
+#include <tfpp/impl/project/real_path.hpp>
 #include <tfpp/impl/project/refactor/root_version.hpp>
 
+#include <algorithm>
 #include <cstddef>
+#include <set>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns the secrets that the new files declare, and those that any file in the folder does.
+/// Returns the secrets that the new files declare, those that any file in the folder does, and
+/// those of the local modules that they call.
 inline SecretNames secret_names_in(const std::string& prefix, const FileContents& files) {
   SecretNames names;
+  std::set<std::string> seen;
+  std::vector<std::string> pending;
+  const auto add = [&](const std::string& path, const Document& file) {
+    names.add(file);
+    for (const BlockView& call : file.blocks(grammar::module_block.name)) {
+      const std::string_view source = text_in(call.get("source"));
+      if (!source.starts_with("../") && !source.starts_with("./")) continue;
+      const std::string folder = PathText(real_path(
+          (filesystem_path(path).parent_path() / filesystem_path(source)).lexically_normal()));
+      if (seen.insert(folder).second) pending.push_back(folder + '/');
+    }
+  };
   for (const auto& [path, content] : files)
-    if (FileName(path).is_configuration()) names.add(*load(content.text, {.name = path}));
+    if (FileName(path).is_configuration()) add(prefix + path, *load(content.text, {.name = path}));
   for (const std::string& path : files_below(prefix))
-    if (FileName(path).is_configuration()) names.add(*load_file(prefix + path));
+    if (FileName(path).is_configuration()) add(prefix + path, *load_file(prefix + path));
+  while (!pending.empty()) {
+    const std::string folder = std::move(pending.back());
+    pending.pop_back();
+    system::for_each_entry(folder, [&](std::string_view name) {
+      const std::string path = joined({folder, name});
+      if (FileName(name).is_configuration()) add(path, *load_file(path));
+    });
+  }
   return names;
+}
+
+inline constexpr std::string_view lines_not_shown =
+    "its lines are not shown, because they may hold a sensitive value\n";
+
+/// Returns whether a file that Terraform reads may have a secret in its text.
+inline bool may_hold_secret(const FileName& name, std::string_view text, bool is_native,
+                            const SecretNames& secrets) {
+  const bool has_values = name.suffixes != nullptr && name.kind == FileKind::variables;
+  // An override can give a default to a variable that another file makes sensitive.
+  return (has_values && !secrets.empty()) ||
+         ((has_values || name.stem.ends_with("override")) && secrets.are_in(text)) ||
+         secrets.are_set_in(text) || SecretDefaults(text, is_native).overlap(0, text.size());
+}
+
+/// Returns whether a line may give a secret to an environment variable.
+inline bool sets_secret_in_environment(std::string_view line) {
+  const auto is_secret = [](std::string_view name) {
+    const bool is_upper = std::ranges::none_of(name, [](char c) { return c >= 'a' && c <= 'z'; });
+    return name.starts_with("TF_VAR_") || name.starts_with("TF_TOKEN_") ||
+           (is_upper && names_secret(name));
+  };
+  return end_of_name(line, is_secret, /*is_assigned=*/true) != 0;
 }
 
 /// Describes how a file changes: by meaning if Terraform reads it, and otherwise by line.
@@ -36,15 +86,20 @@ inline std::string file_difference(const std::string& path, const std::string& b
     if (!changes.empty())
       return Difference(secrets.hidden_in({changes.begin(), changes.end()})).text();
     for (const std::string* text : {&before, &after}) {
-      if (secrets.are_in(*text) || (name.kind == FileKind::variables && !secrets.empty()) ||
-          SecretDefaults(*text, name.syntax == Syntax::native).overlap(0, text->size()))
-        return "its lines are not shown, because they may hold a sensitive value\n";
+      if (secrets.are_in(*text) ||
+          may_hold_secret(name, *text, name.syntax == Syntax::native, secrets))
+        return std::string(lines_not_shown);
     }
   }
+  // A backup, such as `main.tf.bak`.
+  for (const std::string* text : {&before, &after})
+    if (path.find(".tf.") != std::string::npos && !path.ends_with(".json") &&
+        may_hold_secret(FileName(path), *text, /*is_native=*/true, secrets))
+      return std::string(lines_not_shown);
   const text::LineDiff lines(before, after);
   std::string out;
   const auto add = [&](std::string_view sign, std::string_view line) {
-    const bool is_secret = secrets.may_be_in_data(line);
+    const bool is_secret = secrets.may_be_in_data(line) || sets_secret_in_environment(line);
     out += joined({sign, is_secret ? hidden_text : text::without_newline(line), "\n"});
   };
   for (const auto& [removed, added] : lines.changes()) {

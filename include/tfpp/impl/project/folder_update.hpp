@@ -21,18 +21,6 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns `text` with every line ending in `line_end`, as version control may check it out.
-inline std::string with_line_ends(std::string_view text, std::string_view line_end) {
-  std::string out;
-  out.reserve(text.size());
-  for (std::size_t end = 0; (end = text.find('\n')) != std::string_view::npos;) {
-    out.append(text.substr(0, end != 0 && text[end - 1] == '\r' ? end - 1 : end)) += line_end;
-    text.remove_prefix(end + 1);
-  }
-  out += text;
-  return out;
-}
-
 /// Brings a folder up to date with the files of a project.
 ///
 /// First the old contents go into the journal, and the manifest is extended to accept both the old
@@ -119,7 +107,8 @@ class FolderUpdate {
     std::optional<std::string> existing = read_existing(prefix_ + path);
     if (!existing && content == nullptr) return;
     const auto is_wanted = [&] { return content != nullptr && existing == content->text; };
-    const bool is_edited = existing && !is_wanted() && !restore_generated(path, *existing);
+    const bool is_edited =
+        existing && !is_wanted() && !manifest_.restore_generated(path, *existing);
     if (is_wanted()) {
       const system::Access access = system::access_of(prefix_ + path);
       const bool has_mode = content->mode.applied_to(access.mode) == access.mode;
@@ -147,19 +136,6 @@ class FolderUpdate {
     const std::filesystem::path parent = filesystem_path(path).parent_path();
     return !parent.empty() && real_path(filesystem_path(prefix_) / parent) !=
                                   real_path(filesystem_path(prefix_)) / parent;
-  }
-
-  /// Returns whether a save wrote `text`, apart from its line ends, and if so restores those.
-  bool restore_generated(const std::string& path, std::string& text) const {
-    if (manifest_.accepts(path, fingerprint(text))) return true;
-    if (text.find('\0') != std::string::npos) return false;
-    for (const std::string_view line_end : {"\n", "\r\n"}) {
-      std::string generated = with_line_ends(text, line_end);
-      if (!manifest_.accepts(path, fingerprint(generated))) continue;
-      text = std::move(generated);
-      return true;
-    }
-    return false;
   }
 
   void save(const Manifest& manifest) const {

@@ -1,14 +1,18 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/load/json_value.hpp>
 #include <tfpp/refactor/suggestions.hpp>
 
 #include <algorithm>
+#include <cstddef>
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 namespace tfpp {
@@ -21,14 +25,25 @@ struct RecordedMove : SuggestedMove {
   unsigned version = 0;
 };
 
+/// Returns `text` with every line ending in `line_end`, as version control may check it out.
+inline std::string with_line_ends(std::string_view text, std::string_view line_end) {
+  std::string out;
+  out.reserve(text.size());
+  for (std::size_t end = 0; (end = text.find('\n')) != std::string_view::npos;) {
+    out.append(text.substr(0, end != 0 && text[end - 1] == '\r' ? end - 1 : end)) += line_end;
+    text.remove_prefix(end + 1);
+  }
+  out += text;
+  return out;
+}
+
 /// What earlier saves wrote into a folder.
 struct Manifest {
   /// The fingerprints that each file may have. During a save, a file may be old or new.
   std::map<std::string, std::vector<std::string>, std::less<>> files{};
   std::vector<RecordedMove> moves{};
-  /// For each root, if files that no save writes take part: a digest of its addresses and of what
-  /// decides them.
-  std::map<std::string, std::string> addresses{};
+  /// By root and block: a digest of its instances, as the last save with moves saw them.
+  std::map<std::string, std::map<std::string, std::string>> addresses{};
   /// Whether a save has started and not finished.
   bool is_pending = false;
 
@@ -41,7 +56,8 @@ struct Manifest {
     const JsonValue json = parse_json_object(*text, path, problems);
     const auto reject = [&](std::string_view reason) {
       fail({"cannot read the manifest ", path, ": ", reason,
-            " Restore it, or delete it and the generated files."});
+            " Restore it, because it has the recorded moves. After a merge, keep the moves of both "
+            "sides."});
     };
     if (!json) reject(problems[0].detail);
     if (count_in(json, "version") != 1 || !json["files"].is_object())
@@ -59,8 +75,11 @@ struct Manifest {
            string_in(move, "root"),
            static_cast<unsigned>(count_in(move, "version"))});
     }
-    for (const ObjectMember& root : json["addresses"].members())
-      manifest.addresses.emplace(root.name, text_in(root.value));
+    for (const ObjectMember& root : json["addresses"].members()) {
+      const auto digests = root.value.try_as<std::map<std::string, std::string>>();
+      if (!digests) reject(joined({"The addresses of \"", root.name, "\" are not valid."}));
+      if (digests) manifest.addresses.emplace(root.name, *digests);
+    }
     manifest.is_pending = is_true_in(json, "pending");
     return manifest;
   }
@@ -69,6 +88,19 @@ struct Manifest {
     const auto file = files.find(path);
     return file != files.end() &&
            std::find(file->second.begin(), file->second.end(), fingerprint) != file->second.end();
+  }
+
+  /// Returns whether a save wrote `text`, apart from its line ends, and if so restores those.
+  bool restore_generated(std::string_view path, std::string& text) const {
+    if (accepts(path, fingerprint(text))) return true;
+    if (text.find('\0') != std::string::npos) return false;
+    for (const std::string_view line_end : {"\n", "\r\n"}) {
+      std::string generated = with_line_ends(text, line_end);
+      if (!accepts(path, fingerprint(generated))) continue;
+      text = std::move(generated);
+      return true;
+    }
+    return false;
   }
 
   [[nodiscard]] std::string text() const {

@@ -6,6 +6,7 @@
 #include <tfpp/impl/project/refactor/move_finder.hpp>
 
 #include <algorithm>
+#include <cstddef>
 #include <map>
 #include <optional>
 #include <set>
@@ -24,10 +25,11 @@ class MoveRecorder {
   MoveRecorder(Assembly& assembly, const FileContents& files, SavedFolder& saved,
                const ProjectOptions& options)
       : assembly_(assembly),
+        saved_(saved),
         manifest_(saved.manifest()),
         options_(options),
         before_(saved, saved.is_mixed() ? files : saved.files(), options.write.target),
-        after_(saved, files, options.write.target) {
+        after_(saved, saved.with_kept_line_ends(files), options.write.target) {
     for (const std::string& root : assembly.order()) after_.add_root(root);
     before_.add_roots_before(after_);
     for (const auto& [root, state] : before_.roots())
@@ -54,6 +56,7 @@ class MoveRecorder {
       unused.erase(root);
       unused.erase(former);
       if (options_.moves || !moves.empty()) report(root, update(root, former, moves));
+      report_unrecorded(root, recorded[former], moves);
       add_file(root, moves);
       all.insert(all.end(), moves.begin(), moves.end());
     }
@@ -64,15 +67,23 @@ class MoveRecorder {
       if (moves.empty() || !manifest_.files.contains(path_in(root, moved_file))) continue;
       found_[root].unknown.push_back(
           {path_in(root, moved_file),
-           "the root is no longer in the project; its recorded moves apply only at this path"});
+           "the root is no longer in the project, and its recorded moves apply only at this path; "
+           "if "
+           "its state lives on elsewhere, apply the previous version to it first"});
     }
     if (options_.moves) {
       report_abandoned_states();
-      compare_own_files();
+      report_other_edits();
     }
     manifest_.moves = std::move(all);
     return std::move(found_);
   }
+
+  /// Returns whether `run` has needed a file that no save writes.
+  [[nodiscard]] bool has_own_files() noexcept { return after_.files().has_own_files(); }
+
+  /// Returns whether `run` has reported changes that only recording the addresses settles.
+  [[nodiscard]] bool has_other_edits() const noexcept { return has_other_edits_; }
 
  private:
   /// Returns the root that had the state of `root`, or else `root` itself.
@@ -83,24 +94,80 @@ class MoveRecorder {
     return stays || by_state_.count(key) != 1 ? root : by_state_.find(key)->second;
   }
 
-  /// Both versions have today's copy of the files that no save writes, so only a digest from the
-  /// last save can show that those have changed.
-  void compare_own_files() {
-    const std::map<std::string, std::string> saved = std::exchange(manifest_.addresses, {});
+  /// The earlier version is what the folder holds today. Only the digests from the last save can
+  /// show that someone has edited, added or deleted a file since.
+  void report_other_edits() {
+    using Digests = std::map<std::string, std::string>;
+    const auto has = [](const Digests& all, const Digests::value_type& one) {
+      const auto found = all.find(one.first);
+      return found != all.end() && found->second == one.second;
+    };
+    auto saved = std::exchange(manifest_.addresses, {});
+    if (saved.empty()) report_edited_files();
     for (const std::string& root : assembly_.order()) {
-      if (const RootVersion next = after_.root(root); *next.directory)
-        manifest_.addresses[root] = digest_of_addresses(next);
-      const auto digest = saved.find(former_path_of(root));
-      if (digest == saved.end()) continue;
-      if (const RootVersion last = before_.root(digest->first);
-          *last.directory && digest_of_addresses(last) != digest->second) {
+      const std::string former = former_path_of(root);
+      const Digests recorded = std::exchange(saved[former], {});
+      const RootVersion next = after_.root(root);
+      const Digests& now = manifest_.addresses[root] =
+          *next.directory ? digests_of_addresses(next) : recorded;
+      std::optional<Digests> found;
+      for (const Digests::value_type& block : recorded) {
+        if (has(now, block)) continue;
+        if (!found) {
+          const RootVersion last = before_.root(former);
+          found = *last.directory ? digests_of_addresses(last) : Digests();
+        }
+        if (has(*found, block)) continue;
+        has_other_edits_ = true;
         found_[root].unknown.push_back(
-            {"what " + root + " takes from files that the project does not write",
-             "its addresses, or what decides them, have changed since the last save; read the "
-             "plan"});
+            {block.first,
+             "its address, or what decides its instances, was changed outside a save with moves; "
+             "add a moved block if it has moved, and read the plan"});
       }
     }
-    if (!after_.files().has_own_files()) manifest_.addresses.clear();
+    for (const auto& [root, digests] : saved) {
+      if (digests.empty() || before_.roots().contains(root)) continue;
+      has_other_edits_ = true;
+      found_[root].unknown.push_back(
+          {"the root " + root,
+           "it was renamed or removed outside a save with moves; read the plan of its state"});
+    }
+  }
+
+  /// A merge or a lost manifest can leave moves in the file that the next save would drop.
+  void report_unrecorded(const std::string& root, const std::vector<RecordedMove>& earlier,
+                         const std::vector<RecordedMove>& moves) {
+    const std::string path = path_in(root, moved_file);
+    if (manifest_.is_pending || (moves.empty() && !manifest_.files.contains(path))) return;
+    std::set<std::pair<std::string, std::string>> known;
+    for (const std::vector<RecordedMove>* all : {&earlier, &moves})
+      for (const RecordedMove& move : *all) known.emplace(move.from, move.to);
+    std::optional<std::string> text = read_existing(saved_.path_of(path));
+    if (!text || manifest_.restore_generated(path, *text)) return;
+    const Loaded file = load(*std::move(text), {.name = path});
+    for (const BlockView& block : file->blocks(grammar::moved_block.name)) {
+      const std::string from(text_in(block.get("from")));
+      const std::string to(text_in(block.get("to")));
+      if (known.contains({from, to})) continue;
+      found_[root].unknown.push_back(
+          {from, joined({"its move to ", to, " is in ", path,
+                         " but not in the manifest, so saving drops it; add it to the program"})});
+    }
+  }
+
+  void report_edited_files() {
+    FileContents found = saved_.files();
+    for (const auto& [path, fingerprints] : manifest_.files) {
+      if (!FileName(path).is_configuration() || path.ends_with(moved_file) ||
+          manifest_.is_pending ||
+          (found.contains(path) && manifest_.restore_generated(path, found[path].text)))
+        continue;
+      const std::size_t slash = path.rfind('/');
+      found_[slash == std::string::npos ? "." : path.substr(0, slash)].unknown.push_back(
+          {path,
+           "it was edited or deleted after the last save, so moves may be missing; read the "
+           "plan with care"});
+    }
   }
 
   void report_abandoned_states() {
@@ -185,7 +252,8 @@ class MoveRecorder {
                                                      const std::vector<SuggestedMove>& news) const {
     unsigned version = 1;
     for (const RecordedMove& move : earlier) version = std::max(version, move.version);
-    if (options_.moves) version = options_.moves->version;
+    // The next save would drop an older one before any state has had it.
+    if (options_.moves) version = std::max(options_.moves->version, options_.moves->drop_before);
     std::vector<RecordedMove> records;
     records.reserve(carried.moves().size() + news.size());
     for (const auto& [statement, origin] : carried.moves()) {
@@ -210,6 +278,7 @@ class MoveRecorder {
   }
 
   Assembly& assembly_;
+  const SavedFolder& saved_;
   Manifest& manifest_;
   const ProjectOptions& options_;
   ProjectVersion before_;
@@ -217,6 +286,7 @@ class MoveRecorder {
   /// The earlier roots whose state another root may have taken over, by its key.
   std::multimap<std::string, std::string> by_state_{};
   std::map<std::string, MoveSuggestions> found_{};
+  bool has_other_edits_ = false;
 };
 
 }  // namespace detail

@@ -237,10 +237,14 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   SavedFolder saved(folder);
   require_own_states(assembly, saved, options.write.target);
   const std::vector<std::string> spared = saved.spare_sources(files);
-  if (!options.moves) saved.manifest().addresses.clear();
+  bool needs_digests = saved.manifest().is_pending || !saved.manifest().addresses.empty();
+  bool has_other_edits = false;
   std::map<std::string, MoveSuggestions> moves;
   if (options.moves || !saved.manifest().moves.empty()) {
-    moves = MoveRecorder(assembly, files, saved, options).run();
+    MoveRecorder recorder(assembly, files, saved, options);
+    moves = recorder.run();
+    needs_digests = needs_digests || recorder.has_own_files();
+    has_other_edits = recorder.has_other_edits();
     files = assembly.render(options.write, options.source_map);
     saved.spare_sources(files);
   }
@@ -250,12 +254,18 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   std::sort(report.unchanged.begin(), report.unchanged.end());
   report.moves = std::move(moves);
   report.skipped = skipped_states_of(*this);
+  if (options.dry_run && has_other_edits && !report.has_changes()) {
+    report.written.emplace_back(manifest_file);
+    report.diff = "record addresses that have changed since the last save with moves\n";
+    for (const auto& [root, found] : report.moves) report.diff += found.text();
+  }
   if (options.dry_run) return std::move(report);
+  // An up-to-date folder of an earlier release stays as it is.
+  if (!needs_digests && !report.has_changes()) saved.manifest().addresses.clear();
   if (!report.edited.empty() && !options.overwrite_edits) {
     fail({"cannot save the project in ", folder, ": someone else wrote or changed ",
-          listed(report.edited), "; move the changes into the program and delete ",
-          report.edited.size() == 1 ? "that file" : "those files",
-          ", or set ProjectOptions::overwrite_edits"});
+          listed(report.edited),
+          "; move the changes into the program, and save with ProjectOptions::overwrite_edits"});
   }
   update.apply();
   return std::move(report);
@@ -274,7 +284,8 @@ TFPP_INLINE ProjectPlans plan_offline(const Project& project, const OfflineOptio
   detail::Staging staging(assembly, {.target = options.target});
   std::map<std::string_view, const detail::FolderContent*> roots;
   for (const Root& root : project.roots()) roots.emplace(root.content().path, &root.content());
-  detail::OfflineSession session(options, /*is_staged=*/true);
+  const OfflineOptions own = assembly.with_own_schemas(options);
+  detail::OfflineSession session(own, /*is_staged=*/true);
   ProjectPlans plans;
   std::map<std::string, detail::Traced> states;
   for (const std::string& root : assembly.order()) {

@@ -66,6 +66,18 @@ class SavedFolder {
     return out;
   }
 
+  /// Returns `next` as a save leaves it: a file that differs only in its line ends stays.
+  [[nodiscard]] FileContents with_kept_line_ends(FileContents next) const {
+    for (auto& [path, content] : next) {
+      if (!manifest_.accepts(path, fingerprint(content.text))) continue;
+      const std::optional<std::string> found = read_existing(path_of(path));
+      if (std::string restored = found.value_or("");
+          found && manifest_.restore_generated(path, restored) && restored == content.text)
+        content.text = *found;
+    }
+    return next;
+  }
+
   /// Returns `root` with the configuration files that the user keeps in its folder.
   [[nodiscard]] FolderContent with_own_files(FolderContent root) const {
     system::for_each_entry(path_of(root.path), [&](std::string_view name) {

@@ -65,7 +65,7 @@ inline Loaded load_without_schemas(std::string text, const LoadOptions& options,
                .text = std::move(text),
                .target = options.target,
                .is_loaded = true,
-               .syntax = syntax_of(options)},
+               .syntax = options.syntax.value_or(file_syntax(options.name))},
               options.kind ? *options.kind : file_kind(options.name), is_override_file(options));
 }
 
@@ -87,10 +87,6 @@ TFPP_INLINE Loaded load_json(std::string text, const LoadOptions& options,
   Loaded first = load_without_schemas(std::move(text), options, load_json_source);
   if (!schemas.attach_to(*first)) return first;
   return with_blocks_of_schemas(std::move(first), options);
-}
-
-TFPP_INLINE Syntax syntax_of(const LoadOptions& options) noexcept {
-  return options.syntax.value_or(file_syntax(options.name));
 }
 
 }  // namespace detail

@@ -43,7 +43,18 @@ class ModuleAssembler {
 
   /// Applies an override file. Call this after adding all ordinary files.
   void apply(const Document& file) {
-    const auto problems = apply_override(module_, file);
+    std::vector<OverrideProblem> problems;
+    try {
+      problems = apply_override(module_, file);
+    } catch (const Error&) {
+      // The loader keeps a value that it has reported, and the error would quote it.
+      if (diagnostics_.has_errors()) return;
+      diagnostics_.add(diagnostic_for_path(
+          {rules::override,
+           "tfpp cannot merge this file, because it computes a value that Terraform reads as a "
+           "constant. Write the result instead."},
+          DocumentAccess::source(file).name));
+    }
     if (problems.empty()) return;
     const FindingLocator locator(file);
     const auto origins = origins_by_address(file);

@@ -54,7 +54,7 @@ TFPP_INLINE std::string rewrite(std::string_view text, const Document& document,
                               .text = std::string(text),
                               .target = options.target,
                               .schemas = detail::DocumentAccess::source(document).schemas,
-                              .syntax = detail::syntax_of(options)};
+                              .syntax = options.syntax.value_or(file_syntax(options.name))};
   detail::StringOutput out(text.size() + text.size() / 8 + 256);
   detail::rewrite_source(source, document, {.target = options.target}, /*is_loaded=*/false, out);
   return out.take();

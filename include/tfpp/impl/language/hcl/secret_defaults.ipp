@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <string>
 #include <string_view>
 #include <utility>
 
@@ -88,9 +89,12 @@ TFPP_INLINE void screen_excerpt(Diagnostic& diagnostic, const KnownSecrets& know
                           rules::duplicate_argument, rules::duplicate_attribute,
                           rules::redefined_argument) &&
       known.in_file != nullptr && known.in_file->may_be_input(diagnostic.range.start.offset);
+  // Another file says whether the variable is secret.
+  const bool is_new_default = FileName(diagnostic.range.file).stem.ends_with("override") &&
+                              diagnostic.snippet.find("default") != std::string::npos;
   const bool is_secret =
-      is_malformed_input || has_password_in_url(diagnostic.snippet) || known.is_about_secret ||
-      holds_values(kind) ||
+      is_malformed_input || is_new_default || has_password_in_url(diagnostic.snippet) ||
+      known.is_about_secret || holds_values(kind) ||
       diagnostic.violates(rules::sensitive_argument, rules::sensitive_literal) ||
       (known.in_file != nullptr &&
        known.in_file->overlap(begin, begin + diagnostic.snippet.size())) ||

@@ -5,6 +5,7 @@
 #include <tfpp/compare/change.hpp>
 #include <tfpp/impl/language/diagnostic/secrets.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <set>
 #include <string>
@@ -48,6 +49,20 @@ class SecretNames {
                source,
                [&](std::string_view name) { return has_variable(name) || names_credential(name); },
                /*is_assigned=*/false) != 0;
+  }
+
+  /// Returns whether `source` may give a literal to a secret variable or a credential.
+  [[nodiscard]] bool are_set_in(std::string_view source) const {
+    const auto is_secret = [&](std::string_view name) {
+      return has_variable(name) || names_credential(name);
+    };
+    for (std::size_t end = 0; (end = end_of_name(source, is_secret, /*is_assigned=*/true)) != 0;) {
+      source.remove_prefix(std::min(source.find_first_not_of("\" \t", end) + 1, source.size()));
+      const std::string_view value = source.substr(0, source.find('\n'));
+      if (has_literal(value.substr(std::min(value.find_first_not_of(' '), value.size()))))
+        return true;
+    }
+    return false;
   }
 
   /// Returns whether a line of a file that is not Terraform's own may be a secret.

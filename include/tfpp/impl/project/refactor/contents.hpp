@@ -6,6 +6,7 @@
 #include <tfpp/impl/project/refactor/root_version.hpp>
 #include <tfpp/impl/project/refactor/symbols.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <map>
 #include <optional>
@@ -174,9 +175,34 @@ class BlockContents : private RootFolders, protected InstanceTree {
     return EvaluatedValue::object(std::move(members)).with_marks(marks);
   }
 
+  static constexpr char spacing_mark = '\x07';
+
+  /// Replaces the white space that has no meaning, up to the first template or comment.
+  static void mark_spacing(std::string& source) {
+    const auto is_word = [&](std::size_t at) {
+      return at < source.size() &&
+             (text::may_start_identifier(source[at]) || (source[at] >= '0' && source[at] <= '9'));
+    };
+    for (std::size_t at = 0; at < source.size(); ++at) {
+      const std::string_view next = std::string_view(source).substr(at, 2);
+      if (next[0] == '#' || next == "<<" || next == "//" || next == "/*") return;
+      if (next[0] == '"') {
+        at = source.find_first_of("\"$%\\", at + 1);
+        if (at == std::string::npos || source[at] != '"') return;
+      }
+      const std::size_t end = std::min(source.find_first_not_of(" \t\r\n", at), source.size());
+      if (end == at) continue;
+      const bool parts_words = at != 0 && is_word(at - 1) && is_word(end);
+      source.replace(at, end - at, end - at, spacing_mark);
+      if (parts_words) source[at] = ' ';
+      at = end - 1;
+    }
+  }
+
   /// Returns the source of an expression with values in place of its references.
   static EvaluatedValue described(const ValueReader& value, SymbolScope& scope) {
-    const std::string_view source = value.node().text();
+    std::string source(value.node().text());
+    if (!value.node().is_template() && !value.node().is_text()) mark_spacing(source);
     std::string out;
     std::size_t done = 0;
     for_each_reference_in(value, [&](const SyntaxNode& reference, const ValueReader&) {
@@ -189,7 +215,7 @@ class BlockContents : private RootFolders, protected InstanceTree {
       for (const SyntaxNode step : reference)
         if (count++ < found.steps) done = step.end_offset();
     });
-    out.append(source.substr(done));
+    std::erase(out.append(source, done), spacing_mark);
     // Each level of local values could double the size.
     if (out.size() > longest_description) out = ValueSymbol::digest_of(out);
     return out.starts_with(ValueSymbol::object_begin) ? ValueSymbol::of_text(out)

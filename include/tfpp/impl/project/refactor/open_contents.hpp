@@ -103,6 +103,8 @@ class OpenContents : protected BlockContents {
   /// Returns the text of `node`, with `*` for each part that is not known.
   static std::string pattern_of(const SyntaxNode& node, SymbolScope& symbols) {
     if (node.kind() == SyntaxKind::text) return std::string(node.text());
+    if (node.kind() == SyntaxKind::call && node.text() == "abspath" && !node.empty())
+      return pattern_of(*node.begin(), symbols);
     if (node.kind() != SyntaxKind::template_text) {
       const EvaluatedValue value = referenced(node, symbols);
       return value.has_content() && !ValueSymbol::is(value) ? text_of_value(value) : "*";

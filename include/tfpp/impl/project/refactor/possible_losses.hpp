@@ -55,9 +55,18 @@ class OfferedValues {
   }
 
   /// Returns text that changes with any of them.
-  [[nodiscard]] std::string tag_of(const std::string& variable) const {
+  /// @param is_secret Whether the text may show no more than that a value is null or empty.
+  [[nodiscard]] std::string tag_of(const std::string& variable, bool is_secret = false) const {
+    std::set<std::string> all;
+    std::string usual;
+    for (const auto& [path, value] : of(variable)) {
+      std::string text = value ? value.json() : "";
+      if (is_secret && text.size() > 2 && !value.is_null()) text = "some";
+      if (path.empty()) usual = text;
+      if (path.empty() || text != usual) all.insert(path + text);
+    }
     std::string out;
-    for (const auto& [path, value] : of(variable)) out += value ? path + value.json() : "";
+    for (const std::string& one : all) out += one;
     return fingerprint(out);
   }
 
@@ -81,25 +90,27 @@ inline std::string described_output(const RootVersion& version, std::string_view
   return ValueSymbol::digest_of(Inventory(version, &any).output_text(name));
 }
 
-/// Returns text that changes with the addresses of a root, and with what decides them.
-inline std::string digest_of_addresses(const RootVersion& version) {
-  const Deployment any;
-  const Inventory inventory(version, &any);
-  std::set<std::string> objects;
-  for (const InventoryItem& item : inventory.items()) {
-    std::string text = item.address;
-    for (const std::string& unknown : item.unknowns) text += unknown;
-    if (item.is_object()) objects.insert(fingerprint(text));
-  }
-  std::string all;
-  if (!inventory.variables().empty()) {
+/// Returns for each block that may have objects a text that changes with their addresses, and with
+/// what decides them.
+inline std::map<std::string, std::string> digests_of_addresses(const RootVersion& version) {
+  Deployment any;
+  if (const std::vector<BlockView> all = (*version.directory)->variables(); !all.empty()) {
     const OfferedValues offered(version);
-    for (const std::string& name : inventory.variables())
-      if (!is_secret_variable((*version.directory)->find("var." + name)))
-        all += offered.tag_of(name);
+    for (const BlockView& variable : all) {
+      const std::string name(variable.label(0));
+      any.tags.emplace(name, offered.tag_of(name, is_secret_variable(variable)));
+    }
   }
-  for (const std::string& object : objects) all += object;
-  return fingerprint(all);
+  const Inventory inventory(version, &any);
+  std::map<std::string, std::string> out;
+  for (const InventoryItem& item : inventory.items()) {
+    if (!item.is_object()) continue;
+    std::string& digest = out[item.place.without_keys().text()];
+    digest += item.address;
+    for (const std::string& unknown : item.unknowns) digest += unknown;
+    digest = fingerprint(digest);
+  }
+  return out;
 }
 
 /// Finds the objects that may lose their address, whatever the variables and the workspace are.
@@ -169,6 +180,25 @@ class PossibleLosses {
   using Deployments = std::pair<Deployment, Deployment>;
   static constexpr std::size_t most_deployments = 32;
 
+  /// Returns the file that a deployment which used `path` probably uses now: that file, a new one
+  /// of the same name or with the same value, or else none.
+  static std::string successor_of(const std::string& path, const VariableSources& olds,
+                                  const VariableSources& news) {
+    if (news.contains(path)) return path;
+    const auto stem = [](std::string_view file) {
+      file.remove_prefix(file.rfind('/') + 1);
+      return file.substr(0, file.find('.'));
+    };
+    std::string out;
+    const ValueReader& old_value = olds.at(path);
+    for (const auto& [other, value] : news) {
+      if (olds.contains(other)) continue;
+      if (stem(other) == stem(path)) return other;
+      if (value && old_value && value.json() == old_value.json()) out = other;
+    }
+    return out;
+  }
+
   /// Returns each way in which some of these variables change their value between the versions.
   [[nodiscard]] std::vector<Deployments> deployments_for(
       const std::set<std::string>& variables) const {
@@ -181,8 +211,9 @@ class PossibleLosses {
       const std::size_t count = all.size();
       const VariableSources news = new_values.of(name);
       std::set<std::string> seen;
-      for (const auto& [path, old_value] : old_values.of(name)) {
-        const ValueReader value = news.contains(path) ? news.at(path) : ValueReader();
+      const VariableSources olds = old_values.of(name);
+      for (const auto& [path, old_value] : olds) {
+        const ValueReader value = news.at(successor_of(path, olds, news));
         if (!old_value || !value || old_value.json() == value.json() ||
             !seen.insert(old_value.json() + ' ' + value.json()).second)
           continue;

@@ -39,15 +39,25 @@ inline bool is_working_file(const std::string& name) noexcept {
 }
 
 /// Returns the relative paths of the files below `directory`, except hidden ones and states.
+/// Follows one link to each other directory that is not above the link.
 inline std::set<std::string> files_below(const std::string& directory) {
   namespace fs = std::filesystem;
   std::set<std::string> paths;
   std::error_code error;
   const fs::path start = filesystem_path(directory);
-  for (fs::recursive_directory_iterator at(start, fs::directory_options::skip_permission_denied,
+  std::set<fs::path> linked;
+  const auto is_new = [&](const fs::path& link) {
+    const fs::path target = fs::canonical(link, error) / "";
+    const fs::path here = fs::canonical(link.parent_path(), error) / "";
+    return !here.native().starts_with(target.native()) && linked.insert(target).second;
+  };
+  for (fs::recursive_directory_iterator at(start,
+                                           fs::directory_options::skip_permission_denied |
+                                               fs::directory_options::follow_directory_symlink,
                                            error);
        at != fs::recursive_directory_iterator(); at.increment(error)) {
-    if (is_working_file(PathText(at->path().filename()))) {
+    if (is_working_file(PathText(at->path().filename())) ||
+        (at->is_symlink(error) && at->is_directory(error) && !is_new(at->path()))) {
       at.disable_recursion_pending();
     } else if (at->is_regular_file(error)) {
       paths.insert(PathText(at->path().lexically_relative(start)));
@@ -133,7 +143,8 @@ struct RootVersion {
       if (system::type_of(path) != system::FileType::regular) return std::string();
       int error = 0;
       std::string text = read_file(path, error);
-      if (path.ends_with(".json")) std::erase(text, '\r');
+      for (const std::string_view decoded : {".json", ".yaml", ".yml", ".csv"})
+        if (path.ends_with(decoded)) std::erase(text, '\r');
       add_reads(text, nested);
       return fingerprint(text);
     };
