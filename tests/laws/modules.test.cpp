@@ -173,7 +173,11 @@ class Trial {
 
   /// A part that is broken by accident would make everyone agree on a refusal.
   void judge_generator() {
-    if (!tree_.is_mistake_dormant)
+    // The generator does not know that a data source also waits for the calls around it.
+    const Names refusal = summaries_of(real_.diagnostics);
+    const bool may_wait = tree_.has_data_source && (refusal == Names{"Invalid count argument"} ||
+                                                    refusal == Names{"Invalid for_each argument"});
+    if (!tree_.is_mistake_dormant && !may_wait)
       expect(real_.ok == (tree_.mistake == nullptr), "the generator intended another verdict");
   }
 
