@@ -2,11 +2,25 @@
 # shellcheck shell=bash
 # Finds and installs missing Debian packages. Sourced by `dev` and `.ci/run`.
 #   want PROGRAM PACKAGE; want_header HEADER PACKAGE; want_boost; want_functions;
-#   want_command_line; install_missing
+#   want_command_line; want_version PROGRAM PACKAGE OLDEST; install_missing
 missing_packages=()
+too_old=()
 
 want() {
   command -v "$1" >/dev/null || missing_packages+=("$2")
+}
+
+# Without the program, the version that apt offers counts.
+want_version() {
+  local found
+  want "$1" "$2"
+  if command -v "$1" >/dev/null; then
+    found=$("$1" --version | sed -nE '1s/^(.*[ )])?([0-9]+\.[0-9]+)\.[0-9]+.*/\2/p')
+  else
+    found=$(apt-cache policy "$2" 2>/dev/null | sed -nE 's/^ *Candidate: ([0-9]+:)?([0-9]+\.[0-9]+).*/\2/p') || true
+  fi
+  [[ -z $found || $(printf '%s\n' "$3" "$found" | sort -V | head -n 1) == "$3" ]] ||
+    too_old+=("$1 $3 or newer, but this machine has $found")
 }
 
 want_header() {
@@ -16,7 +30,11 @@ want_header() {
 # Trusts a Boost location that the user has set. Otherwise asks the compiler, which also finds
 # installations that dpkg does not know.
 boost_works() {
-  [[ -z ${BOOST_ROOT:-}${Boost_ROOT:-}${Boost_DIR:-}${CMAKE_PREFIX_PATH:-} ]] || return 0
+  [[ -z ${BOOST_ROOT:-}${Boost_ROOT:-}${Boost_DIR:-} ]] || return 0
+  local prefix
+  while IFS= read -r -d : prefix; do
+    [[ -z $prefix ]] || ! compgen -G "$prefix/include/boost*" >/dev/null || return 0
+  done <<<"${CMAKE_PREFIX_PATH:-}:"
   g++ -x c++ - -o /dev/null -lboost_json -lboost_unit_test_framework 2>/dev/null <<'EOF'
 #include <boost/version.hpp>
 #if BOOST_VERSION < 108100
@@ -72,24 +90,32 @@ quietly() {
 as_root() {
   if ((EUID == 0)); then
     "$@"
-  elif command -v sudo >/dev/null; then
-    sudo "$@"
   else
-    printf 'This needs root, and sudo is not available. Please run: %s\n' "$*" >&2
-    return 1
+    sudo "$@"
   fi
 }
 
 install_missing() {
+  if ((${#missing_packages[@]} > 0)); then
+    printf 'These packages are missing (Debian names): %s\n' "${missing_packages[*]}" >&2
+    [[ " ${missing_packages[*]} " != *' boost '* ]] ||
+      echo 'boost means Boost 1.81 or newer with Boost.JSON and Boost.Test.' >&2
+  fi
+  if ((${#too_old[@]} > 0)); then
+    printf 'tfpp needs %s.\n' "${too_old[@]}" >&2
+    echo 'Debian 12 and Ubuntu 24.04 are the oldest that have all it needs.' >&2
+    return 1
+  fi
   ((${#missing_packages[@]} > 0)) || return 0
-  if ! command -v apt-get >/dev/null; then
-    printf '%s\n' 'Please install these packages (Debian names):' "  ${missing_packages[*]}" \
-      'where boost means Boost 1.81 or newer with Boost.JSON and Boost.Test.' >&2
+  command -v apt-get >/dev/null || { echo 'Please install them.' >&2; return 1; }
+  if ((EUID != 0)) && ! command -v sudo >/dev/null; then
+    echo 'Please install them as root; sudo is not available.' >&2
     return 1
   fi
   # On a new machine, automatic updates often hold apt's lock. Wait up to five minutes.
   local wait=(-o DPkg::Lock::Timeout=300)
-  quietly as_root apt-get "${wait[@]}" update -qq || return 1
+  quietly as_root apt-get "${wait[@]}" update -qq ||
+    echo 'apt-get update failed; going on with the lists that apt has.' >&2
 
   local package version packages=()
   for package in "${missing_packages[@]}"; do

@@ -17,4 +17,5 @@ target_link_libraries(tfpp_counted_cases PRIVATE tfpp_test_support)
 target_precompile_headers(tfpp_counted_cases REUSE_FROM tfpp_test_support)
 add_test(NAME tools/counted_ctest
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/counted_ctest.test.sh $<TARGET_FILE:tfpp_counted_cases>)
+add_test(NAME tools/packages COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/packages.test.sh)
 add_test(NAME tools/count_gate COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/count_gate.test.sh)
