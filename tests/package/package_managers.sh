@@ -24,7 +24,7 @@ with_conan() {
 
 with_vcpkg() {
   local port
-  for port in boost-describe boost-json boost-preprocessor; do
+  for port in boost-describe boost-json boost-mp11 boost-preprocessor boost-regex boost-system; do
     mkdir -p "$work/ports/$port"
     printf '{"name": "%s", "version": "1.81.0"}\n' "$port" >"$work/ports/$port/vcpkg.json"
     echo 'set(VCPKG_POLICY_EMPTY_PACKAGE enabled)' >"$work/ports/$port/portfile.cmake"
