@@ -22,7 +22,7 @@ from examples import HERE, Example, Recording, load_list, read_json
 from install import Checkouts, NotRecorded
 from record import record
 
-CPU_RATIO = 50
+CPU_RATIO = 40
 HEADER = f"""\
 {'instances':^23}|{'resource values':^19}|{'output values':^19}|{'CPU ms':^34}|
   all found  miss extra|   all  known  diff|   all  known  diff| Terraform   plan schema   process| ratio"""

@@ -34,18 +34,18 @@ std::string verdict_on(const std::string& text, const Mocks& mocks = {},
 BOOST_AUTO_TEST_SUITE(plan_verdicts)
 
 BOOST_AUTO_TEST_CASE(a_mistake_in_dynamic_content_counts_once_it_is_generated) {
+  const auto text = [](const std::string& disks, const std::string& mistake) {
+    return "variable d { default = " + disks +
+           " }\nresource a_vm v {\ndynamic disk {\nfor_each = var.d\ncontent { size = " + mistake +
+           " }\n}\n}";
+  };
   for (const std::string mistake :
        {"each.value", "count.index", "var.none", "local.none", "a_vm.none.id", "module.none.o",
         "[][0]", "none", "self.id", "path.none", "terraform.none", "template.x"}) {
-    const auto text = [&](const std::string& disks) {
-      return "variable d { default = " + disks +
-             " }\nresource a_vm v {\ndynamic disk {\nfor_each = var.d\ncontent { size = " +
-             mistake + " }\n}\n}";
-    };
-    const Diagnostics found = check(load(text("[]"), {.name = "main.tf"}));
+    const Diagnostics found = check(load(text("[]", mistake), {.name = "main.tf"}));
     BOOST_TEST((!found.empty() && !found.has_errors()), mistake << found);
-    BOOST_TEST(verdict_on(text("[]")) == "", mistake);
-    BOOST_TEST(!plan_of(text("[1]")).ok, mistake);
+    BOOST_TEST(verdict_on(text("[]", mistake)) == "", mistake);
+    BOOST_TEST(!plan_of(text("[1]", mistake)).ok, mistake);
   }
 }
 
@@ -287,6 +287,16 @@ BOOST_AUTO_TEST_CASE(check_finds_an_import_into_an_instance_that_never_exists) {
   BOOST_TEST(has_error("1", "to = terraform_data.a[1]"));
   BOOST_TEST(has_error("1", "for_each = [1, 2]\nto = terraform_data.a[each.key]"));
   BOOST_TEST(!has_error("var.n", "to = terraform_data.a[1]"));
+}
+
+BOOST_AUTO_TEST_CASE(an_expression_that_is_too_large_hides_no_other_error) {
+  const Plan plan = plan_of(R"(variable l { default = [] }
+    variable n { default = 1000 }
+    locals {
+      big = setproduct(range(var.n), range(var.n), range(var.n))
+      wrong = var.l[0]
+    })");
+  BOOST_TEST(says(plan.diagnostics.text(), {"too large", "Invalid index"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

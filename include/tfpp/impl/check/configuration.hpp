@@ -68,7 +68,8 @@ class ConfigurationCheck {
 
   void check_folder(const ModuleFolder& folder, Diagnostics& out) {
     const std::string identity = ModuleFolders::identity_of(folder.directory().path());
-    if (identity == ModuleFolders::identity_of(root_.folder())) return;
+    if (root_identity_.empty()) root_identity_ = ModuleFolders::identity_of(root_.folder());
+    if (identity == root_identity_) return;
     const bool is_copy = !folder.is_installed() && !identities_.insert(identity).second;
     has_copies_ = has_copies_ || is_copy;
     const Scrutiny scrutiny = is_copy || folder.is_installed() ? Scrutiny::errors : Scrutiny::full;
@@ -142,6 +143,7 @@ class ConfigurationCheck {
   const CheckedModule& root_;
   CustomRules custom_rules_;
   ModuleFolders folders_;
+  std::string root_identity_{};
   ModuleCycleCheck cycles_{};
   std::vector<const Document*> documents_{};
   std::vector<CheckProblem> problems_{};

@@ -143,9 +143,9 @@ class MoveFindings {
                     bool is_certain) const {
     const MoveStatement& move = statements_[later];
     const MoveStatement& first = statements_[earlier];
-    const auto may_meet = [&](const InstanceAddress& outer, const InstanceAddress& inner) {
-      return outer.steps.size() == inner.steps.size() && covers(inner, outer) &&
-             declared_.may_declare(prefix_of(outer, move.depth));
+    const auto may_meet = [&](const InstanceAddress& callers, const InstanceAddress& own) {
+      return callers.steps.size() == own.steps.size() && covers(own, callers) &&
+             declared_.may_declare(prefix_of(callers, move.depth));
     };
     const bool shares_from = may_meet(first.from, move.from);
     if (!shares_from && !may_meet(first.to, move.to)) return;

@@ -79,8 +79,9 @@ TFPP_INLINE std::string ModuleFolders::path_of(const std::string& from, std::str
 
 TFPP_INLINE std::string ModuleFolders::identity_of(const std::string& path) {
   std::error_code error;
-  const std::filesystem::path real =
-      std::filesystem::weakly_canonical(filesystem_path(path), error);
+  // The first takes fewer system calls, but needs a path that exists.
+  std::filesystem::path real = std::filesystem::canonical(filesystem_path(path), error);
+  if (error) real = std::filesystem::weakly_canonical(filesystem_path(path), error);
   if (error) return path;
   return PathText(real.has_filename() ? real : real.parent_path());
 }

@@ -232,9 +232,11 @@ class PlanScope final : public InstanceScope {
         tfpp::evaluate(source.parsed().tree(), source.source(), *this, share.budget());
     if (share.budget().has_stopped_for_stack()) plan_.findings.refuse(PlanReport::too_deep, site());
     current_ = nullptr;
-    // The rest is still planned, so that its errors are found.
     if (is_whole_share && share.budget().is_exhausted()) {
-      report(PlanReport::too_large("An expression takes more than 8,000,000 steps"), value);
+      constexpr std::string_view reason = "An expression takes more than 8,000,000 steps";
+      // After the first, the rest is still planned, so that its errors are found.
+      if (!plan_.findings.is_new(reason)) plan_.findings.refuse(reason, site());
+      report(PlanReport::too_large(reason), value);
       lacking_.clear();
       return Traced::failed();
     }
