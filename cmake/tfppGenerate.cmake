@@ -21,6 +21,13 @@ function(tfpp_find_generator variable)
   get_property(installed GLOBAL PROPERTY TFPP_INSTALLED_PROGRAM)
   if(TFPP_PROGRAM)
     set(generator ${TFPP_PROGRAM})
+    # A name on PATH is no file that a rule can depend on.
+    if(NOT TARGET ${generator} AND generator MATCHES "^[A-Za-z0-9_.-]+$")
+      find_program(tfpp_program_on_path ${generator} NO_CACHE)
+      if(tfpp_program_on_path)
+        set(generator ${tfpp_program_on_path})
+      endif()
+    endif()
   elseif(CMAKE_CROSSCOMPILING)
     message(FATAL_ERROR "tfpp_generate: when cross-compiling, set TFPP_PROGRAM to a tfpp tool "
       "that runs on this machine.")

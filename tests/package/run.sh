@@ -107,6 +107,7 @@ try_consumers &
 try 'cmake, build, install' builds_and_installs
 try 'tfpp_generate with find_package and Ninja' generate/run.sh Ninja "$work/command"
 try 'the installed libraries' prebuilt/run.sh "$work/command"
+try 'an exported library that links tfpp' exported/run.sh "$work/command"
 try 'tfpp::functions' functions/run.sh "$work/command"
 try 'the Debian package' packs_for_debian
 try 'docs/start.md with that package' ./start.sh "$work/root/usr"

@@ -39,7 +39,10 @@ foreach(entry IN ITEMS "man:tfpp.1" "completion bash:tfpp.bash" "completion zsh:
     DEPENDS tfpp_command VERBATIM)
   list(APPEND documentation ${CMAKE_CURRENT_BINARY_DIR}/${file})
 endforeach()
-add_custom_target(tfpp_command_documentation ALL DEPENDS ${documentation})
+# In a cross build, it cannot run.
+if(NOT CMAKE_CROSSCOMPILING OR CMAKE_CROSSCOMPILING_EMULATOR)
+  add_custom_target(tfpp_command_documentation ALL DEPENDS ${documentation})
+endif()
 
 if(TFPP_INSTALL)
   # The headers can be installed without a build, so the tool is optional.

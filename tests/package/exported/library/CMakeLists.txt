@@ -1,0 +1,16 @@
+# SPDX-License-Identifier: BSL-1.0
+cmake_minimum_required(VERSION 3.24)
+project(parts LANGUAGES CXX)
+find_package(tfpp REQUIRED COMPONENTS compiled terraform OPTIONAL_COMPONENTS functions)
+
+include(CheckCXXSourceCompiles)
+set(CMAKE_REQUIRED_LIBRARIES tfpp::compiled)
+check_cxx_source_compiles("#include <tfpp/version.hpp>\nint main() {}" has_tfpp)
+if(NOT has_tfpp)
+  message(FATAL_ERROR "try_compile cannot use tfpp::compiled")
+endif()
+
+add_library(parts STATIC ../../compiled/other.cpp)
+target_link_libraries(parts PUBLIC tfpp::compiled)
+install(TARGETS parts EXPORT parts)
+install(EXPORT parts DESTINATION share/parts FILE parts-config.cmake NAMESPACE team::)
