@@ -79,11 +79,12 @@ class NumberText {
   /// @throws Error if `value` is NaN or infinite.
   template <Real T>
   explicit NumberText(T value) {
-    if (!(value - value == T{0})) {
+    size_ = static_cast<std::size_t>(std::to_chars(text_, text_ + sizeof text_, value).ptr - text_);
+    // With -ffast-math, only the text shows it.
+    if (text_[size_ - 1] < '0' || text_[size_ - 1] > '9') {
       throw Error(
           "NaN and infinity are not numbers in JSON or Terraform; use null or a string instead");
     }
-    size_ = static_cast<std::size_t>(std::to_chars(text_, text_ + sizeof text_, value).ptr - text_);
   }
 
   [[nodiscard]] std::string_view view() const noexcept { return {text_ + first_, size_}; }

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/float_bits.hpp>
+
 #include <cerrno>
 #include <charconv>
 #include <clocale>
 #include <cstdlib>
-#include <limits>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -28,9 +29,7 @@ inline std::optional<double> nearest_double(std::string_view number) {
     local.replace(point, 1, std::localeconv()->decimal_point);
   errno = 0;
   const double value = std::strtod(local.c_str(), nullptr);
-  constexpr double infinity = std::numeric_limits<double>::infinity();
-  if (errno == ERANGE && (value == 0 || value == infinity || value == -infinity))
-    return std::nullopt;
+  if (errno == ERANGE && (FloatBits(value).is_infinite() || value == 0)) return std::nullopt;
 #endif
   return value;
 }

@@ -3,6 +3,7 @@
 
 #include <tfpp/error.hpp>
 #include <tfpp/expr/native.hpp>
+#include <tfpp/impl/base/float_bits.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/testing/callable_matchers.hpp>
 #include <tfpp/impl/check/testing/json_matcher.hpp>
@@ -15,7 +16,6 @@
 #include <tfpp/testing/matchers.hpp>
 
 #include <algorithm>
-#include <cmath>
 #include <functional>
 #include <initializer_list>
 #include <memory>
@@ -151,7 +151,8 @@ TFPP_INLINE Matcher regex(const std::string& pattern) {
 }
 
 TFPP_INLINE Matcher close_to(double number, double tolerance) {
-  if (!std::isfinite(number) || !std::isfinite(tolerance) || tolerance < 0)
+  if (!detail::FloatBits(number).is_finite() || !detail::FloatBits(tolerance).is_finite() ||
+      tolerance < 0)
     return Matcher::invalid(
         "close_to: expected a finite number and a finite, non-negative tolerance");
   return detail::make_matcher<detail::NearRule>(number, tolerance);

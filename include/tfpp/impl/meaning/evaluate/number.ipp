@@ -3,6 +3,7 @@
 
 #include <tfpp/evaluate/number.hpp>
 #include <tfpp/grammar/type_conversion.hpp>
+#include <tfpp/impl/base/float_bits.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/nearest_double.hpp>
 #include <tfpp/impl/meaning/evaluate/number_operations.hpp>
@@ -181,9 +182,9 @@ TFPP_INLINE Numbers::Result Numbers::from_digits(std::string_view digits, int ba
 
 TFPP_INLINE Numbers::Result Numbers::from_double(double value) {
   constexpr int precision = SmallNumber::double_bits;
-  const bool has_minus = __builtin_signbit(value) != 0;
+  const bool has_minus = FloatBits(value).has_minus();
+  if (FloatBits(value).is_infinite()) return infinity(has_minus, precision);
   if (value == 0) return zero(has_minus, precision);
-  if (__builtin_isinf(value) != 0) return infinity(has_minus, precision);
   int twos = 0;
   auto odd = static_cast<std::int64_t>(
       __builtin_ldexp(__builtin_frexp(has_minus ? -value : value, &twos), precision));

@@ -57,7 +57,7 @@ TFPP_INLINE std::optional<EvaluatedValue::Bounds> EvaluatedValue::bounds() const
     return is_known() ? Bounds{has_known_size() ? size() : 1, size()} : Bounds();
   if (!is_known() || kind() != EvaluatedKind::number) return std::nullopt;
   const std::optional<std::int64_t> whole = as_number().integer();
-  if (!whole || *whole < 0) return std::nullopt;
+  if (!whole || !std::in_range<std::size_t>(*whole)) return std::nullopt;
   return Bounds{static_cast<std::size_t>(*whole), static_cast<std::size_t>(*whole)};
 }
 

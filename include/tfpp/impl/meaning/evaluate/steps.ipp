@@ -216,7 +216,7 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::element(const SyntaxNode& step,
   if (number.is_negative())
     return fail_index(step, "The index is negative; elements are numbered from 0.");
   const auto i = number.integer();
-  const std::size_t at = i ? static_cast<std::size_t>(*i) : size;
+  const std::size_t at = i && std::cmp_less(*i, size) ? static_cast<std::size_t>(*i) : size;
   if (at < size) {
     return (from.is_known() ? from.elements()[at]
                             : EvaluatedValue::unknown(from.type().elements()[at]))

@@ -153,7 +153,7 @@ inline CallResult slice(const FunctionCall& call) {
     if (!number.is_integer()) return fail("this is a fraction; it must be a whole number", i);
     const std::optional<std::int64_t> at = number.integer();
     if (at ? *at < 0 : number.is_negative()) return fail("it must not be negative", i);
-    if (!at || (is_size_known && static_cast<std::size_t>(*at) > size))
+    if (!at || !std::in_range<std::size_t>(*at) || (is_size_known && std::cmp_greater(*at, size)))
       return fail("it is beyond the end of the list", i);
     ends[i - 1] = static_cast<std::size_t>(*at);
   }
@@ -174,7 +174,8 @@ inline CallResult chunklist(const FunctionCall& call) {
   if (!wanted) return fail("the size is a fraction or too large; it must be a whole number");
   if (*wanted < 0) return fail("the size must not be negative");
   if (!call.budget().spend(cost::element * from.size())) return {};
-  const std::size_t size = *wanted == 0 ? from.size() : static_cast<std::size_t>(*wanted);
+  const bool is_whole = *wanted == 0 || std::cmp_greater(*wanted, from.size());
+  const std::size_t size = is_whole ? from.size() : static_cast<std::size_t>(*wanted);
   Values chunks;
   for (std::size_t begin = 0, end = 0; begin < from.size(); begin = end) {
     end = from.size() - begin > size ? begin + size : from.size();

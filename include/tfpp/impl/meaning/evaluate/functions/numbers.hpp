@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/error.hpp>
+#include <tfpp/impl/base/float_bits.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/powers.hpp>
@@ -75,11 +76,11 @@ inline CallResult with_doubles(const FunctionCall& call, double (*function)(doub
   for (std::size_t i = 0; i < 2; ++i) {
     const EvaluatedNumber& number = call[i].as_number();
     operands[i] = Numbers::nearest_double(number);
-    if (__builtin_isinf(operands[i]) != 0 && !number.is_infinite())
+    if (FloatBits(operands[i]).is_infinite() && !number.is_infinite())
       return fail("a number is too large; the limit is about 1.8e308");
   }
   const double result = function(operands[0], operands[1]);
-  if (__builtin_isnan(result) != 0) return fail(std::string(undefined));
+  if (FloatBits(result).is_nan()) return fail(std::string(undefined));
   return known_number(call, Numbers::from_double(result));
 }
 

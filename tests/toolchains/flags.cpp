@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: BSL-1.0
+// Prints results that must not depend on the compiler's flags; see flags.sh.
+#include <tfpp/evaluate.hpp>
+#include <tfpp/tfpp.hpp>
+
+#include <cstdlib>
+#include <iostream>
+
+int main() {
+  using namespace tfpp;
+  try {
+    for (const char* number : {"0.1", "1e300", "nan", "-nan", "inf", "-inf"}) {
+      try {
+        std::cout << to_json(Document().add(Output("o").value(std::strtod(number, nullptr))));
+      } catch (const Error&) {
+        std::cout << number << " is refused\n";
+      }
+    }
+    for (const char* source :
+         {"log(-1, 2)", "pow(10, 400) > 1", "[1, 2][4294967296]", "slice([1, 2], 0, 4294967297)"}) {
+      EvaluationScope nothing;
+      const ParsedSyntax parsed = parse_expression(source);
+      const bool has_value = evaluate(parsed.tree(), source, nothing).ok();
+      std::cout << source << (has_value ? " has a value\n" : " is refused\n");
+    }
+  } catch (...) {
+    return 1;
+  }
+}
