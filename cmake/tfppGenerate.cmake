@@ -21,7 +21,7 @@ function(tfpp_find_generator variable)
   get_property(installed GLOBAL PROPERTY TFPP_INSTALLED_PROGRAM)
   if(TFPP_PROGRAM)
     set(generator ${TFPP_PROGRAM})
-    # A name on PATH is no file that a rule can depend on.
+    # A rule can depend on a file, but not on a name on PATH.
     if(NOT TARGET ${generator} AND generator MATCHES "^[A-Za-z0-9_.-]+$")
       find_program(tfpp_program_on_path ${generator} NO_CACHE)
       if(tfpp_program_on_path)

@@ -107,6 +107,7 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
   TFPP_REJECTS(none(removal, destroys("aws_db_*")));
   TFPP_REJECTS(keeps_addresses(doc, Document(), resources("aws_db_*")));
 #undef TFPP_REJECTS
+  BOOST_TEST(!none(removal, destroys()));
 
   std::set<std::string> documented = guards_in(text);
   BOOST_TEST(documented.erase(

@@ -19,7 +19,8 @@ namespace testing {
 ///     BOOST_TEST(checks_clean(doc));
 ///     BOOST_TEST(checks_clean(doc, {.target = target(terraform, "1.5")}));
 ///
-/// For a lone root or local module that calls or reads another folder, it cannot tell.
+/// It cannot tell for a directory without Terraform files, or for a lone root or local module that
+/// calls or reads another folder.
 /// @throws Error if `options` names an unknown rule, or if a file of a project cannot be written.
 Verdict checks_clean(const Subject& subject, const CheckOptions& options = {});
 /// Checks several documents as the files of one module.

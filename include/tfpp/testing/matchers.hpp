@@ -156,7 +156,8 @@ template <std::convertible_to<Matcher>... More>
 [[nodiscard]] Matcher not_(const Matcher& matcher);
 
 /// Matches a string that contains a match for `pattern` (Perl syntax; `^` and `$` anchor to the
-/// whole string). A template such as `web-${var.env}` is decided only if its known parts suffice.
+/// whole string, or to lines after `(?m)`). A template such as `web-${var.env}` is decided only if
+/// its known parts suffice.
 ///
 ///     with("tags.Name", regex("^web-"))
 [[nodiscard]] Matcher regex(const std::string& pattern);

@@ -68,8 +68,7 @@ class MoveRecorder {
       found_[root].unknown.push_back(
           {path_in(root, moved_file),
            "the root is no longer in the project, and its recorded moves apply only at this path; "
-           "if "
-           "its state lives on elsewhere, apply the previous version to it first"});
+           "if its state lives on elsewhere, apply the previous version to it first"});
     }
     if (options_.moves) {
       report_abandoned_states();

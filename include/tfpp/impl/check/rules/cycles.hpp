@@ -56,8 +56,8 @@ class CycleCheck : public RuleCheck {
 
   /// Reports the cycles, in linear time.
   void on_finish() override {
-    // Reading the child modules is needless if there is no cycle whatever their outputs depend on.
     follows_providers_ = may_cycle_through_provider();
+    // Reading the child modules is needless if there is no cycle whatever their outputs depend on.
     if (children_->has_calls() && !has_nested_call_value_ && !follows_providers_ &&
         !graph_.has_cycle_with(widest_outputs_))
       return;

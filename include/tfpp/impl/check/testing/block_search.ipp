@@ -40,8 +40,8 @@ TFPP_INLINE testing::Verdict BlockSearch::judge(Quantifier quantifier, std::size
   for (auto one = expected_.begin(); !is_all && one != expected_.end(); ++one) {
     for (auto other = expected_.begin(); other != one; ++other)
       if (one->contradicts(*other))
-        verdict = {true, verdict.message() +
-                             "\nwarning: nothing equals two values at one path; use one_of"};
+        verdict = {true,
+                   verdict.message() + "\nwarning: one path cannot equal two values; use one_of"};
   }
   std::string offender = first_offender(others_, is_all);
   // `all` also serves to describe just the objects that it selects.

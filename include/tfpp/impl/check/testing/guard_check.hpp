@@ -82,7 +82,7 @@ struct GuardCheck {
           is_plural_of(std::string_view(type).substr(skips_star ? 1 : 0), other))
         return doubt(type, "the type looks misspelled", other);
     }
-    // A name may also be that of a provider or of its type, as in `random_suffix`.
+    // A block's name can look like a type, as `random_suffix` does.
     const std::string provider = type.substr(0, type.find('_')) + '_';
     const bool may_be_name = presumes_object && !type.starts_with('*') && name == "*" &&
                              std::ranges::none_of(types, [&](std::string_view one) {

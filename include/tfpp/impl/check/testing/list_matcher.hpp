@@ -82,8 +82,9 @@ class ListRule final : public MatcherRule {
   [[nodiscard]] bool is_taken_for_any(const std::vector<Place>& found,
                                       const MatchRecord& record) const {
     if (kind_ != Kind::any_order || expected_.size() < 2 ||
-        !record.reading().assumes(Rereading::Slip::possible,
-                                  "contains needs all its elements; did you mean one_of in it?"))
+        !record.reading().assumes(
+            Rereading::Slip::possible,
+            "contains requires every element; did you mean contains(one_of(...))?"))
       return false;
     return std::ranges::any_of(expected_, [&](const testing::Matcher& expected) {
       return std::ranges::any_of(

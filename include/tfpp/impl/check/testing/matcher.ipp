@@ -18,7 +18,8 @@ inline bool is_taken_for_default(const testing::Matcher& matcher, const Place& p
   if (place.blank() == Place::Blank::nothing) return false;
   if (matcher.wanted() == Wanted::number && !matcher.is_one_value())
     return reading.assumes(Rereading::Slip::possible,
-                           "what is not set is no number; did you mean not_ with the opposite?");
+                           "an unset argument has no number to compare; did you mean not_ with the "
+                           "opposite comparison?");
   return matcher.wanted() == Wanted::boolean && matcher.description() == "false" &&
          reading.assumes(Rereading::Slip::possible,
                          "what is not set does not equal false; did you mean not_(true)?");

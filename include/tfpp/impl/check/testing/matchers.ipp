@@ -58,7 +58,7 @@ TFPP_INLINE testing::Matcher any_alternative(const std::vector<testing::Matcher>
 }
 TFPP_INLINE testing::Matcher every_part(const std::vector<testing::Matcher>& parts) {
   if (std::ranges::count_if(parts, &testing::Matcher::is_one_value) > 1)
-    return testing::Matcher::invalid("all_of: nothing equals two values; use one_of, or contains");
+    return testing::Matcher::invalid("all_of: a value cannot equal two; use one_of or contains");
   return made_of(parts, make_matcher<EveryRule>(parts));
 }
 

@@ -182,11 +182,11 @@ class OfflineSession {
       const std::string_view source = is_source ? choice.value.node().text() : "";
       if (is_source && (last_name(source).empty() || last_name(source) == last_name(module.path())))
         continue;
-      Diagnostic warning = to_diagnostic(
-          {rules::invalid_mock,
-           is_source ? joined({"The run plans the module ", quoted_text(source),
-                               ", which this is not. Pass its directory to plan_offline."})
-                     : "The run has a target, but an offline plan has all objects."});
+      Diagnostic warning =
+          to_diagnostic({rules::invalid_mock,
+                         is_source ? joined({"The run plans the module ", quoted_text(source),
+                                             ", not this one. Pass its directory to plan_offline."})
+                                   : "The run has a target, but an offline plan has all objects."});
       warning.severity = Severity::warning;
       plan.diagnostics.add(std::move(warning));
     }
