@@ -109,7 +109,7 @@ inline std::pair<std::string, const Test*> split_path(const Test& expectation) {
   for (; test->is_step(); test = &test->part()) {
     if (test->kind == Test::Kind::index) {
       path += '[' + std::to_string(test->position()) + ']';
-    } else if (test->name.find('-') != std::string::npos) {
+    } else if (test->name.find_first_of("-*") != std::string::npos) {
       path += "[\"" + test->name + "\"]";
     } else {
       path += (path.empty() ? "" : ".") + test->name;

@@ -90,19 +90,6 @@ class Judge {
     return holds;
   }
 
- private:
-  using Kind = Test::Kind;
-
-  static const Shape* element_of(const Shape* shape) {
-    return shape != nullptr ? &shape->element() : nullptr;
-  }
-
-  static Truth every(const std::vector<Test>& tests, const json::value& value, const Shape* shape) {
-    Truth out = Truth::yes;
-    for (const Test& test : tests) out = std::min(out, of(test, value, shape));
-    return out;
-  }
-
   static Truth of(const Test& test, const json::value& value, const Shape* shape) {
     const bool has_no_blocks =
         shape != nullptr && shape->is_block && value.is_array() && value.get_array().empty();
@@ -125,6 +112,19 @@ class Judge {
     if (test.kind == Kind::superset) return every(test.parts, value, shape);
     if (value.is_array()) return sequence(test, value.get_array(), element_of(shape));
     return test.kind == Kind::is_or_contains ? of(test.part(), value, shape) : Truth::unknown;
+  }
+
+ private:
+  using Kind = Test::Kind;
+
+  static const Shape* element_of(const Shape* shape) {
+    return shape != nullptr ? &shape->element() : nullptr;
+  }
+
+  static Truth every(const std::vector<Test>& tests, const json::value& value, const Shape* shape) {
+    Truth out = Truth::yes;
+    for (const Test& test : tests) out = std::min(out, of(test, value, shape));
+    return out;
   }
 
   static Truth step(const Test& test, const json::value& value, const Shape* shape) {

@@ -56,6 +56,44 @@ inline Fit fit_of(const Test& test, const Shape& shape) {
   return std::ranges::count(object.other_members, test.name) > 0 ? Fit::unclear : Fit::lacks_member;
 }
 
+inline void add_named_values(const Test& test, json::array& out) {
+  if (test.value.is_primitive() && !test.value.is_null()) out.push_back(test.value);
+  for (const Test& part : test.parts) add_named_values(part, out);
+}
+
+/// Returns whether a combination in `test` has one answer for all whole numbers, or for all values
+/// of its shape. That is a slip too.
+inline bool has_constant_part(const Test& test) {
+  if (std::ranges::any_of(test.parts, [](const Test& part) { return has_constant_part(part); }))
+    return true;
+  const bool is_and = test.kind == Test::Kind::all_of;
+  if ((!is_and && test.kind != Test::Kind::one_of) || test.shape == nullptr ||
+      !test.shape->is_scalar() || test.shape->holds_json())
+    return false;
+  json::array named{"another", true, false, 0};
+  add_named_values(test, named);
+  for (const json::value& each : named) {
+    const json::value value = converted(each, *test.shape);
+    for (const int step : {-1, 0, 1}) {
+      const json::value tried = value.is_number() ? value.to_number<int>() + step : value;
+      if (!tried.is_null() && Judge::of(test, tried, test.shape) == truth(is_and)) return false;
+    }
+  }
+  return true;
+}
+
+/// Returns whether a guard has such a combination, or two expectations that make one.
+inline bool has_constant_part(const Guard& guard) {
+  const std::vector<Test>& all = guard.expectations;
+  if (std::ranges::any_of(all, [](const Test& one) { return has_constant_part(one); })) return true;
+  if (all.size() < 2 || split_path(all[0]).first != split_path(all[1]).first) return false;
+  const Test& first = *split_path(all[0]).second;
+  const Test& second = *split_path(all[1]).second;
+  return first.is_about_presence() || second.is_about_presence() ||
+         has_constant_part(
+             Test{.kind = Test::Kind::all_of, .parts = {first, second}, .shape = first.shape});
+}
+
 enum class Slip : std::uint8_t {
   type,
   type_as_name,
@@ -69,6 +107,8 @@ enum class Slip : std::uint8_t {
   regex_for_number,
   path_into_json,
   dot_for_index,
+  and_for_or,
+  or_for_and,
 };
 
 inline constexpr std::string_view slip_names[] = {"misspelled type",
@@ -82,7 +122,9 @@ inline constexpr std::string_view slip_names[] = {"misspelled type",
                                                   "contains for a map",
                                                   "regex for a number",
                                                   "path into JSON text",
-                                                  ".0 for [0]"};
+                                                  ".0 for [0]",
+                                                  "and for or",
+                                                  "or for and"};
 
 /// Misspells a key of a map or of JSON text whose value `test` compares. Returns false if there is
 /// no such key. No schema shows this slip.
@@ -95,7 +137,9 @@ inline bool misspell_key(Test& test, Random& random) {
       test.part().is_about_presence() || test.part().is_combination() ||
       (test.part().kind == Test::Kind::equal && test.part().value.is_null()))
     return false;
-  if (one_in(random, 3)) {
+  if (one_in(random, 4)) {
+    test.name.back() = '*';
+  } else if (one_in(random, 3)) {
     test.name += 's';
   } else if (random.flip()) {
     std::swap(test.name[1], test.name[2]);
@@ -159,6 +203,7 @@ class RandomSlip {
     }
     Test& expectation = guard.expectations.back();
     if (!change(slip, expectation, true)) return std::nullopt;
+    if (slip >= Slip::and_for_or) return guard;
     for (const Shape& type : types_) {
       if (!guard.can_select(type.name)) continue;
       const Fit fit = fit_of(expectation, type);
@@ -219,9 +264,25 @@ class RandomSlip {
     if (slip == Slip::regex_for_number && shape.kind == Shape::Kind::number &&
         test.value.is_number())
       return leaf(Kind::regex, json::string('^' + json::serialize(test.value)));
+    if (slip >= Slip::and_for_or && test.kind == Kind::equal && shape.is_scalar() &&
+        (test.value.is_number() || test.value.is_string()))
+      return mixed_up(test.value, slip == Slip::and_for_or);
     if (slip == Slip::path_into_json && test.kind == Kind::json_text)
       return is_in_path ? test.part().part() : test.part();
     return std::nullopt;
+  }
+
+  /// Returns a test for "this value or another" that joins with "and", or the negation of that.
+  static Test mixed_up(const json::value& value, bool is_and) {
+    Test out{.kind = is_and ? Kind::all_of : Kind::one_of};
+    if (value.is_number())
+      out.parts = {leaf(Kind::at_most, value),
+                   leaf(Kind::greater_than, value.to_number<int>() + 9)};
+    else
+      out.parts = {leaf(Kind::equal, value), leaf(Kind::equal, "another")};
+    for (Test& part : out.parts)
+      if (!is_and) part = around(Kind::not_, part);
+    return out;
   }
 
   Random& random_;

@@ -69,7 +69,7 @@ class Trial {
       const Instance& instance = random.pick(instances_);
       drawn_for_ = &*std::ranges::find(resources_, instance.name, &WrittenResource::name);
       const Guard guard = guards.about(instance, drawn_for_->is_in_module);
-      if (!has_one_meaning(guard)) continue;
+      if (!has_one_meaning(guard) || has_constant_part(guard)) continue;
       const Truth holds = Judge::of(guard, instances_);
       if (holds == Truth::no ? tally_.violated >= violated : tally_.right >= right) continue;
       const Doubts doubts(guard, resources_);

@@ -56,7 +56,7 @@ BOOST_AUTO_TEST_CASE(a_regex_can_ask_for_lines) {
 BOOST_AUTO_TEST_CASE(a_star_in_front_excuses_no_key_and_no_name) {
   for (const char* pattern :
        {"*t_db.gone[prod]", "*.gone[prod]", "*t_db.gone[0]", "*t_db.one[0]", "*module.m[0].*",
-        "t_db.gone[\"Prod\"]", "*t_disk.mian", "*.t_db.one", "*.t_db.*"})
+        "t_db.gone[\"Prod\"]", "*t_disk.mian", "*.t_db.one", "*.t_db.*", "t_db.ones", "module.M.*"})
     BOOST_TEST(none(real_plan(), destroys(pattern)).undecided(), pattern);
   for (const char* pattern : {"*t_db.gone[\"dev\"]", "t_disk.*mian", "module.*.t_db.one"})
     BOOST_TEST(none(real_plan(), destroys(pattern)), pattern);
@@ -68,6 +68,8 @@ BOOST_AUTO_TEST_CASE(a_plan_does_not_show_whether_these_are_set) {
   BOOST_TEST(all(real_plan(), planned_outputs(), with("sensitive", false)));
   BOOST_TEST(none(real_plan(), creates("t_key"), with("value_wo")).undecided());
   BOOST_TEST(none(real_plan(), creates("t_key"), with("value_wo", "x")).undecided());
+  const Plan offline = plan_offline(*native("resource t_key k { value_wo = 1 }"));
+  BOOST_TEST(none(offline, creates("t_key"), with("value_wo")).undecided());
 }
 
 BOOST_AUTO_TEST_CASE(the_data_source_of_a_check_is_selected) {
@@ -113,7 +115,6 @@ BOOST_AUTO_TEST_CASE(the_schemas_of_a_file_check_and_plan_its_root) {
 BOOST_AUTO_TEST_CASE(what_may_be_meant_gets_a_warning) {
   const Loaded doc = native("resource t_db a {\nzones = [\"a\"]\nencrypted = false\n}");
   BOOST_TEST(warns(none(doc, resources(), with("zones", contains("a", "b"))), "one_of"));
-  BOOST_TEST(warns(none(doc, resources(), with("port", 22), with("port", 3389)), "one_of"));
   BOOST_TEST(warns(all(doc, resources(), with("encrypted")), "count as set"));
   BOOST_TEST(warns(none(doc, resources(), with("days", less_than(7))), "no number"));
   BOOST_TEST(warns(none(plan_offline(*doc), destroys()), "empty state"));
@@ -134,6 +135,58 @@ BOOST_AUTO_TEST_CASE(a_message_hides_what_a_schema_calls_sensitive) {
     BOOST_TEST(says(verdict.message(), {"(sensitive)"}), verdict);
     BOOST_TEST(verdict.message().find("hunter2") == std::string::npos);
   }
+}
+
+BOOST_AUTO_TEST_CASE(a_combination_that_has_one_answer_for_all_values_cannot_tell) {
+  const Loaded doc = native("resource t_db a { days = 3 }");
+  const auto guard = [&](const auto&... expected) { return none(doc, resources(), expected...); };
+  BOOST_TEST(guard(with("days", 22), with("days", 3389)).undecided());
+  BOOST_TEST(guard(with("days", less_than(8)), with("days", greater_than(100))).undecided());
+  BOOST_TEST(guard(with("days", 3), without("days")).undecided());
+  BOOST_TEST(guard(with("days", all_of(less_than(8), at_least(8)))).undecided());
+  for (const Matcher& always : {one_of(not_(3), not_(4)), one_of(at_least(8), at_most(100))})
+    BOOST_TEST(says(all(doc, resources(), with("days", always)).message(), {"all_of?"}));
+  BOOST_TEST(guard(with("days", greater_than(4)), with("days", less_than(5))));
+  BOOST_TEST(guard(with("days", all_of(at_least(8), at_most(8)))));
+  BOOST_TEST(all(doc, resources(), with("days", one_of(at_most(4), at_least(5)))));
+}
+
+BOOST_AUTO_TEST_CASE(a_key_is_no_pattern_and_a_document_has_no_derived_map) {
+  const Loaded doc = native("resource t_db a { tags = { Name = \"a\", Env = \"prod\" } }");
+  for (const char* path : {"tags[\"*\"]", "tags[\"E*\"]", "tags_all.Env"}) {
+    BOOST_TEST(none(doc, resources(), with(path, "prod")).undecided(), path);
+  }
+  BOOST_TEST(warns(all(doc, resources(), without("tags[\"*\"]")), "no wildcards"));
+  BOOST_TEST(all(doc, resources(), without("tags_all.Env")).undecided());
+  BOOST_TEST(none(doc, resources(), with("tags[\"X*\"]", "prod")));
+}
+
+BOOST_AUTO_TEST_CASE(the_name_of_a_block_without_a_type_is_checked_too) {
+  const Loaded doc = native("provider t { alias = \"west\" }\noutput db_password { value = 1 }");
+  BOOST_TEST(says(none(doc, providers("west")).message(), {"alias", "t.west"}));
+  BOOST_TEST(none(doc, providers("t.wset"), with("region", "x")).undecided());
+  BOOST_TEST(none(doc, outputs("db_pasword"), without("sensitive")).undecided());
+  BOOST_TEST(none(doc, outputs("*db_pasword"), without("sensitive")));
+  BOOST_TEST(none(doc, outputs("password")));
+  BOOST_TEST(none(doc, providers("east")));
+}
+
+BOOST_AUTO_TEST_CASE(a_matcher_of_a_neighboring_kind_gets_a_warning) {
+  const Loaded doc = native(R"(resource t_vm a {
+      ports  = [22, 80]
+      status = "Disabled"
+      key    = t_key.k.id
+      tags   = { Environment = "prod" }
+      policy = jsonencode({ Statement = [{ Resource = "*" }] })
+    })");
+  const auto guard = [&](const Expectation& one) { return none(doc, resources(), one); };
+  BOOST_TEST(warns(guard(with("ports", elements(22))), "contains"));
+  BOOST_TEST(warns(guard(with("status", false)), "with a string"));
+  BOOST_TEST(warns(guard(with("status", is_or_contains("Dis"))), "substring"));
+  BOOST_TEST(warns(guard(with("tags.Env", "prod")), "Environment"));
+  BOOST_TEST(warns(guard(without("key")), "may turn out null"));
+  BOOST_TEST(
+      guard(with("policy", json_text(superset({{"Statement[0].Resource", "*"}})))).undecided());
 }
 
 BOOST_AUTO_TEST_SUITE_END()

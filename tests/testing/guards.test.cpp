@@ -273,7 +273,7 @@ BOOST_AUTO_TEST_CASE(matchers_compare_and_combine_with_three_outcomes) {
   BOOST_TEST(outcomes(one_of(22, contains(80))) == "y???n");
   BOOST_TEST(outcomes(one_of(contains(22), nullptr)) == "?????");
   BOOST_TEST(outcomes(all_of(at_least(80), not_(443))) == "nyn?n");
-  BOOST_TEST(outcomes(all_of(22, absent())) == "nnnnn");
+  BOOST_TEST(outcomes(all_of(22, not_(absent()))) == outcomes(22));
   BOOST_TEST(outcomes(not_(22)) == "nyy?y");
   BOOST_TEST(outcomes(not_(contains(22))) == "????y");
   BOOST_TEST(outcomes(satisfies([](int port) { return port % 2 == 0; })) == "yyn?n");

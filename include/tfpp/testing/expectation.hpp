@@ -19,6 +19,8 @@ namespace detail {
 /// How many of the selected objects must meet the expectations.
 enum class Quantifier : std::uint8_t { some, none, all, exactly };
 
+struct GuardCheck;
+
 }  // namespace detail
 
 namespace testing {
@@ -48,10 +50,10 @@ class Expectation {
   void match(const detail::Place& block, detail::MatchRecord& record) const;
   /// Internal: returns why it cannot apply to a block of this shape, or an empty string.
   [[nodiscard]] std::string misfit(detail::Shape block) const;
-  /// Internal: returns whether the two expect different single values at one path.
-  [[nodiscard]] bool contradicts(const Expectation& other) const;
 
  private:
+  friend struct detail::GuardCheck;
+
   void follow(const detail::Place& from, std::size_t step, detail::MatchRecord& record) const;
   void follow_any_element(const detail::Place& set, std::size_t step,
                           detail::MatchRecord& record) const;

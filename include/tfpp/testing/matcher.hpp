@@ -100,8 +100,8 @@ class Matcher {
 
   /// Internal: adds the mismatches at `place` to `record`.
   void match(const detail::Place& place, detail::MatchRecord& record) const;
-  /// Internal: returns whether it matches only one string, number or bool.
-  [[nodiscard]] bool is_one_value() const;
+  /// Internal: returns the implementation, or null if there is none.
+  [[nodiscard]] const detail::MatcherRule* rule() const noexcept;
   /// Internal: returns the kind of value that it asks about.
   [[nodiscard]] detail::Wanted wanted() const;
   /// Internal: returns why no value of this shape can be tested with it, or an empty string.

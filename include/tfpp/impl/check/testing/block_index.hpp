@@ -4,6 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/impl/check/stamp.hpp>
 #include <tfpp/impl/check/testing/name_index.hpp>
+#include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 
 #include <functional>
@@ -62,8 +63,11 @@ class BlockIndex {
     by_labels_[key].push_back(block);
     for (const std::string_view label : block.labels())
       by_labels_[key.append(".").append(label)].push_back(block);
-    if (schema_kind_of(block.row()))
-      names_[std::string(block.type())].add(block.label(0), block.label(1));
+    NameIndex& names = names_[std::string(block.type())];
+    if (block.label_count() == 1) names.add({}, block.label(0));
+    if (block.label_count() == 2) names.add(block.label(0), block.label(1));
+    if (&block.row() == &grammar::provider_block && !alias_of(block.node()).empty())
+      names.add(block.label(0), alias_of(block.node()));
   }
 
   template <class T>

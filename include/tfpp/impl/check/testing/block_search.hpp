@@ -18,8 +18,6 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-struct GuardCheck;
-
 /// Compares the selected blocks with a list of expectations and builds the verdict. A candidate
 /// matches, differs, or is undecided; a verdict that depends on an undecided one cannot tell.
 class BlockSearch {

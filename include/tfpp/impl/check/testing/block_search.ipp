@@ -37,12 +37,6 @@ TFPP_INLINE testing::Verdict BlockSearch::judge(Quantifier quantifier, std::size
   const bool is_count = quantifier == Quantifier::exactly;
   testing::Verdict verdict = is_count ? exactly(count) : is_all ? all() : none();
   if (!verdict || (is_count && count != 0)) return verdict;
-  for (auto one = expected_.begin(); !is_all && one != expected_.end(); ++one) {
-    for (auto other = expected_.begin(); other != one; ++other)
-      if (one->contradicts(*other))
-        verdict = {true,
-                   verdict.message() + "\nwarning: one path cannot equal two values; use one_of"};
-  }
   std::string offender = first_offender(others_, is_all);
   // `all` also serves to describe just the objects that it selects.
   if (!offender.empty() && !is_all)
@@ -68,20 +62,19 @@ TFPP_INLINE std::string BlockSearch::first_offender(const std::vector<Candidate>
 
 TFPP_INLINE testing::Verdict BlockSearch::reread(const testing::Verdict& passed,
                                                  bool wants_match) const {
-  for (const Candidate& candidate : candidates_) {
-    const MatchRecord record = compared(candidate, Rereading::Slip::likely);
-    if (wants_match ? record.differs() : record.matches())
+  for (const Rereading::Slip slip : {Rereading::Slip::likely, Rereading::Slip::possible}) {
+    for (const Candidate& candidate : candidates_) {
+      const MatchRecord record = compared(candidate, slip);
+      if (wants_match ? record.matches() : record.differs()) continue;
+      if (slip == Rereading::Slip::possible)
+        return {true, joined({passed.message(), "\nwarning: ", name_of(candidate),
+                              " passes only narrowly:", reading_.advice()})};
       return testing::Verdict::cannot_tell(
           joined({"cannot tell, because ", name_of(candidate),
                   " seems to pass only through a slip in the guard:", reading_.advice(),
                   "\n  if the guard is right, require the key: add with(path), or write "
                   "all_of(anything(), ...)"}));
-  }
-  for (const Candidate& candidate : candidates_) {
-    const MatchRecord record = compared(candidate, Rereading::Slip::possible);
-    if (!(wants_match ? record.matches() : record.differs()))
-      return {true, joined({passed.message(), "\nwarning: ", name_of(candidate),
-                            " passes only narrowly:", reading_.advice()})};
+    }
   }
   return passed;
 }

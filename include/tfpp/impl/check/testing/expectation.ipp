@@ -84,11 +84,6 @@ TFPP_INLINE std::string Expectation::misfit(detail::Shape block) const {
   return matcher_.misfit(block);
 }
 
-TFPP_INLINE bool Expectation::contradicts(const Expectation& other) const {
-  return path_ == other.path_ && matcher_.is_one_value() && other.matcher_.is_one_value() &&
-         matcher_.description() != other.matcher_.description();
-}
-
 }  // namespace testing
 }  // namespace v1
 }  // namespace tfpp

@@ -6,7 +6,9 @@
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/check/testing/candidate.hpp>
+#include <tfpp/impl/check/testing/logic_matchers.hpp>
 #include <tfpp/impl/check/testing/name_index.hpp>
+#include <tfpp/impl/check/testing/samples.hpp>
 #include <tfpp/impl/check/testing/shape.hpp>
 #include <tfpp/impl/check/testing/slips.hpp>
 #include <tfpp/schema/schemas.hpp>
@@ -27,7 +29,7 @@ namespace detail {
 struct GuardCheck {
   /// The kind of the selected objects, if providers define them.
   std::optional<SchemaKind> kind{};
-  /// The patterns for their type and name.
+  /// The patterns for their type and name. The type is empty for blocks that have only a name.
   std::string type = "*";
   std::string name = "*";
   /// Null if the subject has none.
@@ -39,6 +41,7 @@ struct GuardCheck {
   [[nodiscard]] std::string misfit(const std::vector<testing::Expectation>& expected,
                                    const std::vector<Candidate>& candidates) const {
     if (expected.empty()) return {};
+    if (std::string problem = contradiction(expected); !problem.empty()) return problem;
     Types selected;
     for (const Candidate& candidate : candidates)
       selected.emplace(candidate.type, candidate.place.type());
@@ -63,7 +66,7 @@ struct GuardCheck {
   /// @param presumes_object whether the guard makes sense only if the named object exists
   [[nodiscard]] std::string doubt_about_absence(const std::vector<const NameIndex*>& present,
                                                 bool presumes_object) const {
-    if (!kind) return {};
+    if (!kind) return doubt_about_label(present, presumes_object);
     if (!can_be_type(type)) return doubt(type, "no type can have that name", {}, false);
     std::vector<std::string_view> types;
     for (const NameIndex* index : present) {
@@ -111,12 +114,12 @@ struct GuardCheck {
       for (const NameIndex::Entry* entry : index->resembling(plain, name)) {
         const std::string& other = entry->second;
         // Short names are often acronyms, but hardly differ by a dropped letter.
-        const bool is_near = other.ends_with("_" + name) ||
+        const bool is_near = other.ends_with("_" + name) || is_plural_of(name, other) ||
+                             is_plural_of(other, name) ||
                              (name.size() != other.size() && is_slip_in_word(name, other, 3));
         if (entry->first == plain && (is_slip_of(name, other) || (presumes_object && is_near)))
-          return doubt(joined({type, ".", name}), "the name looks mistaken",
-                       joined({type, ".", other}), false) +
-                 way_out(joined({type, ".*", name}));
+          return doubt(address_of(name), "the name looks mistaken", address_of(other), false) +
+                 way_out(address_of('*' + name));
       }
     }
     return {};
@@ -124,6 +127,21 @@ struct GuardCheck {
 
  private:
   using Types = std::map<std::string_view, SchemaType>;
+
+  static std::string contradiction(const std::vector<testing::Expectation>& expected) {
+    std::map<std::string_view, std::vector<testing::Matcher>> by_path;
+    for (const testing::Expectation& one : expected) by_path[one.path_].push_back(one.matcher_);
+    for (const auto& [path, matchers] : by_path) {
+      if (const EveryRule every(matchers); matchers.size() > 1 && matches_nothing(every))
+        return text::printable(joined({"cannot tell, because ", path, " can never be ",
+                                       every.description(), "; did you mean one_of?"}));
+    }
+    return {};
+  }
+
+  [[nodiscard]] std::string address_of(std::string_view block_name) const {
+    return joined({type, type.empty() ? "" : ".", block_name});
+  }
 
   static bool has_wildcards(std::string_view pattern) noexcept {
     return pattern.find_first_of("*?") != std::string_view::npos;
@@ -163,6 +181,17 @@ struct GuardCheck {
         best = one.empty() ? problem : joined({"in ", one, ", ", problem});
     }
     return best;
+  }
+
+  /// A provider is filed by its name alone, and with that as the type of its alias.
+  [[nodiscard]] std::string doubt_about_label(const std::vector<const NameIndex*>& present,
+                                              bool presumes_object) const {
+    for (const NameIndex* index : present) {
+      const NameIndex::Entry* alias = type.empty() ? index->named_like(name) : nullptr;
+      if (alias != nullptr && !name.starts_with('*'))
+        return doubt(name, "that is an alias", joined({alias->first, ".", alias->second}));
+    }
+    return presumes_object ? doubt_about_name(present, true) : std::string();
   }
 
   [[nodiscard]] std::string doubt_about_type(const std::vector<std::string_view>& present,

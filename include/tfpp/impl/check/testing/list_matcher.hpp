@@ -36,7 +36,7 @@ class ListRule final : public MatcherRule {
     const std::vector<Place> found = place.elements();
     if (is_taken_for_any(found, record)) return;
     const bool is_shorter =
-        kind_ == Kind::equal && !expected_.empty() && expected_.size() < found.size();
+        kind_ != Kind::in_order && !expected_.empty() && expected_.size() < found.size();
     if (kind_ == Kind::any_order ||
         (is_shorter &&
          record.reading().assumes(Rereading::Slip::possible,
@@ -233,6 +233,8 @@ class OneOrManyRule final : public MatcherRule {
   [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
   void match(const Place& place, MatchRecord& record) const override {
     if (place.form() == Found::unset) return many_.match(place, record);
+    if (place.form() == Found::text && is_taken_for_part(place.primitive().as_string(), record))
+      return;
     if (place.form() != Found::list) return one_.match(place, record);
     if (one_.wanted() != Wanted::list) return many_.match(place, record);
     // The value itself is a list.
@@ -248,6 +250,15 @@ class OneOrManyRule final : public MatcherRule {
   }
 
  private:
+  [[nodiscard]] bool is_taken_for_part(const std::string& text, const MatchRecord& record) const {
+    std::vector<EvaluatedValue> named;
+    return one_.wanted() == Wanted::string && name_values_of({one_}, named) &&
+           text != named[0].as_string() && text.find(named[0].as_string()) != std::string::npos &&
+           record.reading().assumes(
+               Rereading::Slip::possible,
+               "is_or_contains compares whole strings; did you mean substring?");
+  }
+
   testing::Matcher one_;
   testing::Matcher many_;
 };

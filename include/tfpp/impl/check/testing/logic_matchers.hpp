@@ -27,6 +27,11 @@ class PresenceRule final : public MatcherRule {
         record.reading().assumes(Rereading::Slip::possible,
                                  "false and null count as set; did you mean to test the value?"))
       is_set = false;
+    if (is_set == true && place.is_presumed_set() &&
+        record.reading().assumes(Rereading::Slip::possible,
+                                 "an unknown value counts as set, but may turn out null; test an "
+                                 "offline plan with schemas"))
+      is_set = false;
     if (is_set == expects_value_) return;
     if (!is_set && !place.value()) return record.doubt(description(), place.text());
     if (!is_set) return record.doubt(description(), place, why_unsure(place));
@@ -36,6 +41,7 @@ class PresenceRule final : public MatcherRule {
   [[nodiscard]] std::string description() const override {
     return expects_value_ ? "any value" : "nothing";
   }
+  bool name_values(std::vector<EvaluatedValue>& /*out*/) const override { return true; }
 
  private:
   static bool is_off(const Place& place) {
@@ -70,6 +76,9 @@ class NotRule final : public MatcherRule {
   [[nodiscard]] std::string description() const override {
     return shortened("not " + matcher_.description());
   }
+  bool name_values(std::vector<EvaluatedValue>& out) const override {
+    return name_values_of({matcher_}, out);
+  }
   [[nodiscard]] std::string misfit(const Shape& shape) const override {
     if (shape.problem.empty() && shape.form(Wanted::anything) == Found::list &&
         is_for_one_element())
@@ -101,6 +110,9 @@ class EveryRule final : public MatcherRule {
   [[nodiscard]] std::string description() const override {
     return shortened(joined({"(", descriptions_of(parts_, " and "), ")"}));
   }
+  bool name_values(std::vector<EvaluatedValue>& out) const override {
+    return name_values_of(parts_, out);
+  }
   [[nodiscard]] std::string misfit(const Shape& shape) const override {
     for (const testing::Matcher& part : parts_)
       if (std::string problem = part.misfit(shape); !problem.empty()) return problem;
@@ -130,6 +142,9 @@ class AnyRule final : public MatcherRule {
   }
   [[nodiscard]] std::string description() const override {
     return shortened(joined({"(", descriptions_of(alternatives_, " or "), ")"}));
+  }
+  bool name_values(std::vector<EvaluatedValue>& out) const override {
+    return name_values_of(alternatives_, out);
   }
   [[nodiscard]] std::string misfit(const Shape& shape) const override {
     for (const testing::Matcher& alternative : alternatives_)

@@ -147,8 +147,11 @@ class MatcherRule {
   [[nodiscard]] virtual std::string description() const = 0;
   /// Returns why it cannot apply to a shape whose kind fits, or an empty string.
   [[nodiscard]] virtual std::string misfit(const Shape& /*shape*/) const { return {}; }
-  /// Returns whether it matches only one string, number or bool.
-  [[nodiscard]] virtual bool is_one_value() const { return false; }
+  /// Adds the strings, numbers and bools at which its answer changes. Returns false if it depends
+  /// on more than those.
+  virtual bool name_values(std::vector<EvaluatedValue>& /*out*/) const { return false; }
+  /// Returns advice if it is often meant to match an unset argument too, which it does not.
+  [[nodiscard]] virtual std::string_view advice_if_unset() const { return {}; }
   /// Returns whether a document spells out the expected value, which then matches without more ado.
   [[nodiscard]] virtual bool is_written_at(const Place& /*place*/) const { return false; }
 };
@@ -164,6 +167,14 @@ inline MatchRecord attempted(const testing::Matcher& matcher, const Place& place
   MatchRecord attempt = record.attempt();
   matcher.match(place, attempt);
   return attempt;
+}
+
+/// Calls `name_values` for each of `matchers`.
+inline bool name_values_of(const std::vector<testing::Matcher>& matchers,
+                           std::vector<EvaluatedValue>& out) {
+  return std::ranges::all_of(matchers, [&](const testing::Matcher& one) {
+    return one.rule() != nullptr && one.rule()->name_values(out);
+  });
 }
 
 /// Joins the descriptions of matchers.

@@ -10,23 +10,6 @@
 
 namespace tfpp {
 inline namespace v1 {
-namespace detail {
-
-/// Returns whether `reading` takes a matcher to be meant for the default of an unset argument too.
-inline bool is_taken_for_default(const testing::Matcher& matcher, const Place& place,
-                                 Rereading& reading) {
-  if (place.blank() == Place::Blank::nothing) return false;
-  if (matcher.wanted() == Wanted::number && !matcher.is_one_value())
-    return reading.assumes(Rereading::Slip::possible,
-                           "an unset argument has no number to compare; did you mean not_ with the "
-                           "opposite comparison?");
-  return matcher.wanted() == Wanted::boolean && matcher.description() == "false" &&
-         reading.assumes(Rereading::Slip::possible,
-                         "what is not set does not equal false; did you mean not_(true)?");
-}
-
-}  // namespace detail
-
 namespace testing {
 
 TFPP_INLINE Matcher Matcher::invalid(std::string error) {
@@ -39,7 +22,7 @@ TFPP_INLINE std::string Matcher::description() const {
   return rule_ == nullptr ? error_ : rule_->description();
 }
 
-TFPP_INLINE bool Matcher::is_one_value() const { return rule_ != nullptr && rule_->is_one_value(); }
+TFPP_INLINE const detail::MatcherRule* Matcher::rule() const noexcept { return rule_.operator->(); }
 
 TFPP_INLINE detail::Wanted Matcher::wanted() const {
   return rule_ == nullptr ? detail::Wanted::anything : rule_->wanted();
@@ -58,7 +41,9 @@ TFPP_INLINE void Matcher::match(const detail::Place& place, detail::MatchRecord&
           usual.form() != detail::Found::unset &&
           detail::attempted(*this, usual, record).matches()) {
         own.doubt(description(), place, "that is Terraform's default; use not_ with the opposite");
-      } else if (!detail::is_taken_for_default(*this, place, record.reading())) {
+      } else if (const std::string advice(rule_->advice_if_unset());
+                 place.blank() == detail::Place::Blank::nothing || advice.empty() ||
+                 !record.reading().assumes(detail::Rereading::Slip::possible, advice)) {
         own.reject(description(), place);
       }
       break;

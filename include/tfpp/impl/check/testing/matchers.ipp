@@ -11,6 +11,7 @@
 #include <tfpp/impl/check/testing/logic_matchers.hpp>
 #include <tfpp/impl/check/testing/number_matchers.hpp>
 #include <tfpp/impl/check/testing/object_matcher.hpp>
+#include <tfpp/impl/check/testing/samples.hpp>
 #include <tfpp/impl/check/testing/text_matchers.hpp>
 #include <tfpp/impl/check/testing/value_matcher.hpp>
 #include <tfpp/testing/matchers.hpp>
@@ -54,12 +55,22 @@ inline testing::Matcher made_of(const std::vector<testing::Matcher>& parts,
 }
 
 TFPP_INLINE testing::Matcher any_alternative(const std::vector<testing::Matcher>& alternatives) {
-  return made_of(alternatives, make_matcher<AnyRule>(alternatives));
+  testing::Matcher any = made_of(alternatives, make_matcher<AnyRule>(alternatives));
+  // With `anything`, it says what it means.
+  const auto names_value = [](const testing::Matcher& one) {
+    std::vector<EvaluatedValue> named;
+    return name_values_of({one}, named) && !named.empty();
+  };
+  if (!std::ranges::all_of(alternatives, names_value) || !matches_everything(*any.rule()))
+    return any;
+  return testing::Matcher::invalid(
+      joined({"one_of: every value is ", any.description(), "; did you mean all_of?"}));
 }
 TFPP_INLINE testing::Matcher every_part(const std::vector<testing::Matcher>& parts) {
-  if (std::ranges::count_if(parts, &testing::Matcher::is_one_value) > 1)
-    return testing::Matcher::invalid("all_of: a value cannot equal two; use one_of or contains");
-  return made_of(parts, make_matcher<EveryRule>(parts));
+  testing::Matcher every = made_of(parts, make_matcher<EveryRule>(parts));
+  if (!matches_nothing(*every.rule())) return every;
+  return testing::Matcher::invalid(
+      joined({"all_of: no value is ", every.description(), "; did you mean one_of or contains?"}));
 }
 
 TFPP_INLINE testing::Matcher compared(std::string_view relation, const ValueView& bound) {

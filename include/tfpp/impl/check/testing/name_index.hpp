@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/glob.hpp>
+#include <tfpp/impl/check/testing/slips.hpp>
 
 #include <cstddef>
 #include <functional>
@@ -55,10 +56,10 @@ class NameIndex {
     return out;
   }
 
-  /// Returns an entry whose name matches a pattern, or null. Linear.
+  /// Returns an entry with a type whose name matches a pattern, or null. Linear in those.
   [[nodiscard]] const Entry* named_like(std::string_view pattern) const {
-    for (const Entry& entry : entries_)
-      if (matches_glob(pattern, entry.second)) return &entry;
+    for (auto entry = entries_.lower_bound({"\x01", {}}); entry != entries_.end(); ++entry)
+      if (matches_glob(pattern, entry->second)) return &*entry;
     return nullptr;
   }
 
@@ -73,7 +74,7 @@ class NameIndex {
   /// Two names that are one slip apart are equal once each loses at most one character.
   static std::vector<std::size_t> keys_of(std::string_view type, std::string_view name) {
     constexpr std::size_t longest = 100;
-    std::vector<std::size_t> keys{key_of(type, name)};
+    std::vector<std::size_t> keys{key_of(type, name), key_of(type, letters_of(name))};
     for (std::size_t i = 0; i < name.size() && name.size() <= longest; ++i) {
       if (name[i] < '0' || name[i] > '9')
         keys.push_back(key_of(type, std::string(name).erase(i, 1)));

@@ -9,6 +9,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -24,6 +25,10 @@ class NumberRule : public MatcherRule {
     if (!number.has_content()) return record.misfit(description(), place, wanted());
     if (!accepts(number.as_number())) record.fail(description(), place.text());
   }
+  [[nodiscard]] std::string_view advice_if_unset() const final {
+    return "an unset argument has no number to compare; did you mean not_ with the opposite "
+           "comparison?";
+  }
 
  private:
   [[nodiscard]] virtual bool accepts(const EvaluatedNumber& number) const = 0;
@@ -37,6 +42,10 @@ class CompareRule final : public NumberRule {
 
   [[nodiscard]] std::string description() const override {
     return shortened(joined({"a number ", relation_, " ", bound_.text()}));
+  }
+  bool name_values(std::vector<EvaluatedValue>& out) const override {
+    out.push_back(EvaluatedValue::number(bound_));
+    return true;
   }
 
  private:

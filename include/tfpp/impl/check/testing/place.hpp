@@ -12,6 +12,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace tfpp {
@@ -68,6 +69,8 @@ class Place {
   Place() = default;
   /// Creates the place of plain data, in which null is a value like any other.
   Place(ValueRef value, grammar::Reading reading) { hold(value, reading); }
+  /// Creates the place of a string, number or bool that no document holds.
+  explicit Place(EvaluatedValue primitive) { hold(std::move(primitive)); }
   /// Creates the place of an object in a plan. `marks` must outlive it.
   Place(ValueRef value, const PlanMarks& marks, SchemaItem schema);
   /// Creates the place of a top-level block. `module` must outlive it.
@@ -78,6 +81,11 @@ class Place {
   [[nodiscard]] Found form(Wanted wanted = Wanted::anything) const;
   /// Returns whether something is set here, or nothing if that cannot be told.
   [[nodiscard]] std::optional<bool> is_set() const;
+  /// Returns whether it counts as set only because nothing shows a way for it to be null.
+  [[nodiscard]] bool is_presumed_set() const {
+    return is_argument_ && !is_element_ && is_expression() && !item_.is_required() &&
+           !item_.is_read_only() && (!item_ || (is_in_plan() && !marks_->is_offline));
+  }
   /// Makes `is_set` return false, but keeps the value.
   void count_as_unset() noexcept { counts_as_unset_ = true; }
   /// Returns the value that Terraform gives this unset argument of its own, or an unset place.
@@ -120,6 +128,8 @@ class Place {
   [[nodiscard]] std::vector<Member> members() const;
   /// Returns all elements. Linear.
   [[nodiscard]] std::vector<Place> elements() const;
+  /// Returns a part about which nothing is known. `found` says why.
+  [[nodiscard]] Place unknown(std::string found) const;
 
   /// Returns the content as compact JSON, for messages.
   [[nodiscard]] std::string text() const;
@@ -131,11 +141,10 @@ class Place {
   /// Returns an empty place inside this one.
   [[nodiscard]] Place part(SchemaType type, SchemaItem item = {}) const;
   [[nodiscard]] Place named_part(std::string_view name) const;
-  /// Returns a place about which nothing is known. `found` says why.
-  [[nodiscard]] Place unknown(std::string found) const;
   [[nodiscard]] Place element(std::size_t index) const;
 
   void hold(ValueRef value, grammar::Reading reading);
+  void hold(EvaluatedValue primitive);
   void hold(std::vector<BlockView> blocks);
   /// Holds the value of a member, which counts as unset if it is a null argument.
   void hold_member(ValueRef value, grammar::Reading reading);

@@ -117,8 +117,11 @@ TFPP_INLINE void Place::hold(ValueRef value, grammar::Reading reading) {
             EvaluatedValue::string(read.try_as<std::string>().value_or(std::string(value.text())));
   }
   form_ = Found::unknown;
-  if (!primitive_.has_content()) return;
-  primitive_ = converted_to(primitive_, type_).value_or(primitive_);
+  if (primitive_.has_content()) hold(converted_to(primitive_, type_).value_or(primitive_));
+}
+
+TFPP_INLINE void Place::hold(EvaluatedValue primitive) {
+  primitive_ = std::move(primitive);
   form_ = primitive_.kind() == EvaluatedKind::string   ? Found::text
           : primitive_.kind() == EvaluatedKind::number ? Found::number
                                                        : Found::boolean;
@@ -178,11 +181,7 @@ TFPP_INLINE void Place::note_default(const grammar::BlockType& row, std::string_
 }
 
 TFPP_INLINE Place Place::by_default() const {
-  Place out;
-  if (form_ != Found::unset || !primitive_.has_content()) return out;
-  out.form_ = Found::boolean;
-  out.primitive_ = primitive_;
-  return out;
+  return form_ == Found::unset && primitive_.has_content() ? Place(primitive_) : Place();
 }
 
 TFPP_INLINE void Place::open(NodeRef generator) {
@@ -355,15 +354,15 @@ TFPP_INLINE Place Place::in_object(std::string_view name) const {
   }
   if (found) {
     out.hold_member(found, member_reading(reading_, name));
-    // Without a schema, only the name shows it.
-    out.is_write_only_ =
-        is_in_plan() && out.form_ == Found::unset && !out.item_ && name.ends_with("_wo");
-    if (out.is_write_only_) out.doubt_ = "it is write-only, so no plan has it; test the document";
   } else if (has_computed_key) {
     return unknown("nothing (a key is an expression)");
   } else {
     out.leave_unset(name, *this);
   }
+  out.is_write_only_ = is_in_plan() && out.form_ == Found::unset && !out.item_ &&
+                       (found || marks_->lacks_schema) &&
+                       name.ends_with(grammar::write_only_suffix);
+  if (out.is_write_only_) out.doubt_ = "it is write-only, so no plan has it; test the document";
   if (generator) out.open(generator);
   return out;
 }

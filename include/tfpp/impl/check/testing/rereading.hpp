@@ -7,6 +7,7 @@
 #include <tfpp/impl/check/testing/place.hpp>
 #include <tfpp/impl/check/testing/slips.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -54,8 +55,22 @@ class Rereading {
   /// Returns the member of `parent` that this reading takes `name` for.
   /// @param found what has exactly that name
   Place::Member member(const Place& parent, std::string_view name, Place found) {
-    if (found.form() != Found::unset || found.value() || found.item()) spelled_.emplace(name);
+    const bool is_missing = found.form() == Found::unset && !found.value();
+    if (is_missing && !parent.is_in_plan() && (!found.item() || found.item().is_computed())) {
+      // A provider may derive one map from another, as it does `tags_all` from `tags`.
+      const std::string_view stem = name.substr(0, name.rfind('_'));
+      if (Place base = name.ends_with("_all") ? parent.member(stem) : Place();
+          base.value() &&
+          assumes(Slip::likely, joined({"only a plan has ", name, "; did you mean ", stem, "?"})))
+        return taken({stem, std::move(base)});
+    }
+    if (!is_missing || found.item()) spelled_.emplace(name);
     if (spelled_.contains(name)) return {name, std::move(found)};
+    const auto is_covered = [&](const Place::Member& one) { return matches_glob(name, one.name); };
+    if (name.find('*') != std::string_view::npos &&
+        std::ranges::any_of(parent.members(), is_covered) &&
+        assumes(Slip::likely, "a key has no wildcards; name each key, or use satisfies"))
+      return taken({name, parent.unknown("any key")});
     for (const Slip slip : {Slip::likely, Slip::possible}) {
       for (Place::Member& other : parent.members()) {
         if (other.computed_key || other.place.item()) continue;
@@ -66,9 +81,7 @@ class Rereading {
                                    parent.is_sensitive() ? "check its spelling"
                                                          : std::string_view(advice)})))
           return {name, std::move(found)};
-        // A right guard may forbid one spelling of a key.
-        if (assumed_ == Slip::likely) other.place.count_as_unset();
-        return std::move(other);
+        return taken(std::move(other));
       }
     }
     return {name, std::move(found)};
@@ -89,12 +102,20 @@ class Rereading {
   }
 
  private:
+  [[nodiscard]] Place::Member taken(Place::Member other) const {
+    // A right guard may forbid one spelling of a key.
+    if (assumed_ == Slip::likely) other.place.count_as_unset();
+    return other;
+  }
+
   // These two return advice if `name` may mean `other` or a part of it, which `other` then becomes.
 
   static std::string respell(std::string_view name, Place::Member& other) {
     if (is_slip_of_key(name, other.name)) return joined({"did you mean ", other.name, "?"});
-    if (!name.starts_with(joined({other.name, "."}))) return {};
-    for (name.remove_prefix(other.name.size()); !name.empty();) {
+    const bool has_index = name.starts_with(joined({other.name, "["}));
+    if (!has_index && !name.starts_with(joined({other.name, "."}))) return {};
+    if (has_index) other.place = other.place.unknown("an element");
+    for (name.remove_prefix(other.name.size()); !has_index && !name.empty();) {
       const std::string_view step = name.substr(1, name.find('.', 1) - 1);
       other.place = other.place.member(step);
       name.remove_prefix(step.size() + 1);
@@ -103,7 +124,9 @@ class Rereading {
   }
 
   static std::string relocate(std::string_view name, Place::Member& other) {
-    if (SimilarNames(name).consider(other.name) || other.name.starts_with(joined({name, "."})))
+    const bool is_short_form = std::min(name.size(), other.name.size()) >= 3 &&
+                               (other.name.starts_with(name) || name.starts_with(other.name));
+    if (SimilarNames(name).consider(other.name) || is_short_form)
       return joined({"did you mean [\"", other.name, "\"]?"});
     for (const Place& element : other.place.elements()) {
       Place inner = element.member(name);

@@ -70,8 +70,9 @@ class SubjectSearch {
     check_.body.row = find_top_level(selector_.block_type());
     if (check_.body.row != nullptr) check_.kind = schema_kind_of(*check_.body.row);
     const std::vector<std::string>& parts = selector_.parts();
-    if (check_.kind) check_.type = parts.front();
-    if (check_.kind && parts.size() > 1) check_.name = parts[1];
+    const bool has_type = check_.kind || parts.size() > 1;
+    check_.type = has_type ? parts.front() : "";
+    if (!has_type || parts.size() > 1) check_.name = parts.back();
     check_.schemas = subject_.held() != nullptr ? subject_.held()->schemas()
                                                 : supplied_schemas(subject_.document());
     // Other kinds of files have other blocks of the same names.

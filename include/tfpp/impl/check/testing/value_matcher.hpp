@@ -44,7 +44,14 @@ class ValueRule final : public MatcherRule {
     return by_form[static_cast<std::size_t>(expected_.form())];
   }
 
-  [[nodiscard]] bool is_one_value() const override { return expected_.primitive().has_content(); }
+  bool name_values(std::vector<EvaluatedValue>& out) const override {
+    return out.emplace_back(expected_.primitive()).has_content();
+  }
+
+  [[nodiscard]] std::string_view advice_if_unset() const override {
+    const bool is_false = expected_.form() == Found::boolean && !expected_.primitive().as_bool();
+    return is_false ? "what is not set does not equal false; did you mean not_(true)?" : "";
+  }
 
   [[nodiscard]] bool is_written_at(const Place& place) const override {
     return !place.is_in_plan() && place.value() && place.doubt().empty() &&
@@ -120,13 +127,15 @@ class ValueRule final : public MatcherRule {
   /// Returns whether `reading` takes the expected value for the different string `text`.
   bool may_mean(const std::string& text, Rereading& reading) const {
     const EvaluatedValue& given = expected_.primitive();
-    if (given.kind() == EvaluatedKind::boolean)
-      return letters_of(text) == description() &&
-             reading.assumes(
-                 Rereading::Slip::likely,
-                 "a bool equals only \"true\" or \"false\" in lower case; compare with a string");
-    return given.kind() == EvaluatedKind::string &&
-           reading.takes_for(given.as_string(), text, false);
+    if (given.kind() == EvaluatedKind::string)
+      return reading.takes_for(given.as_string(), text, false);
+    if (given.kind() == EvaluatedKind::boolean && letters_of(text) == description())
+      return reading.assumes(
+          Rereading::Slip::likely,
+          "a bool equals only \"true\" or \"false\" in lower case; compare with a string");
+    return !convert(EvaluatedValue::string(text), given.type()).ok() &&
+           reading.assumes(Rereading::Slip::possible,
+                           "the string is of another kind; did you mean to compare with a string?");
   }
 
   /// Returns whether an unknown value could turn out to be the expected one.

@@ -8,6 +8,13 @@
 
 namespace tfpp {
 inline namespace v1 {
+namespace grammar {
+
+/// By convention, the name of a write-only argument ends in this. No plan has its value.
+inline constexpr std::string_view write_only_suffix = "_wo";
+
+}  // namespace grammar
+
 namespace detail {
 
 /// Returns the value of one of Terraform's own bool arguments if it is left out.

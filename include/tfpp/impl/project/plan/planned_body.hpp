@@ -3,6 +3,7 @@
 
 #include <tfpp/grammar/type_conversion.hpp>
 #include <tfpp/impl/check/rules/body_report.hpp>
+#include <tfpp/impl/language/grammar/default_switches.hpp>
 #include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
 #include <tfpp/impl/project/plan/object_shape.hpp>
 #include <tfpp/impl/project/plan/pending_changes.hpp>
@@ -224,8 +225,7 @@ class PlannedBody {
   }
 
   void add_as_written(Attributes& out, std::string_view name, const ValueReader& source) {
-    // By convention, write-only arguments end in `_wo`. Plans never contain their values.
-    if (name.ends_with("_wo")) return;
+    if (name.ends_with(grammar::write_only_suffix)) return;
     Traced given = is_body_only(source) ? Traced{{}, {Causes::offline}} : scope_.evaluate(source);
     // Only a write-only argument takes an ephemeral value.
     if (given.value.is_null() || has_mark(given.value.marks(), EvaluatedMarks::ephemeral)) return;
