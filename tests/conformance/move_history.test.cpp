@@ -37,6 +37,10 @@ std::string owner_of(const std::string& address) {
   return address.substr(begin, address.find('_', begin) - begin);
 }
 
+bool is_about_older_states(const MoveWarning& object) {
+  return object.reason.ends_with("to every state first");
+}
+
 /// A root that holds many independent refactorings.
 class Batch {
  public:
@@ -63,7 +67,9 @@ class Batch {
       BOOST_TEST(destroyed.contains(address), address << " was kept\n" << next.report);
     // Only a count that reads a variable can differ in another deployment.
     for (const MoveWarning& object : next.report.unknown)
-      BOOST_TEST(with_variable_count_.contains(owner_of(object.address)), object.address);
+      BOOST_TEST((with_variable_count_.contains(owner_of(object.address)) ||
+                  is_about_older_states(object)),
+                 object.address << ": " << object.reason);
     BOOST_TEST(destroyed.size() < next.objects.size() / 2, next.report);
     BOOST_TEST_MESSAGE(next.objects.size() << " objects, " << next.report.moves.size() << " moves, "
                                            << destroyed.size() << " destroyed");
@@ -74,16 +80,16 @@ class Batch {
     out_.write({{"root/terraform.tfstate", versions_[first].state}});
     const Version result = apply({});
     std::set<std::string> refused;
-    // Deleted objects are not recorded. In an older state, they can be in the way of a later move.
-    std::set<std::string> with_deletions;
+    // A warning names the address in the version before it, which an older state may not have.
+    std::set<std::string> warned;
     for (std::size_t i = first + 1; i < versions_.size(); ++i) {
       for (const RefusedMove& move : versions_[i].report.refused) refused.insert(move.from);
-      for (const MoveWarning& object : versions_[i].report.lost)
-        if (i + 1 < versions_.size()) with_deletions.insert(owner_of(object.address));
+      for (const MoveWarning& object : versions_[i].report.unknown)
+        if (is_about_older_states(object)) warned.insert(owner_of(object.address));
     }
     for (const auto& [id, address] : versions_[first].objects) {
       if (result.objects.contains(id) || !versions_.back().objects.contains(id)) continue;
-      BOOST_TEST((refused.contains(address) || with_deletions.contains(owner_of(address))),
+      BOOST_TEST((refused.contains(address) || warned.contains(owner_of(address))),
                  address << " of version " << first << " was destroyed\n"
                          << moves_of(owner_of(address)));
       BOOST_TEST_MESSAGE("an older state loses "

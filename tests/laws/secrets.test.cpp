@@ -48,6 +48,10 @@ constexpr std::pair<const char*, const char*> places[] = {
     {"a.tf", "terraform {\n  backend s3 {\n    secretkey = \"#\"\n  }\n}\n"},
     {"a.tf", "module m {\n  source = \"./m\"\n  db_password = \"#\"\n}\n"},
     {"a.tf", "provider p {\n  tokne = \"#\"\n}\n"},
+    {"a.tf", "provider p {\n  app_key = \"#${var.none}\"\n}\n"},
+    {"a.tf", "module g {\n  source = \"git::https://#@h.test/x.git\"\n}\n"},
+    {"a.tf",
+     "variable v {\n  type = object({ p = optional(string, \"#\") })\n  sensitive = true\n}\n"},
     {"override.tf", "variable pw {\n  default = \"#\"\n}\n"},
     {"a.tf.bak", "variable v {\n  default = \"#\"\n  sensitive = true\n}\n"},
     {".env", "TF_VAR_pw=\"#\"\n"},
@@ -109,10 +113,35 @@ BOOST_AUTO_TEST_CASE(no_message_about_a_changed_or_damaged_file_holds_a_secret,
     expect_none(text[0] == '{' ? "{}" : "", text);
     expect_none(text, ' ' + text);
     expect_none(text, std::string(text).erase(text.rfind('"', text.rfind(mark)), 1));
+    if (const std::size_t at = text.find("\"hunter2\""); at != std::string::npos)
+      expect_none(text, std::string(text).replace(at, 9, "hunter2"));
     for (std::size_t round = 0; round < tfpp_test::test_rounds(); ++round) {
       const std::size_t at =
           text.find_last_of("\"{}[]=,", random.between(text.find(mark), text.size()));
       expect_none(text, std::string(text).erase(at, 1));
+    }
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_literal_that_is_passed_on_to_a_secret_is_one) {
+  for (const char* receiver :
+       {"module m {\n source = \"./m\"\n pin = local.b\n}\n", "locals { c = sensitive(local.b) }",
+        "provider p { api_key = local.b }",
+        "module m {\n source = \"./m\"\n for_each = local.b\n pin = each.value\n}\n",
+        "output o {\n value = local.b\n sensitive = true\n}\n"}) {
+    for (const char* source : {"locals {\n a = \"#${var.none}\"\n b = [local.a]\n}\n",
+                               "variable a { default = \"#\" }\nlocals { b = var.a }\n",
+                               "locals { b = { k = \"#\" } }\n"}) {
+      const auto files = [&](const std::string& text) {
+        Files out = module_with("a.tf", text);
+        out["b.tf"] = receiver;
+        return out;
+      };
+      const std::string text = with_secret(source, "hunter2");
+      for (const std::string& old : {with_secret(source, "hunter1"), std::string(), ' ' + text}) {
+        const std::string all = messages_about(files(old), files(text));
+        BOOST_TEST((has(all, "out of date") && !has(all, mark)), text << receiver << '\n' << all);
+      }
     }
   }
 }

@@ -3,7 +3,7 @@
 #include <tfpp/diff.hpp>
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/language/diagnostic/printed_text.hpp>
-#include <tfpp/impl/meaning/compare/secret_changes.hpp>
+#include <tfpp/impl/project/file_difference.hpp>
 #include <tfpp/load_directory.hpp>
 
 #include <iostream>
@@ -64,21 +64,8 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
 
 /// How to compare, and what to hide.
 struct Comparison : tfpp::DiffOptions {
-  tfpp::detail::SecretNames secrets{};
-  /// The paths whose modules are read once there is a change to show.
-  std::vector<std::string> unread{};
-
-  /// Adds the secrets of the module at or around `path`, and of the local modules that it calls.
-  void add_secrets_near(const std::string& path) {
-    const std::string folder =
-        is_directory_path(path) ? path : path.substr(0, path.rfind('/') + 1) + '.';
-    const tfpp::LoadedDirectory module = tfpp::load_directory(folder);
-    secrets.add(*module);
-    for (const tfpp::BlockView& call : module->modules()) {
-      const std::string source = call.get("source").try_as<std::string>().value_or("");
-      if (source.starts_with('.')) secrets.add(*tfpp::load_directory(path_in(folder, source)));
-    }
-  }
+  /// Reads its modules only once there is a change to show.
+  tfpp::detail::SecretSearch secrets{};
 };
 
 /// Returns the lines that describe the changes, or nothing if there are none.
@@ -86,9 +73,8 @@ std::string changes_between(const tfpp::Document& before, const tfpp::Document& 
                             Comparison& options) {
   const tfpp::Difference difference = tfpp::diff(before, after, options);
   if (difference.empty()) return {};
-  for (const std::string& path : std::exchange(options.unread, {})) options.add_secrets_near(path);
   std::vector<tfpp::Change> changes =
-      options.secrets.hidden_in({difference.begin(), difference.end()});
+      options.secrets.names().hidden_in({difference.begin(), difference.end()});
   for (tfpp::Change& change : changes) {
     change.address = tfpp::detail::text::printable(change.address);
     change.path = tfpp::detail::text::printable(change.path);
@@ -151,8 +137,14 @@ Exit diff(const DiffArguments& arguments) {
   const tfpp::Schemas schemas = read_schemas(arguments.schemas);
   Comparison options{{.comments = !arguments.without_comments,
                       .schemas = arguments.schemas.empty() ? nullptr : &schemas}};
-  options.secrets.add(before.configuration).add(after.configuration);
-  options.unread = {arguments.before, arguments.after};
+  const auto add_secrets = [&](const std::string& path, const tfpp::Document& configuration) {
+    const std::string folder =
+        is_directory_path(path) ? path : path.substr(0, path.rfind('/') + 1) + '.';
+    options.secrets.add_file(folder + "/.", configuration);
+    options.secrets.add_folder(tfpp::detail::filesystem_path(folder));
+  };
+  add_secrets(arguments.before, before.configuration);
+  add_secrets(arguments.after, after.configuration);
   std::string changes = changes_between(before.configuration, after.configuration, options);
   changes += changes_in_separate_files(before, after, options);
   print_changes(std::cout, changes);

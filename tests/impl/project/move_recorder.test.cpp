@@ -277,6 +277,55 @@ BOOST_AUTO_TEST_CASE(a_variable_file_counts_behind_a_link_to_a_directory) {
 }
 #endif
 
+BOOST_AUTO_TEST_CASE(removing_a_moved_block_of_the_program_is_reported_once) {
+  const Folder out;
+  const Moved moved("terraform_data.x", "terraform_data.y");
+  save(root_with("a", "x"), out);
+  BOOST_TEST(save(root_with("a", "y").add(moved), out).moves.empty());
+  BOOST_TEST(says(save(root_with("a", "y"), out).text(), {"terraform_data.x", "is gone"}));
+  BOOST_TEST(save(root_with("a", "y"), out).moves.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_move_to_the_address_of_a_deleted_object_is_reported_until_that_expires) {
+  for (const unsigned oldest : {0U, 2U}) {
+    const Folder out;
+    save(root_with("a", "x").add(Resource("terraform_data", "y")), out);
+    save(root_with("a", "x"), out);
+    const SaveReport report =
+        Project().add(root_with("a", "y")).save(out.path(), {.moves = MoveHistory{2, oldest}});
+    BOOST_TEST(report.moves.at("a").moves.size() == 1U);
+    BOOST_TEST(report.moves.at("a").unknown.size() == (oldest == 0 ? 1U : 0U), report);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_report_that_was_lost_after_the_commit_is_mentioned) {
+  const Folder out;
+  save(root_with("a", "x"), out);
+  const std::string manifest = tfpp_test::read_file(out.path() / ".tfpp-manifest.json");
+  const auto leave_journal = [&] {
+    out.write({{".tfpp-journal",
+                ".tfpp-manifest.json\n" + std::to_string(manifest.size()) + '\n' + manifest}});
+  };
+  leave_journal();
+  BOOST_TEST(save(Root("a").add(Output("o").value(1)), out).moves.size() == 1U);
+  leave_journal();
+  BOOST_TEST(
+      says(save(Root("a").add(Output("o").value(1)), out).text(), {"before it could report"}));
+}
+
+BOOST_AUTO_TEST_CASE(removing_a_removed_block_that_keeps_its_object_is_reported) {
+  const auto removing = [](const std::string& destroy) {
+    return root_with("a", "x").file(
+        "r.tf", "removed {\nfrom = terraform_data.y\nlifecycle { destroy = " + destroy + " }\n}");
+  };
+  for (const Root& next : {root_with("a", "x"), removing("true")}) {
+    const Folder out;
+    save(removing("false"), out);
+    BOOST_TEST(save(removing("false"), out).moves.empty());
+    BOOST_TEST(says(save(next, out).text(), {"terraform_data.y", "no longer keeps"}));
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace move_recorder_tests

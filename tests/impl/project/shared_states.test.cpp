@@ -277,6 +277,29 @@ BOOST_AUTO_TEST_CASE(a_root_is_applied_to_the_state_that_its_readers_read) {
                   {"setting path", "app would read another state"}));
 }
 
+BOOST_AUTO_TEST_CASE(a_workspace_or_the_folder_may_make_two_states_one) {
+  const auto local = [](const std::string& path) {
+    return backend("local", "path='" + path + "'");
+  };
+  const auto s3 = [](const std::string& bucket, const std::string& key) {
+    return backend("s3", "region='us-east-1';bucket='" + bucket + "';key='" + key + "'");
+  };
+  const auto remote = [](const std::string& workspace) {
+    return backend("remote", "hostname='h.test';organization='o';workspaces {;" + workspace + ";}");
+  };
+  for (const Project& project :
+       {two("", local("../../a/terraform.tfstate.d/p/terraform.tfstate")),
+        two("", local("/srv/out/a/terraform.tfstate")), two(local("../s"), local("../../../out/s")),
+        two(s3("b", "k"), s3("b", "env:/p/k")),
+        two(remote("name='app-prod'"), remote("prefix='app-'"))})
+    BOOST_TEST(verdict(project) == "unknown-state-location");
+  for (const Project& project :
+       {two("", local("/srv/b/terraform.tfstate")), two(local("../s"), local("../../../s")),
+        two(s3("b", "k"), s3("c", "env:/p/k")),
+        two(remote("name='db-prod'"), remote("prefix='app-'"))})
+    BOOST_TEST(verdict(project) == "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace shared_states_tests

@@ -6,11 +6,11 @@
 #include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/check/module/document_index.hpp>
 #include <tfpp/impl/check/module/report.hpp>
-#include <tfpp/impl/check/secret_calls.hpp>
 #include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/impl/files/load/summaries.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
+#include <tfpp/impl/meaning/compare/secret_changes.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
 #include <tfpp/rules.hpp>
 
@@ -61,8 +61,7 @@ inline CheckPhase phase_of(const Finding& finding) noexcept {
 /// Converts problems to diagnostics: filters, locates and sorts them.
 class CheckDiagnostics {
  public:
-  explicit CheckDiagnostics(const std::vector<const Document*>& documents)
-      : secret_calls_(documents) {
+  explicit CheckDiagnostics(const std::vector<const Document*>& documents) : unread_(documents) {
     for (const Document* document : documents) documents_.add(*document);
   }
 
@@ -82,7 +81,7 @@ class CheckDiagnostics {
                 [](const Found& a, const Found& b) { return a.place() < b.place(); });
     if (is_too_long) found.resize(most);
     mark_late(found);
-    for (Found& one : found) one.diagnostic = report(*one.problem, one.block);
+    for (Found& one : found) one.diagnostic = report(*one.problem);
     sort_stably(found.begin(), found.end(),
                 [](const Found& a, const Found& b) { return a.order() < b.order(); });
     Diagnostics out;
@@ -194,11 +193,20 @@ class CheckDiagnostics {
                           "Further problems are not shown. Fix the ones above and check again."});
   }
 
-  [[nodiscard]] Diagnostic report(CheckProblem& problem, BlockRef block) {
+  [[nodiscard]] Diagnostic report(CheckProblem& problem) {
     Diagnostic diagnostic = to_diagnostic(problem);
     locate(diagnostic, problem.part);
-    screen_excerpt(diagnostic, {.is_about_secret =
-                                    problem.hides_source || secret_calls_.include(problem, block)});
+    for (const Document* document : std::exchange(unread_, {})) secrets_.add(*document);
+    // An unknown argument may be a secret whose name is misspelled.
+    const bool may_be_misspelled =
+        !secrets_.empty() && problem.violates(rules::unknown_module_argument);
+    const std::string_view name =
+        std::string_view(diagnostic.path).substr(0, text::identifier_end(diagnostic.path, 0));
+    const bool is_source = secrets_.has_source(diagnostic.address == grammar::locals_block.name
+                                                   ? joined({"local.", name})
+                                                   : diagnostic.address);
+    screen_excerpt(diagnostic,
+                   {.is_about_secret = problem.hides_source || may_be_misspelled || is_source});
     if (problem.related.node) {
       Diagnostic there;
       locate(there, problem.related);
@@ -251,7 +259,9 @@ class CheckDiagnostics {
   }
 
   DocumentIndex documents_{};
-  SecretCalls secret_calls_;
+  /// The documents that are not in `secrets_` yet.
+  std::vector<const Document*> unread_;
+  SecretNames secrets_{};
   std::unordered_map<const Document*, DocumentPlaces> places_{};
   /// The rules that comments silence, by block.
   std::unordered_map<NodeRef, std::vector<std::string>, NodeHash> silenced_{};

@@ -3,6 +3,7 @@
 
 #include <tfpp/diff.hpp>
 #include <tfpp/impl/base/text/line_diff.hpp>
+#include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/language/hcl/secret_defaults.hpp>
 #include <tfpp/impl/meaning/compare/secret_changes.hpp>
 #include <tfpp/impl/project/assembly.hpp>
@@ -12,6 +13,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <filesystem>
 #include <set>
 #include <string>
 #include <string_view>
@@ -22,35 +24,52 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns the secrets that the new files declare, those that any file in the folder does, and
-/// those of the local modules that they call.
-inline SecretNames secret_names_in(const std::string& prefix, const FileContents& files) {
-  SecretNames names;
-  std::set<std::string> seen;
-  std::vector<std::string> pending;
-  const auto add = [&](const std::string& path, const Document& file) {
-    names.add(file);
+/// Collects the secrets of files, and of the local modules that they call at any depth.
+class SecretSearch {
+ public:
+  void add_file(const std::string& path, const Document& file) {
+    names_.add(file);
     for (const BlockView& call : file.blocks(grammar::module_block.name)) {
-      const std::string_view source = text_in(call.get("source"));
-      if (!source.starts_with("../") && !source.starts_with("./")) continue;
-      const std::string folder = PathText(real_path(
-          (filesystem_path(path).parent_path() / filesystem_path(source)).lexically_normal()));
-      if (seen.insert(folder).second) pending.push_back(folder + '/');
+      if (const std::string_view source = text_in(call.get("source"));
+          ModuleFolders::is_local(source))
+        add_folder(filesystem_path(path).parent_path() / filesystem_path(source));
     }
-  };
-  for (const auto& [path, content] : files)
-    if (FileName(path).is_configuration()) add(prefix + path, *load(content.text, {.name = path}));
-  for (const std::string& path : files_below(prefix))
-    if (FileName(path).is_configuration()) add(prefix + path, *load_file(prefix + path));
-  while (!pending.empty()) {
-    const std::string folder = std::move(pending.back());
-    pending.pop_back();
-    system::for_each_entry(folder, [&](std::string_view name) {
-      const std::string path = joined({folder, name});
-      if (FileName(name).is_configuration()) add(path, *load_file(path));
-    });
   }
-  return names;
+  void add_folder(const std::filesystem::path& folder) {
+    const std::string real = PathText(real_path(folder.lexically_normal()));
+    if (seen_.insert(real).second) pending_.push_back(real + '/');
+  }
+
+  /// Reads the folders that have been added.
+  [[nodiscard]] const SecretNames& names() {
+    while (!pending_.empty()) {
+      const std::string folder = std::move(pending_.back());
+      pending_.pop_back();
+      system::for_each_entry(folder, [&](std::string_view name) {
+        const std::string path = joined({folder, name});
+        if (FileName(name).is_configuration()) add_file(path, *load_file(path));
+      });
+    }
+    return names_;
+  }
+
+ private:
+  SecretNames names_{};
+  std::set<std::string> seen_{};
+  std::vector<std::string> pending_{};
+};
+
+/// Returns the secrets of the new files, and of all files in and below the folder.
+inline SecretNames secret_names_in(const std::string& prefix, const FileContents& files) {
+  SecretSearch search;
+  for (const auto& [path, content] : files) {
+    if (FileName(path).is_configuration())
+      search.add_file(prefix + path, *load(content.text, {.name = path}));
+  }
+  for (const std::string& path : files_below(prefix))
+    if (FileName(path).is_configuration())
+      search.add_file(prefix + path, *load_file(prefix + path));
+  return search.names();
 }
 
 inline constexpr std::string_view lines_not_shown =
@@ -60,10 +79,10 @@ inline constexpr std::string_view lines_not_shown =
 inline bool may_hold_secret(const FileName& name, std::string_view text, bool is_native,
                             const SecretNames& secrets) {
   const bool has_values = name.suffixes != nullptr && name.kind == FileKind::variables;
-  // An override can give a default to a variable that another file makes sensitive.
-  return (has_values && !secrets.empty()) ||
-         ((has_values || name.stem.ends_with("override")) && secrets.are_in(text)) ||
-         secrets.are_set_in(text) || SecretDefaults(text, is_native).overlap(0, text.size());
+  return (has_values && (!secrets.empty() || secrets.are_in(text))) ||
+         secrets.have_default_in(text) ||
+         (name.stem.ends_with("override") && secrets.are_in(text)) || secrets.are_set_in(text) ||
+         SecretDefaults(text, is_native).overlap(0, text.size());
 }
 
 /// Returns whether a line may give a secret to an environment variable.

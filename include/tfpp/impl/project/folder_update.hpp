@@ -59,7 +59,7 @@ class FolderUpdate {
         fail_file("write", file, errno);
     }
     if (manifest_.is_pending) remove_all_leftovers();
-    Manifest finished{{}, manifest_.moves, manifest_.addresses};
+    Manifest finished{{}, manifest_.moves, manifest_.addresses, manifest_.deleted};
     for (const auto& [path, content] : files_) finished.files[path] = {fingerprint(content.text)};
     for (const std::string& path : report_.unchanged) {
       const auto file = files_.find(path);
@@ -92,7 +92,7 @@ class FolderUpdate {
     }
     save(finished);
     if (saved_.remove_journal()) return;
-    // The next save would not repeat the report.
+    // The next save could say only that there was a report.
     const int error = errno;
     fail_file("remove", saved_.path_of(journal_file), error,
               "; the project was saved: " + report_.text());

@@ -44,6 +44,8 @@ struct Manifest {
   std::vector<RecordedMove> moves{};
   /// By root and block: a digest of its instances, as the last save with moves saw them.
   std::map<std::string, std::map<std::string, std::string>> addresses{};
+  /// By root and address: the version that deleted an object, which older states still have.
+  std::map<std::string, std::map<std::string, unsigned>> deleted{};
   /// Whether a save has started and not finished.
   bool is_pending = false;
 
@@ -75,11 +77,13 @@ struct Manifest {
            string_in(move, "root"),
            static_cast<unsigned>(count_in(move, "version"))});
     }
-    for (const ObjectMember& root : json["addresses"].members()) {
-      const auto digests = root.value.try_as<std::map<std::string, std::string>>();
-      if (!digests) reject(joined({"The addresses of \"", root.name, "\" are not valid."}));
-      if (digests) manifest.addresses.emplace(root.name, *digests);
-    }
+    const auto read = [&]<class Map>(std::string_view name, Map& out) {
+      const std::optional<Map> found = json[name] ? json[name].template try_as<Map>() : Map();
+      if (!found) reject(joined({"The entry \"", name, "\" is not valid."}));
+      out = found.value_or(Map());
+    };
+    read("addresses", manifest.addresses);
+    read("deleted", manifest.deleted);
     manifest.is_pending = is_true_in(json, "pending");
     return manifest;
   }
@@ -118,6 +122,7 @@ struct Manifest {
     }
     if (!moves.empty()) json.set("moves", list);
     if (!addresses.empty()) json.set("addresses", addresses);
+    if (!deleted.empty()) json.set("deleted", deleted);
     return JsonValue(json).json(Layout::pretty) + '\n';
   }
 };

@@ -4,6 +4,7 @@
 #include <tfpp/impl/project/project_version.hpp>
 #include <tfpp/impl/project/refactor/earlier_moves.hpp>
 #include <tfpp/impl/project/refactor/move_finder.hpp>
+#include <tfpp/impl/project/refactor/skipped_versions.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -34,6 +35,10 @@ class MoveRecorder {
     before_.add_roots_before(after_);
     for (const auto& [root, state] : before_.roots())
       if (state.is_exact || !after_.roots().contains(root)) by_state_.emplace(state.key, root);
+    if (saved.has_lost_report())
+      found_["."].unknown.push_back(
+          {"the previous save",
+           "it was complete, but ended before it could report; read the plan with care"});
     if (!saved.has_other_draft(files)) return;
     for (const std::string& root : assembly.order())
       found_[root].unknown.push_back(
@@ -238,11 +243,48 @@ class MoveRecorder {
     const std::set<MoveStatement> generated(known.begin(), known.end());
     std::erase_if(written, [&](const MoveStatement& move) { return generated.contains(move); });
     const std::vector<MoveStatement> earlier = statements_of(moves);
-    const EarlierMoves carried(earlier, std::move(written), before, after, finder);
+    const EarlierMoves carried(earlier, written, before, after, finder);
     news.refused.insert(news.refused.end(), carried.refused().begin(), carried.refused().end());
     moves = records_of(root, moves, carried, news.moves);
-    if (options_.moves && old) PossibleLosses(last, next, statements_of(moves)).add_to(news);
+    if (!options_.moves || !old) return news;
+    const PossibleLosses losses(last, next, statements_of(moves));
+    losses.add_to(news);
+    report_removed_moves(before, written, after, statements_of(moves), news);
+    report_removed_forgets(before.declarations(), after.declarations(), news);
+
+    std::vector<MoveStatement> added = statements_of(moves);
+    added.insert(added.end(), after.declarations().moves.begin(), after.declarations().moves.end());
+    std::set<MoveStatement> seen(generated);
+    seen.insert(written.begin(), written.end());
+    std::erase_if(added, [&](const MoveStatement& move) { return seen.contains(move); });
+    report_reused_addresses(deleted_in(root, former), added, news);
+    record_deletions(root, losses, news);
     return news;
+  }
+
+  std::map<std::string, unsigned>& deleted_in(const std::string& root, const std::string& former) {
+    std::map<std::string, unsigned>& deleted = manifest_.deleted[root];
+    if (former != root) deleted = std::exchange(manifest_.deleted[former], {});
+    std::erase_if(deleted,
+                  [&](const auto& entry) { return entry.second < options_.moves->drop_before; });
+    return deleted;
+  }
+
+  void record_deletions(const std::string& root, const PossibleLosses& losses,
+                        const MoveSuggestions& news) {
+    std::map<std::string, unsigned>& deleted = manifest_.deleted[root];
+    for (const MoveWarning& object : news.lost)
+      if (InstanceAddress::parse(object.address)) deleted[object.address] = new_version();
+    for (const auto& [address, entry] : losses.entries()) {
+      if (entry.risk == PossibleLosses::Risk::gone)
+        deleted[entry.item.place.without_keys().text()] = new_version();
+    }
+    std::erase_if(manifest_.deleted, [](const auto& entry) { return entry.second.empty(); });
+  }
+
+  /// The next save would drop an older one before any state has had it.
+  [[nodiscard]] unsigned new_version() const {
+    return std::max(options_.moves->version, options_.moves->drop_before);
   }
 
   [[nodiscard]] std::vector<RecordedMove> records_of(const std::string& root,
@@ -251,8 +293,7 @@ class MoveRecorder {
                                                      const std::vector<SuggestedMove>& news) const {
     unsigned version = 1;
     for (const RecordedMove& move : earlier) version = std::max(version, move.version);
-    // The next save would drop an older one before any state has had it.
-    if (options_.moves) version = std::max(options_.moves->version, options_.moves->drop_before);
+    if (options_.moves) version = new_version();
     std::vector<RecordedMove> records;
     records.reserve(carried.moves().size() + news.size());
     for (const auto& [statement, origin] : carried.moves()) {

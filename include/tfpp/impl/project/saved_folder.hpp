@@ -43,6 +43,7 @@ class SavedFolder {
     Manifest last = Manifest::parse(former_[std::string(manifest_file)], path_of(journal_file));
     manifest_.moves = std::move(last.moves);
     manifest_.addresses = std::move(last.addresses);
+    manifest_.deleted = std::move(last.deleted);
   }
 
   [[nodiscard]] const std::string& folder() const noexcept { return folder_; }
@@ -54,6 +55,15 @@ class SavedFolder {
   /// Returns whether an interrupted save left no journal, as those of 0.2 and 0.3 did. The manifest
   /// then has the moves of that save, and the files are of no single version.
   [[nodiscard]] bool is_mixed() const noexcept { return manifest_.is_pending && former_.empty(); }
+
+  /// Returns whether the last save stopped between its commit and its end. A journal from before
+  /// any change has the current manifest.
+  [[nodiscard]] bool has_lost_report() const {
+    if (manifest_.is_pending) return false;
+    const std::optional<std::string> journal = read_existing(path_of(journal_file));
+    const std::optional<std::string> manifest = read_existing(path_of(manifest_file));
+    return journal && manifest && journal->find(*manifest) == std::string::npos;
+  }
 
   /// Returns the generated files.
   [[nodiscard]] FileContents files() const {

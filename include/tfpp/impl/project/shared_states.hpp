@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/project/state_location.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <map>
 #include <set>
@@ -20,6 +21,8 @@ struct SharedState {
   const StateLocation* first = nullptr;
   const StateLocation* second = nullptr;
   bool is_certain = false;
+  /// What it depends on and what to do, unless that is an unknown setting.
+  std::string_view condition{};
 
   /// Names the roots and the settings. The values may hold secrets, so they are left out.
   [[nodiscard]] std::string text() const {
@@ -39,10 +42,7 @@ struct SharedState {
       return joined({roots, " have the same state, so applying one destroys the resources of the ",
                      "other; give each its own location (", a.type(), " backend: ", settings, ")"});
     }
-    if (a.type() == "local" && first->is_comparable() && second->is_comparable())
-      return joined({roots,
-                     " have the same state in any workspace but the default one; give each its own "
-                     "workspace_dir"});
+    if (!condition.empty()) return joined({roots, " have the same state ", condition});
     return joined({roots, " may have the same state, because not all of its location is known (",
                    a.type(), " backend: ", settings,
                    "); set that to literal values in both roots, or give each state its own name"});
@@ -72,8 +72,12 @@ class SharedStates {
     for (const StateLocation& location : locations_) {
       if (location.backend().type() != "local" || location.workspaces().empty()) continue;
       const auto [other, is_new] = seen.try_emplace(location.workspaces(), &location);
-      if (!is_new) add(other->second, &location, false);
+      if (!is_new)
+        add(other->second, &location, false,
+            "in any workspace but the default one; give each its own workspace_dir");
     }
+    compare_workspaces();
+    compare_outside_paths(seen);
   }
   SharedStates(const SharedStates&) = delete;
   SharedStates& operator=(const SharedStates&) = delete;
@@ -93,8 +97,62 @@ class SharedStates {
     }
   }
 
-  void add(const StateLocation* first, const StateLocation* second, bool is_certain) {
-    if (reported_.insert(second).second) found_.push_back({first, second, is_certain});
+  /// One root may name the place where another keeps the state of a workspace.
+  void compare_workspaces() {
+    std::multimap<std::string_view, const StateLocation*> by_text;
+    for (const StateLocation& location : locations_)
+      if (const auto own = location.other_workspaces();
+          own || location.backend().type() == "remote")
+        by_text.emplace((own ? location.parts()[own->part] : location.parts().back()).text,
+                        &location);
+    for (const StateLocation& location : locations_) {
+      const auto own = location.other_workspaces();
+      if (!own) continue;
+      for (auto at = by_text.lower_bound(own->before);
+           at != by_text.end() && at->first.starts_with(own->before); ++at) {
+        if (at->second == &location || !at->first.ends_with(own->after) ||
+            !may_agree(location, *at->second, own->part))
+          continue;
+        add(std::min(&location, at->second), std::max(&location, at->second), false,
+            "if one of them selects a certain workspace; choose names that cannot overlap");
+        break;
+      }
+    }
+  }
+
+  static bool may_agree(const StateLocation& a, const StateLocation& b, std::size_t ignored) {
+    if (a.backend().type() != b.backend().type()) return false;
+    for (std::size_t i = 0; i < a.parts().size(); ++i) {
+      if (i != ignored && a.parts()[i].is_known && b.parts()[i].is_known &&
+          a.parts()[i].text != b.parts()[i].text)
+        return false;
+    }
+    return true;
+  }
+
+  /// Without the project's folder, a path that leaves it may lead back in.
+  void compare_outside_paths(const std::map<std::string, const StateLocation*>& by_key) {
+    for (const StateLocation& location : locations_) {
+      if (location.backend().type() != "local") continue;
+      std::string_view path = location.parts()[0].text;
+      const bool is_absolute = path.starts_with('/');
+      std::size_t levels = 0;
+      for (; path.starts_with("../"); ++levels) path.remove_prefix(3);
+      for (std::size_t slash = 0;
+           (is_absolute || levels != 0) && (slash = path.find('/')) != std::string_view::npos;) {
+        path.remove_prefix(slash + 1);
+        if (!is_absolute && --levels != 0) continue;
+        if (const auto other = by_key.find(std::string("local").append(1, '\0').append(path));
+            other != by_key.end())
+          add(std::min(&location, other->second), std::max(&location, other->second), false,
+              "if the project is saved in a certain folder; write both paths alike");
+      }
+    }
+  }
+
+  void add(const StateLocation* first, const StateLocation* second, bool is_certain,
+           std::string_view condition = {}) {
+    if (reported_.insert(second).second) found_.push_back({first, second, is_certain, condition});
   }
 
   std::vector<StateLocation> locations_;

@@ -8,6 +8,7 @@
 #include <tfpp/impl/project/root_backend.hpp>
 
 #include <algorithm>
+#include <cstddef>
 #include <filesystem>
 #include <functional>
 #include <map>
@@ -127,6 +128,23 @@ class StateLocation {
 
   /// Returns what locates the workspaces other than the default one, apart from the parts.
   [[nodiscard]] const std::string& workspaces() const noexcept { return workspaces_; }
+  /// What one part is in the workspaces other than the default one.
+  struct Workspaces {
+    std::size_t part = 0;
+    /// The text around the name of the workspace.
+    std::string before{};
+    std::string after{};
+  };
+  /// Returns nothing if no default workspace of another root can be there.
+  [[nodiscard]] std::optional<Workspaces> other_workspaces() const {
+    const Part& last = parts_.back();
+    if (last.name == grammar::workspace_prefix_setting && last.text.ends_with('*'))
+      return Workspaces{parts_.size() - 1, last.text.substr(0, last.text.size() - 1)};
+    if (workspaces_.empty()) return std::nullopt;
+    if (backend_->type() == "s3") return Workspaces{1, workspaces_ + '/', '/' + parts_[1].text};
+    return Workspaces{0, workspaces_.substr(0, workspaces_.size() - 1),
+                      joined({"/", grammar::default_state_file})};
+  }
   /// Returns whether an equal `key` means the same state.
   [[nodiscard]] bool is_comparable() const {
     return std::ranges::all_of(parts_, &Part::is_comparable);

@@ -184,6 +184,21 @@ BOOST_AUTO_TEST_CASE(a_provider_must_not_depend_on_a_module_that_uses_it) {
   BOOST_TEST(!has_cycle("module.a.o", "providers = { p = p.other }"));
 }
 
+BOOST_AUTO_TEST_CASE(a_cycle_through_many_levels_is_found_or_said_to_be_unchecked) {
+  for (const int levels : {8, 12}) {
+    Files files{{"main.tf", "provider p { x = module.m.o }\nmodule m { source = \"./m0\" }"}};
+    for (int i = 0; i < levels; ++i)
+      files["m" + std::to_string(i) + "/main.tf"] = "module m { source = \"../m" +
+                                                    std::to_string(i + 1) +
+                                                    "\" }\noutput o { value = module.m.o }";
+    files["m" + std::to_string(levels) + "/main.tf"] =
+        "resource p_r r {}\noutput o { value = p_r.r.id }";
+    const Diagnostics found = tfpp_test::check_folder_fully(files);
+    BOOST_TEST_REQUIRE(found.size() == 1U, found);
+    BOOST_TEST(found[0].violates(levels == 8 ? rules::cycle : rules::unchecked_module_call), found);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(a_repeated_call_must_not_lead_to_a_provider_configuration) {
   const auto with = [](const std::string& argument) {
     return tfpp_test::check_folder_fully(

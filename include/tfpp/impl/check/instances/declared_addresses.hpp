@@ -27,6 +27,8 @@ struct DeclaredAddresses {
   /// Patterns for what `removed` blocks name, without and with `destroy = false`.
   AddressTree removed{};
   AddressTree forgotten{};
+  /// The patterns in `forgotten`.
+  std::vector<InstanceAddress> forgets{};
   /// Patterns for what `import` blocks name.
   AddressTree imported{};
 

@@ -62,8 +62,14 @@ class CycleCheck : public RuleCheck {
         !graph_.has_cycle_with(widest_outputs_))
       return;
     children_->for_each_readable_call([&](const BlockView& call, const CheckedModule& child) {
-      if (follows_providers_ || read_calls_.contains(std::string(call.label(0))))
-        add_child(module_.merged_block(call), graph_of(child, 0));
+      if (!follows_providers_ && !read_calls_.contains(std::string(call.label(0)))) return;
+      const bool was_whole = is_whole_;
+      add_child(module_.merged_block(call), graph_of(child, 0));
+      if (is_whole_ || !was_whole) return;
+      problems_.add({rules::unchecked_module_call,
+                     "The modules are too large or too deeply nested for tfpp to find every "
+                     "dependency cycle through them. Run terraform validate."},
+                    part_of(call, DocumentPart::first_label), Severity::warning);
     });
     for (std::vector<Edge>& cycle : graph_.cycles()) {
       if (problems_.is_full()) return;
@@ -282,7 +288,10 @@ class CycleCheck : public RuleCheck {
   /// providers.
   void add_child(const BlockView& call, const DependencyGraph& inner) {
     constexpr std::size_t max_edges = 200'000;
-    if (graph_.edges().size() > max_edges) return;
+    if (graph_.edges().size() > max_edges) {
+      is_whole_ = false;
+      return;
+    }
     const std::string prefix = joined({"module.", call.label(0), "."});
     for (const Edge& edge : inner.edges()) {
       const std::string from = joined({prefix, inner.name(edge.from)});
@@ -324,10 +333,12 @@ class CycleCheck : public RuleCheck {
       });
     }
     for (const BlockView& call : child.merged().blocks(grammar::module_block.name)) {
-      if (!follows_providers_ || depth == deepest) break;
-      if (const CheckedModule* const called = folders_->child_of(child, call))
-        inner.add_child(call, graph_of(*called, depth + 1));
+      const CheckedModule* const called =
+          follows_providers_ ? folders_->child_of(child, call) : nullptr;
+      if (called != nullptr && depth == deepest) is_whole_ = false;
+      if (called != nullptr && depth < deepest) inner.add_child(call, graph_of(*called, depth + 1));
     }
+    is_whole_ = is_whole_ && inner.is_whole_;
     return graph = std::move(inner.graph_);
   }
 
@@ -417,6 +428,8 @@ class CycleCheck : public RuleCheck {
   /// The nodes of the provider configurations that have expressions.
   std::set<std::string> computed_providers_{};
   bool follows_providers_ = false;
+  /// Whether no dependency inside a child module has been left out for its size or depth.
+  bool is_whole_ = true;
   std::optional<ModuleProviders> own_providers_{};
   /// The block of the most recent expression, and its node.
   BlockView current_block_{};

@@ -21,13 +21,12 @@ TFPP_INLINE void SecretCollector::add(std::string_view block, bool is_own, std::
   };
   const bool is_written = value.empty() || has_literal(value);
   if (marks_literal(value) || has_password_in_url(value) ||
-      (is_written &&
-       (block == "data" || resembles(block, "provider") || resembles(block, "terraform")) &&
-       names_credential(name)))
+      (is_written && resembles(block, "provider") && names_provider_credential(name)) ||
+      (is_written && (block == "data" || resembles(block, "terraform")) && names_credential(name)))
     add(span);
   if (!is_own || !may_be(block, "variable output")) return;
   if (may_be(name, "default") || resembles(name, "default") ||
-      (is_written && resembles(name, "value")))
+      (is_written && resembles(name, "value")) || (name == "type" && may_have_default(value)))
     values_.push_back(span);
   if (may_be(name, "ephemeral") || resembles(name, "sensitive"))
     is_secret_ = is_secret_ || (value != "false" && value != "\"false\"" && value != "null");

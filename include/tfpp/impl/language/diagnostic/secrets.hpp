@@ -55,15 +55,26 @@ inline constexpr auto names_credential = [](std::string_view name) noexcept {
       at += word.size() + 1;
     }
   }
-  return name.ends_with("_password") || name == "headers" || name == "exec";
+  for (const std::string_view end : {"_password", "_token", "_secret", "api_key", "apikey"})
+    if (name.ends_with(end)) return true;
+  return name == "headers" || name == "exec";
 };
 
-/// Returns whether `source` has a URL with a user and a password.
+/// Each provider has its own names for credentials, and few other settings that end like this.
+inline constexpr auto names_provider_credential = [](std::string_view name) noexcept {
+  for (const std::string_view end : {"key", "secret", "token", "auth", "pass", "credentials"})
+    if (name.ends_with(end)) return true;
+  return names_credential(name);
+};
+
+/// Returns whether `source` has a URL with a password. Over HTTP, the user may be a token.
 inline bool has_password_in_url(std::string_view source) noexcept {
   for (std::size_t at = 0; (at = source.find("://", at)) != std::string_view::npos;) {
+    const bool is_http = source.substr(0, at).ends_with("https");
     at += 3;
     const std::string_view host = source.substr(at, source.find_first_of("/\" \n", at) - at);
-    if (host.find('@') != std::string_view::npos && host.find(':') < host.rfind('@')) return true;
+    if (host.find('@') != std::string_view::npos && (is_http || host.find(':') < host.rfind('@')))
+      return true;
   }
   return false;
 }
@@ -72,8 +83,10 @@ inline bool has_password_in_url(std::string_view source) noexcept {
 inline bool has_literal(std::string_view value) noexcept {
   if (value.starts_with("\"${") && value.ends_with("}\""))
     value = value.substr(3, value.size() - 5);
-  return !value.empty() && (value.find_first_of("\"<}") != std::string_view::npos ||
-                            !text::may_start_identifier(value[0]));
+  if (value.empty() || grammar::has_word("true false null", value)) return false;
+  // A lone word is a string that has lost its quotes.
+  return value.find_first_of("\"<}") != std::string_view::npos ||
+         !text::may_start_identifier(value[0]) || text::identifier_end(value, 0) == value.size();
 }
 
 /// Returns whether `source` may pass a literal to the function `sensitive`.
@@ -87,6 +100,11 @@ inline bool marks_literal(std::string_view source) noexcept {
     at = end;
   }
   return false;
+}
+
+/// Returns whether the source of a type may give a default to an attribute.
+inline bool may_have_default(std::string_view type) noexcept {
+  return type.find(',', type.find("optional(")) != std::string_view::npos;
 }
 
 /// Returns advice that quotes nothing, for the causes whose usual detail quotes the source.

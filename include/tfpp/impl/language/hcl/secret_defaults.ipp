@@ -44,15 +44,18 @@ TFPP_INLINE void SecretDefaults::find_inputs(std::string_view source, bool is_na
 
 TFPP_INLINE void SecretDefaults::add_guesses(std::string_view source, SecretCollector& found) {
   if (may_set(source, "sensitive") || may_set(source, "ephemeral")) {
-    const std::size_t first = std::min(source.find("default", source.find("variable")),
-                                       source.find("value", source.find("output")));
+    const std::size_t first =
+        std::min({source.find("default", source.find("variable")), source.find("optional("),
+                  source.find("value", source.find("output"))});
     if (first != none) found.add({first, source.size()});
   }
+  const std::size_t provider = source.find("provider");
   for (std::size_t at = 0, end = 0; at < source.size(); at = end + 1) {
     end = std::min(source.find('\n', at), source.size());
     const std::string_view line = source.substr(at, end - at);
     if (marks_literal(line) || has_password_in_url(line) ||
-        end_of_name(line, names_credential, /*is_assigned=*/false) != 0)
+        end_of_name(line, names_credential, /*is_assigned=*/false) != 0 ||
+        (provider < end && end_of_name(line, names_provider_credential, /*is_assigned=*/true) != 0))
       found.add({at, end});
   }
 }
@@ -105,6 +108,8 @@ TFPP_INLINE void screen_excerpt(Diagnostic& diagnostic, const KnownSecrets& know
   diagnostic.snippet_offset = 0;
   if (const std::string_view remedy = discreet_remedy(diagnostic.cause); !remedy.empty())
     diagnostic.detail = joined({"The JSON is malformed: ", remedy, "."});
+  if (diagnostic.violates(rules::invalid_reference))
+    diagnostic.detail = "This is no complete reference. If you meant a string, put it in quotes.";
 }
 
 }  // namespace detail

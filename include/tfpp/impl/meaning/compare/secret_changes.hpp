@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -25,17 +26,18 @@ inline bool may_be_true(const ValueReader& flag) {
   return json != "false" && json != "\"false\"";
 }
 
-/// The sensitive and ephemeral variables and outputs of some documents.
+/// The sensitive and ephemeral variables and outputs of some documents, and the variables and local
+/// values that are passed to them. A name counts in every module.
 class SecretNames {
  public:
   SecretNames& add(const Document& document) {
-    for (const std::string_view type : {grammar::variable_block.name, grammar::output_block.name}) {
-      for (const BlockView& block : document.blocks(type)) {
-        const bool is_secret =
-            may_be_true(block.get("sensitive")) || may_be_true(block.get("ephemeral"));
-        (is_secret ? addresses_ : others_).insert(block.address());
-      }
-    }
+    for (const std::string_view type : {grammar::variable_block.name, grammar::output_block.name})
+      for (const BlockView& block : document.blocks(type)) add_declaration(block);
+    for (const ArgumentView& local : document.locals())
+      add_sources(joined({"local.", local.name}), local.value.json());
+    for (const BlockView& call : document.blocks(grammar::module_block.name)) add_call(call);
+    for (const BlockView& provider : document.blocks(grammar::provider_block.name))
+      add_credentials(provider);
     reads_secret_file_ = reads_secret_file_ || DocumentAccess::source(document).text.find(
                                                    "sensitive(file") != std::string::npos;
     return *this;
@@ -43,12 +45,27 @@ class SecretNames {
 
   [[nodiscard]] bool empty() const noexcept { return addresses_.empty(); }
 
+  /// Returns whether the block or local value at `address` may pass a literal on to a secret.
+  [[nodiscard]] bool has_source(const std::string& address) const {
+    return addresses_.contains(address) && !address.starts_with("output.") &&
+           (!address.starts_with("var.") || others_.contains(address));
+  }
+
   /// Returns whether `source` mentions a secret variable or a credential.
   [[nodiscard]] bool are_in(std::string_view source) const {
     return end_of_name(
                source,
                [&](std::string_view name) { return has_variable(name) || names_credential(name); },
                /*is_assigned=*/false) != 0;
+  }
+
+  /// Returns whether `source` may have the default of a variable that any file makes secret.
+  [[nodiscard]] bool have_default_in(std::string_view source) const {
+    const auto has_one = [&](std::string_view name) {
+      return addresses_.contains(joined({"default.", name}));
+    };
+    return source.find("default") != std::string_view::npos &&
+           end_of_name(source, has_one, /*is_assigned=*/false) != 0;
   }
 
   /// Returns whether `source` may give a literal to a secret variable or a credential.
@@ -80,6 +97,9 @@ class SecretNames {
       };
       const std::size_t end = end_of_name(change.path, is_secret, /*is_assigned=*/false);
       const auto shows_secret = [&](std::string_view value) {
+        if (change.address.starts_with("local.") && has_source(change.address)) return true;
+        if (change.path == "type" && addresses_.contains(change.address) && may_have_default(value))
+          return true;
         if (end != 0 &&
             (change.address.empty() || change.address.starts_with("var.") || has_literal(value)))
           return true;
@@ -102,7 +122,65 @@ class SecretNames {
 
  private:
   [[nodiscard]] bool has_variable(std::string_view name) const {
-    return addresses_.contains(joined({"var.", name}));
+    return addresses_.contains(joined({"var.", name})) ||
+           addresses_.contains(joined({"local.", name}));
+  }
+
+  void add_declaration(const BlockView& block) {
+    if (may_be_true(block.get("sensitive")) || may_be_true(block.get("ephemeral"))) {
+      mark(block.address());
+    } else {
+      others_.insert(block.address());
+    }
+    if (block.get("default")) add_source(block.address(), joined({"default.", block.label(0)}));
+    // Most values of such outputs also name things that are no secrets.
+    if (const ValueReader value = block.get("value"); value && !has_literal(value.json()))
+      add_sources(block.address(), value.json());
+  }
+
+  void add_call(const BlockView& call) {
+    for (const ArgumentView& argument : call.arguments()) {
+      const std::string variable = joined({"var.", argument.name});
+      const std::string value = argument.value.json();
+      add_sources(variable, value);
+      if (has_literal(value))
+        add_source(names_credential(argument.name) ? std::string() : variable, call.address());
+      if (value.find("each.value") != std::string::npos) add_source(variable, "var.for_each");
+    }
+  }
+
+  void add_credentials(const BlockView& body) {
+    for (const ArgumentView& setting : body.arguments())
+      if (names_provider_credential(setting.name)) add_sources({}, setting.value.json());
+    for (const BlockView& nested : body.blocks()) add_credentials(nested);
+  }
+
+  void mark(std::string address) {
+    for (std::vector pending{std::move(address)}; !pending.empty();) {
+      const auto marked = addresses_.insert(std::move(pending.back())).first;
+      pending.pop_back();
+      const std::vector<std::string> sources = std::exchange(sources_[*marked], {});
+      pending.insert(pending.end(), sources.begin(), sources.end());
+    }
+  }
+
+  /// Without a receiver, the source is secret in any case.
+  void add_source(const std::string& receiver, std::string source) {
+    if (receiver.empty() || addresses_.contains(receiver)) return mark(std::move(source));
+    sources_[receiver].push_back(std::move(source));
+  }
+
+  /// Adds the variables and local values that `value` refers to.
+  void add_sources(const std::string& receiver, std::string_view value) {
+    for (const std::string_view root : {"var.", "local."}) {
+      for (std::size_t at = 0; (at = value.find(root, at)) != std::string_view::npos;) {
+        const std::size_t end = text::identifier_end(value, at + root.size());
+        std::string source(value.substr(at, end - at));
+        const std::string_view before = value.substr(0, std::exchange(at, end));
+        const bool is_marked = before.ends_with("sensitive(") && !before.ends_with("nonsensitive(");
+        add_source(is_marked ? std::string() : receiver, std::move(source));
+      }
+    }
   }
 
   /// Returns whether no variable has this name, and a secret one may be meant.
@@ -117,18 +195,21 @@ class SecretNames {
 
   /// Returns whether `name` holds a secret in the block at `address`, or in a file of values.
   [[nodiscard]] bool is_secret_in(const std::string& address, std::string_view name) const {
-    if (addresses_.contains(address)) return name == "default" || name == "value";
+    if (addresses_.contains(address) && !address.starts_with("module."))
+      return name == "default" || name == "value";
     const std::string_view block = std::string_view(address).substr(0, address.find_first_of(".["));
     if ((address.empty() || grammar::has_word("module run variables", block)) &&
         (has_variable(name) || misspells_variable(name)))
       return true;
-    return (address.empty() ||
-            grammar::has_word("terraform provider data module run variables", block)) &&
+    if (block == grammar::provider_block.name) return names_provider_credential(name);
+    return (address.empty() || grammar::has_word("terraform data module run variables", block)) &&
            names_credential(name);
   }
 
   std::set<std::string> addresses_{};
   std::set<std::string> others_{};
+  /// What is passed to the addresses that are not secret so far.
+  std::map<std::string, std::vector<std::string>> sources_{};
   bool reads_secret_file_ = false;
 };
 

@@ -118,7 +118,17 @@ TFPP_INLINE void OverriddenBody::apply_argument(ArgumentRef argument) {
 }
 
 TFPP_INLINE void OverriddenBody::set(BodyStore& body, ArgumentRef argument) {
-  body.set(Name(argument.name()), Stored{argument.value()});
+  const grammar::Argument* const listed = grammar::find_argument(body.row(), argument.name());
+  if (listed == nullptr || is_live(listed->reading))
+    return body.set(Name(argument.name()), Stored{argument.value()});
+  // A file may compute a constant, as in `default = 1 / 3`, which `set` refuses.
+  Tape items;
+  for (const ItemRef item : body.items()) {
+    const ArgumentRef old = item.as_argument();
+    items.append(old && old.name() == argument.name() ? NodeRef(argument) : NodeRef(item));
+  }
+  if (!body.find_value(Name(argument.name()))) items.append(argument);
+  body.replace_items(items.items());
 }
 
 TFPP_INLINE void OverriddenBody::apply_lifecycle(const BlockView& over) {

@@ -109,9 +109,11 @@ class Inventory final : private OpenContents {
       if (from && to) declarations_.moves.push_back(MoveStatement::written(*from, *to, module));
     } else if (&block.row() == &grammar::removed_block) {
       const bool destroys = block.block("lifecycle").get("destroy").try_as<bool>().value_or(true);
-      if (const auto from = end("from"))
-        (destroys ? declarations_.removed : declarations_.forgotten)
-            .add(absolute(with_any_keys(*from)));
+      const auto from = end("from");
+      if (!from) return;
+      const InstanceAddress pattern = absolute(with_any_keys(*from));
+      (destroys ? declarations_.removed : declarations_.forgotten).add(pattern);
+      if (!destroys) declarations_.forgets.push_back(pattern);
     } else if (&block.row() == &grammar::import_block) {
       if (const auto to = end("to")) declarations_.imported.add(absolute(*to));
     }
