@@ -10,7 +10,6 @@ set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME tfpp_headers)
 
 set(package_dir ${CMAKE_INSTALL_DATADIR}/cmake/tfpp)
 set(data_dir ${CMAKE_INSTALL_DATADIR}/tfpp)
-# Newer headers, installed without a build, must not find older archives.
 set(library_dir ${CMAKE_INSTALL_LIBDIR}/tfpp/${PROJECT_VERSION})
 
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright)
@@ -39,6 +38,13 @@ install(FILES
   ${CMAKE_CURRENT_BINARY_DIR}/tfppConfigVersion.cmake
   DESTINATION ${package_dir})
 
+# Headers that are installed without a build must not find the archives of other sources. So both
+# come with a digest: that of the archives is made when they are built.
+set(digest_script ${CMAKE_CURRENT_SOURCE_DIR}/cmake/digest.cmake)
+install(CODE "set(digest_file \"${CMAKE_CURRENT_BINARY_DIR}/installed/sources.txt\")
+include(\"${digest_script}\")")
+install(FILES ${CMAKE_CURRENT_BINARY_DIR}/installed/sources.txt DESTINATION ${data_dir})
+
 # abi.txt lets find_package decide whether a project can link these archives.
 if(PROJECT_IS_TOP_LEVEL)
   include(cmake/tfppPrebuilt.cmake)
@@ -52,6 +58,12 @@ if(PROJECT_IS_TOP_LEVEL)
     endif()
     list(JOIN abi "\n" abi)
     file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/abi.txt "${abi}\n")
+    set(digest ${CMAKE_CURRENT_BINARY_DIR}/sources.txt)
+    tfpp_sources(sources ${PROJECT_SOURCE_DIR}/src core_hottest core_hot core_cold hot cold cold_parts functions)
+    add_custom_command(OUTPUT ${digest} COMMAND ${CMAKE_COMMAND} -Ddigest_file=${digest} -P ${digest_script}
+      DEPENDS ${tfpp_headers} ${sources} VERBATIM)
+    add_custom_target(tfpp_digest DEPENDS ${digest})
+    add_dependencies(tfpp_compiled_core tfpp_digest)
     set(whole_archive)
     if(TARGET tfpp_compiled)
       set(whole_archive $<TARGET_FILE:tfpp_compiled>)
@@ -61,7 +73,7 @@ if(PROJECT_IS_TOP_LEVEL)
 cmake_path(ABSOLUTE_PATH folder BASE_DIRECTORY \"\${CMAKE_INSTALL_PREFIX}\")
 foreach(archive IN ITEMS \"$<TARGET_FILE:tfpp_compiled_core>\" \"${whole_archive}\" \"${functions_archive}\")
   if(EXISTS \"\${archive}\")
-    file(INSTALL \"\${archive}\" \"${CMAKE_CURRENT_BINARY_DIR}/abi.txt\" DESTINATION \"\${folder}\")
+    file(INSTALL \"\${archive}\" \"${CMAKE_CURRENT_BINARY_DIR}/abi.txt\" \"${digest}\" DESTINATION \"\${folder}\")
   endif()
 endforeach()" COMPONENT tfpp_libraries)
   endif()
@@ -74,11 +86,9 @@ cmake_path(RELATIVE_PATH CMAKE_INSTALL_PREFIX
   BASE_DIRECTORY ${CMAKE_INSTALL_PREFIX}/${pkgconfig_dir} OUTPUT_VARIABLE pc_up)
 cmake_path(APPEND pc_includedir "\${prefix}" ${CMAKE_INSTALL_INCLUDEDIR})
 cmake_path(APPEND pc_datadir "\${prefix}" ${data_dir})
-file(GLOB pc_compiled RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS src/*.cpp)
-list(TRANSFORM pc_compiled PREPEND "\${pkgdatadir}/")
+tfpp_sources(pc_compiled "\${pkgdatadir}" hot cold)
 list(JOIN pc_compiled " " pc_compiled)
-file(GLOB pc_functions RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS src/functions/*.cpp)
-list(TRANSFORM pc_functions PREPEND "\${pkgdatadir}/")
+tfpp_sources(pc_functions "\${pkgdatadir}" functions)
 list(JOIN pc_functions " " pc_functions)
 set(pc_files tfpp-core.pc)
 if(TARGET tfpp)

@@ -5,6 +5,28 @@
 # The functions run with these policies, whichever version the calling project asks for.
 cmake_policy(VERSION 3.24)
 
+# tfpp_sources(VARIABLE FOLDER GROUP...): sets VARIABLE to the sources of these groups in FOLDER.
+function(tfpp_sources variable folder)
+  set(core_hottest core/build.cpp)
+  set(core_hot core/native.cpp)
+  set(core_cold core/access.cpp core/author.cpp core/edit.cpp core/evaluate.cpp)
+  set(hot load.cpp)
+  set(cold check.cpp convert.cpp project.cpp rewrite.cpp schema.cpp testing.cpp)
+  # Without CMake, the two groups above include these and the core.
+  set(cold_parts files/places.cpp project/predicates.cpp)
+  set(functions functions/charsets.cpp functions/compression.cpp functions/crypto.cpp functions/numbers.cpp
+    functions/patterns.cpp functions/unicode.cpp functions/yaml.cpp)
+  set(generator generate/class_writer.cpp generate/generate.cpp generate/inputs.cpp generate/library.cpp
+    generate/providers.cpp)
+  set(sources "")
+  foreach(group IN LISTS ARGN)
+    list(APPEND sources ${${group}})
+  endforeach()
+  list(SORT sources)
+  list(TRANSFORM sources PREPEND ${folder}/)
+  set(${variable} ${sources} PARENT_SCOPE)
+endfunction()
+
 # tfpp_add_static_library(NAME SOURCE...): the settings that both libraries share.
 function(tfpp_add_static_library name)
   add_library(${name} STATIC EXCLUDE_FROM_ALL ${ARGN})
@@ -29,27 +51,29 @@ endfunction()
 
 # tfpp_add_compiled_core(FOLDER): defines tfpp_compiled_core from FOLDER/core.
 function(tfpp_add_compiled_core folder)
-  file(GLOB sources CONFIGURE_DEPENDS ${folder}/core/*.cpp)
+  tfpp_sources(sources ${folder} core_hottest core_hot core_cold)
   tfpp_add_static_library(tfpp_compiled_core ${sources})
   target_link_libraries(tfpp_compiled_core PUBLIC tfpp::core)
-  list(FILTER sources EXCLUDE REGEX "/(build|native)\\.cpp$")
-  tfpp_optimize_less(-O1 ${sources})
-  tfpp_optimize_less(-O2 ${folder}/core/native.cpp)
+  tfpp_sources(cold ${folder} core_cold)
+  tfpp_optimize_less(-O1 ${cold})
+  tfpp_sources(hot ${folder} core_hot)
+  tfpp_optimize_less(-O2 ${hot})
 endfunction()
 
 # tfpp_add_compiled(FOLDER): defines tfpp_compiled from FOLDER. It also holds the objects of the core,
 # so a program needs only one of the two archives.
 function(tfpp_add_compiled folder)
-  file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp ${folder}/files/*.cpp ${folder}/project/*.cpp)
+  tfpp_sources(sources ${folder} hot cold cold_parts)
   tfpp_add_static_library(tfpp_compiled $<TARGET_OBJECTS:tfpp_compiled_core> ${sources})
   add_dependencies(tfpp_compiled tfpp_compiled_core)
   target_compile_definitions(tfpp_compiled PRIVATE TFPP_SUBFOLDERS_ARE_COMPILED)
   target_link_libraries(tfpp_compiled PUBLIC tfpp::tfpp)
-  list(FILTER sources EXCLUDE REGEX "/load\\.cpp$")
-  tfpp_optimize_less(-O1 ${sources})
-  tfpp_optimize_less(-O2 ${folder}/load.cpp)
+  tfpp_sources(cold ${folder} cold cold_parts)
+  tfpp_optimize_less(-O1 ${cold})
+  tfpp_sources(hot ${folder} hot)
+  tfpp_optimize_less(-O2 ${hot})
   # With its default inlining limits, g++ leaves parts of Boost.JSON's parser out of line, which
   # makes loading 10 % slower.
-  set_property(SOURCE ${folder}/load.cpp APPEND PROPERTY COMPILE_OPTIONS
+  set_property(SOURCE ${hot} APPEND PROPERTY COMPILE_OPTIONS
     "$<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=400;--param=max-inline-insns-single=400>")
 endfunction()

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: BSL-1.0
-# The documentation site. `./dev docs` builds it; tools/build_site.py prepares the pages,
+# The documentation site. `./dev docs` builds it; tools/site/build_site.py prepares the pages,
 # and adds the navigation from the table of pages in README.md.
 site_name: tfpp
 docs_dir: !ENV TFPP_PAGES

@@ -15,8 +15,8 @@ class Tfpp(ConanFile):
     package_type = "header-library"
     settings = "os", "compiler", "build_type", "arch"
     # With "none", the package provides only tfpp::core.
-    options = {"boost": ["conan", "system", "none"]}
-    default_options = {"boost": "conan"}
+    options = {"boost": ["conan", "system", "none"], "functions": [True, False]}
+    default_options = {"boost": "conan", "functions": False}
 
     def set_version(self):
         header = (Path(self.recipe_folder).parent / "include/tfpp/version.hpp").read_text()
@@ -29,6 +29,11 @@ class Tfpp(ConanFile):
     def requirements(self):
         if self.options.boost == "conan":
             self.requires("boost/[>=1.81 <2]", transitive_headers=True, transitive_libs=True)
+        # The consumer compiles tfpp::functions, so it needs their headers too.
+        if self.options.functions:
+            for library in ("libyaml/[>=0.2]", "openssl/[>=3 <4]", "re2/[>=20220601]", "utf8proc/[>=2.8]",
+                            "zlib/[>=1.2]"):
+                self.requires(library, transitive_headers=True, transitive_libs=True)
 
     def layout(self):
         cmake_layout(self)

@@ -7,6 +7,7 @@
 #include <tfpp/file_kind.hpp>
 #include <tfpp/fwd.hpp>
 #include <tfpp/grammar/type_keywords.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/included.hpp>
 #include <tfpp/impl/document/model/body_store.hpp>
 
@@ -427,9 +428,13 @@ class OpenIterator {
   /// Returns whether an iterator called `name` would shadow an enclosing iterator or a built-in
   /// reference root such as `var`.
   static bool shadows(std::string_view name) noexcept;
+  /// Throws if a binary with its own stack has added a block to `after` that shadows this iterator.
+  void check_added(Items before, Items after) const;
 
  private:
-  static inline constinit thread_local const OpenIterator* innermost = nullptr;
+  [[nodiscard]] std::size_t foreign_namesakes(Items items) const noexcept;
+
+  TFPP_VISIBLE static inline constinit thread_local const OpenIterator* innermost = nullptr;
 
   std::string_view name_;
   const OpenIterator* outer_;

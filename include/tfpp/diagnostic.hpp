@@ -14,7 +14,7 @@
 
 #include <tfpp/compat/macros.hpp>
 #include <tfpp/diagnostic/finding.hpp>
-#include <tfpp/impl/base/lifetime.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
 
 #include <concepts>

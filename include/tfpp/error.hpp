@@ -5,6 +5,7 @@
 #error "tfpp reports errors with exceptions; compile without -fno-exceptions"
 #endif
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/printable.hpp>
 
 #include <initializer_list>
@@ -25,11 +26,11 @@ inline namespace v1 {
 ///     Resource("aws_instance", "web").count(2).for_each(var("names"));
 ///     // Throws: resource "aws_instance" "web" (main.cpp:12), for_each: cannot be combined with
 ///     // count; use only one of them
-class Error : public std::runtime_error {
+class TFPP_VISIBLE Error : public std::runtime_error {
  public:
   /// Creates an error whose `what()` is safe to print: control characters other than line breaks
   /// and tabs are escaped, as in `\u001b`, and so is invalid UTF-8.
-  [[gnu::cold]] explicit Error(const std::string& message);
+  TFPP_COLD explicit Error(const std::string& message);
 };
 
 namespace detail {
@@ -39,17 +40,17 @@ std::string joined(std::initializer_list<std::string_view> parts);
 
 /// Throws an `Error` whose message is the concatenation of `parts`, on one line. The parts may
 /// quote the input, so line breaks and tabs are escaped too.
-[[noreturn, gnu::cold]] void fail(std::initializer_list<std::string_view> parts);
+[[noreturn]] TFPP_COLD void fail(std::initializer_list<std::string_view> parts);
 
 /// Formats a location as `file.cpp:12`. Directories are omitted so that messages are the same on
 /// every machine. Loaded blocks have no C++ location and get a placeholder.
-[[gnu::cold]] std::string to_text(const std::source_location& where);
+TFPP_COLD std::string to_text(const std::source_location& where);
 
 /// Does nothing, but every separately compiled file refers to it. If the definitions are missing,
 /// or were compiled for another standard library ABI, the linker's errors include this name.
 void link_tfpp_compiled_or_include_tfpp_src_hpp(const std::vector<std::string>* same_abi) noexcept;
 #ifdef TFPP_SEPARATE_COMPILATION
-[[gnu::used]] static constexpr auto needs_definitions = &link_tfpp_compiled_or_include_tfpp_src_hpp;
+TFPP_USED static constexpr auto needs_definitions = &link_tfpp_compiled_or_include_tfpp_src_hpp;
 #endif
 
 }  // namespace detail

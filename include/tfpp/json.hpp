@@ -181,7 +181,7 @@ class BoostJsonBuilder final : public ValueSink {
 [[nodiscard]] inline boost::json::value to_boost_json(const ValueView& value) {
   const Value stored(value);
   detail::BoostJsonBuilder builder;
-  ValueView(stored).emit(builder);
+  ValueView(stored).send(builder);
   return builder.take();
 }
 

@@ -3,7 +3,7 @@
 
 #include <tfpp/base/path_text.hpp>
 #include <tfpp/error.hpp>
-#include <tfpp/impl/base/lifetime.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 
 #include <filesystem>
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // Conversion between character sets, with iconv.
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/charsets.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
 
@@ -38,6 +39,6 @@ class Iconv final : public CharsetLibrary {
 
 constexpr Iconv library;
 
-TFPP_AT_START static void link_charsets() { tfpp::detail::linked<CharsetLibrary> = &library; }
+TFPP_AT_START(link_charsets) { tfpp::detail::linked<CharsetLibrary> = &library; }
 
 }  // namespace tfpp_charsets

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // The gzip format, with zlib.
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/compression.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
 
@@ -129,8 +130,6 @@ class Zlib final : public CompressionLibrary {
 
 constexpr Zlib library;
 
-TFPP_AT_START static void link_compression() {
-  tfpp::detail::linked<CompressionLibrary> = &library;
-}
+TFPP_AT_START(link_compression) { tfpp::detail::linked<CompressionLibrary> = &library; }
 
 }  // namespace tfpp_compression

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // Hashes and RSA, with OpenSSL's libcrypto.
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/crypto.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
 
@@ -214,6 +215,6 @@ class OpenSsl final : public CryptoLibrary {
 
 constexpr OpenSsl library;
 
-TFPP_AT_START static void link_crypto() { tfpp::detail::linked<CryptoLibrary> = &library; }
+TFPP_AT_START(link_crypto) { tfpp::detail::linked<CryptoLibrary> = &library; }
 
 }  // namespace tfpp_crypto

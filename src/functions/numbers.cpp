@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 // Implements BigNumbers with Boost.Multiprecision. Its integers do the arithmetic, because its
 // floating-point types fix their precision at compile time.
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/big_numbers.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
 
@@ -213,7 +214,7 @@ class Library final : public BigNumbers {
 
 constexpr Library library;
 
-TFPP_AT_START void link_numbers() { linked<BigNumbers> = &library; }
+TFPP_AT_START(link_numbers) { linked<BigNumbers> = &library; }
 
 }  // namespace
 }  // namespace detail::boost_numbers

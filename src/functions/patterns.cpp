@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // Regular expressions, from RE2.
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/pattern_translator.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/patterns.hpp>
@@ -148,7 +149,7 @@ class Library final : public PatternLibrary {
 
 constexpr Library library{};
 
-TFPP_AT_START void link_patterns() { linked<PatternLibrary> = &library; }
+TFPP_AT_START(link_patterns) { linked<PatternLibrary> = &library; }
 
 }  // namespace detail::with_re2
 }  // namespace v1

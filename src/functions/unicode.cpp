@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // The properties of characters, from utf8proc.
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/unicode.hpp>
 
@@ -31,7 +32,7 @@ class Library final : public UnicodeLibrary {
 
 constexpr Library library{};
 
-TFPP_AT_START void link_unicode() { linked<UnicodeLibrary> = &library; }
+TFPP_AT_START(link_unicode) { linked<UnicodeLibrary> = &library; }
 
 }  // namespace detail::with_utf8proc
 }  // namespace v1

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // The syntax of YAML, with libyaml.
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/yaml.hpp>
 
@@ -198,7 +199,7 @@ class LibYaml final : public YamlLibrary {
     return probed.status == Status::done ? std::move(parsed) : std::move(probed);
   }
 
-  [[nodiscard]] std::optional<std::string> emit(const std::vector<YamlEvent>& events,
+  [[nodiscard]] std::optional<std::string> send(const std::vector<YamlEvent>& events,
                                                 std::size_t max_size) const override {
     yaml_emitter_t emitter;
     if (yaml_emitter_initialize(&emitter) == 0) return std::nullopt;
@@ -229,6 +230,6 @@ class LibYaml final : public YamlLibrary {
 
 constexpr LibYaml library;
 
-TFPP_AT_START static void link_yaml() { tfpp::detail::linked<YamlLibrary> = &library; }
+TFPP_AT_START(link_yaml) { tfpp::detail::linked<YamlLibrary> = &library; }
 
 }  // namespace tfpp_yaml

@@ -9,12 +9,15 @@
 
 #include "interrupter.hpp"
 #include "status_keeper.hpp"
+#include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/project/terraform/program_run.hpp>
 #include <tfpp/terraform/error.hpp>
 
 // Only programs that run Terraform compile this file, so it also holds the definitions that call
 // it.
 #ifdef TFPP_SEPARATE_COMPILATION
+#undef TFPP_INLINE
+#define TFPP_INLINE TFPP_WEAK
 #include <tfpp/impl/project/predicates/terraform.ipp>
 #include <tfpp/impl/project/terraform/built_block_locator.ipp>
 #include <tfpp/impl/project/terraform/program.ipp>
@@ -335,9 +338,12 @@ class ProgramRun {
 
 }  // namespace
 
-ProgramOutcome run_program(const ProgramCall& call) { return ProgramRun(call).run(); }
+// An object library and the program that links it may each compile this file.
 
-std::vector<std::pair<std::string, std::string>> process_variables(std::string_view prefix) {
+TFPP_WEAK ProgramOutcome run_program(const ProgramCall& call) { return ProgramRun(call).run(); }
+
+TFPP_WEAK std::vector<std::pair<std::string, std::string>> process_variables(
+    std::string_view prefix) {
   std::vector<std::pair<std::string, std::string>> found;
   char** entry = boost::this_process::environment().native_handle();
   for (; entry != nullptr && *entry != nullptr; ++entry) {

@@ -9,7 +9,8 @@
 #   #endif
 # Each section must fail with a matching message. Otherwise an unrelated error, such as a misspelled
 # name, would pass the test. With expect-first-error, the pattern must match the first error line,
-# which is the line that users read.
+# which is the line that users read. In `REMEDY || OTHER`, g++ before 14 must print the remedy.
+# Other compilers refuse that code by themselves, in their own words.
 set -uo pipefail
 file=$1
 shift
@@ -45,9 +46,12 @@ matches() {
   if [[ $1 == first ]]; then grep -m1 'error:' <<<"$3" | grep -qE -- "$2"; else grep -qE -- "$2" <<<"$3"; fi
 }
 
+is_old_gcc=$("$1" -E -P -x c++ - <<<$'#if !defined(__clang__) && __GNUC__ < 14\nyes\n#endif' | tr -d '[:space:]')
+
 count=0
 while read -r name lines pattern; do
   [[ -n $name ]] || continue
+  if [[ $is_old_gcc ]]; then pattern=${pattern%% || *}; else pattern=${pattern/ || /|}; fi
   count=$((count + 1))
   if [[ -z $pattern ]]; then
     fail "$name has no '// expect-error: ...'"

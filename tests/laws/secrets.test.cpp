@@ -59,6 +59,8 @@ constexpr std::pair<const char*, const char*> places[] = {
     {"backend.hcl", "secret_key = \"#\"\n"},
     {"a.tf", "module m {\n  source = \"./m\"\n  pin = \"#\"\n  pin = \"#\"\n}\n"},
     {"a.tf", "resource t r {\n  for_each = toset([sensitive(\"#\")])\n}\n"},
+    {"tests/b.tftest.hcl",
+     "run r {\n  module {\n    source = \"./m\"\n  }\n  variables {\n    pin = \"#\"\n  }\n}\n"},
     {"a.tftest.hcl", "run r {\n  variables {\n    pw = \"#\"\n  }\n}\n"}};
 
 std::string with_secret(std::string_view pattern, const std::string& secret) {
@@ -125,8 +127,8 @@ BOOST_AUTO_TEST_CASE(no_message_about_a_changed_or_damaged_file_holds_a_secret,
 
 BOOST_AUTO_TEST_CASE(a_literal_that_is_passed_on_to_a_secret_is_one) {
   for (const char* receiver :
-       {"module m {\n source = \"./m\"\n pin = local.b\n}\n", "locals { c = sensitive(local.b) }",
-        "provider p { api_key = local.b }",
+       {"module m {\n source = \"./m\"\n pin = local.b\n}\n",
+        "resource t r { c = sensitive(upper(local.b)) }", "provider p { api_key = local.b }",
         "module m {\n source = \"./m\"\n for_each = local.b\n pin = each.value\n}\n",
         "output o {\n value = local.b\n sensitive = true\n}\n"}) {
     for (const char* source : {"locals {\n a = \"#${var.none}\"\n b = [local.a]\n}\n",

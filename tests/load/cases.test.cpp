@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
-// Compares the loader with Terraform's recorded verdicts (tools/record_cases.py). Both must accept
-// the same files, and report syntax and structure errors with the same summary and line.
+// Compares the loader with Terraform's recorded verdicts (tools/generate/record_cases.py). Both
+// must accept the same files, and report syntax and structure errors with the same summary and
+// line.
 #include "known_differences.hpp"
 #include "support/scratch_directory.hpp"
 #include <tfpp/compare.hpp>

@@ -146,6 +146,13 @@ BOOST_AUTO_TEST_CASE(opentofu_refuses_what_terraform_ignores) {
   BOOST_TEST(!with(with_values("names = []", "module.m[0].data.a_zones.z")));
 }
 
+BOOST_AUTO_TEST_CASE(a_list_for_nested_blocks_gets_a_warning) {
+  const Plan plan =
+      tested("override_resource {\ntarget = a_vm.v\nvalues = { disk = [{ serial = \"s\" }] }\n}",
+             "resource a_vm v {\ndisk {}\n}");
+  BOOST_TEST(says(plan.diagnostics.text(), {"warning", "one object for all its blocks"}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace plan_overrides_tests

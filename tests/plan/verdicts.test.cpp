@@ -299,6 +299,48 @@ BOOST_AUTO_TEST_CASE(an_expression_that_is_too_large_hides_no_other_error) {
   BOOST_TEST(says(plan.diagnostics.text(), {"too large", "Invalid index"}));
 }
 
+BOOST_AUTO_TEST_CASE(an_ephemeral_count_needs_opentofu) {
+  const std::string text =
+      "variable n {\ndefault = 1\nephemeral = true\n}\n"
+      "resource terraform_data a { count = var.n }";
+  BOOST_TEST(verdict_on(text) == "(Invalid count argument)");
+  BOOST_TEST(plan_of(text).changes.size() == 1U);
+  BOOST_TEST(!plan_of(text, {.target = target(terraform, "1.11")}).ok);
+  BOOST_TEST(plan_of(text, {.target = target(opentofu, "1.11")}).diagnostics.empty());
+}
+
+BOOST_AUTO_TEST_CASE(timeouts_that_nobody_set_are_null) {
+  const Schemas schemas = *parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
+    "registry.terraform.io/hashicorp/a": {"resource_schemas": {"a_vm": {"block": {
+      "attributes": {"id": {"type": "string", "optional": true, "computed": true}},
+      "block_types": {"timeouts": {"nesting_mode": "single", "block": {"attributes": {
+        "create": {"type": "string", "optional": true}}}}}}}}}}})");
+  BOOST_TEST(verdict_on("resource a_vm v {}\noutput o { value = a_vm.v.timeouts.create }", {},
+                        &schemas) == "Attempt to get attribute from null value");
+}
+
+BOOST_AUTO_TEST_CASE(a_module_with_its_own_provider_may_depend_on_nothing) {
+  BOOST_TEST(plan_of_files({{"main.tf", "module m {\nsource = \"./m\"\ndepends_on = []\n}"},
+                            {"m/main.tf", "provider a { region = \"x\" }"}})
+                 .ok);
+}
+
+BOOST_AUTO_TEST_CASE(an_override_file_may_compute_a_default) {
+  const Plan plan =
+      plan_of_files({{"main.tf", "variable v { default = 1 }\noutput o { value = var.v }"},
+                     {"override.tf", "variable v { default = 1 / 4 }"}});
+  BOOST_TEST(output_is(plan, "o", 0.25));
+}
+
+BOOST_AUTO_TEST_CASE(newer_versions_do_not_check_the_attribute_of_a_trigger) {
+  const std::string text =
+      "resource terraform_data a {}\nresource terraform_data b {\n"
+      "lifecycle { replace_triggered_by = [terraform_data.a.none] }\n}";
+  BOOST_TEST(!plan_of(text, {.target = target(terraform, "1.11")}).ok);
+  const Plan newer = plan_of(text, {.target = target(terraform, "1.15")});
+  BOOST_TEST((newer.ok && !newer.diagnostics.empty()), newer.diagnostics);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace plan_verdicts_tests

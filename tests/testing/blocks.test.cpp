@@ -138,9 +138,9 @@ BOOST_AUTO_TEST_CASE(reach_nested_blocks_loaded_or_built) {
                    .message()
                    .ends_with("\n  lifecycle.ignore_changes: expected nothing, found [\"tags\"]"));
     BOOST_TEST(
-        web(with("provisioner.remote-exec.command", "make"))
+        web(with("provisioner.remote-exec.script", "make"))
             .message()
-            .ends_with("\n  provisioner.remote-exec.command: expected \"make\", found nothing"));
+            .ends_with("\n  provisioner.remote-exec.script: expected \"make\", found nothing"));
     BOOST_TEST(web(with("root_block_device", elements(Object{{"volume_size", 8}}, "x")))
                    .message()
                    .ends_with("\n  root_block_device[1]: expected \"x\", found nothing"));

@@ -183,10 +183,29 @@ BOOST_AUTO_TEST_CASE(a_matcher_of_a_neighboring_kind_gets_a_warning) {
   BOOST_TEST(warns(guard(with("ports", elements(22))), "contains"));
   BOOST_TEST(warns(guard(with("status", false)), "with a string"));
   BOOST_TEST(warns(guard(with("status", is_or_contains("Dis"))), "substring"));
+  for (const Matcher& text : {Matcher("^(Off|Disabled)$"), regex("disabled"), regex("Di*ed")})
+    BOOST_TEST(warns(guard(with("status", text)), "regex"), text.description());
+  BOOST_TEST(guard(with("provisioner[\"local-exec\"].cmd", "x")).undecided());
+  BOOST_TEST(none(doc, resources("t_vm.")).undecided());
   BOOST_TEST(warns(guard(with("tags.Env", "prod")), "Environment"));
   BOOST_TEST(warns(guard(without("key")), "may turn out null"));
   BOOST_TEST(
       guard(with("policy", json_text(superset({{"Statement[0].Resource", "*"}})))).undecided());
+}
+
+BOOST_AUTO_TEST_CASE(a_dynamic_block_over_an_unknown_collection_may_generate_nothing) {
+  const Loaded doc = native(R"(variable sizes {}
+    resource a_vm v {
+      dynamic disk {
+        for_each = var.sizes
+        content { size = disk.value }
+      }
+    })");
+  for (const Schemas* schemas : {tfpp_test::plan_schemas(), static_cast<const Schemas*>(nullptr)}) {
+    const Plan plan = plan_offline(*doc, {.schemas = schemas});
+    BOOST_TEST_REQUIRE(plan.ok, plan.diagnostics);
+    BOOST_TEST(all(plan, creates("a_vm"), with("disk")).undecided());
+  }
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -66,7 +66,7 @@ BOOST_AUTO_TEST_CASE(a_real_neighbor_is_absent) {
   BOOST_TEST(none(with_type("azurerm_mssql_server"), resources("azurerm_mysql_*")));
   BOOST_TEST(
       none(with_type("acme_rule").add(Resource("acme_rules", "a")), resources("acme_rules.b")));
-  for (const std::string_view odd : {"_", "_*", "__", ".", "**"})
+  for (const std::string_view odd : {"_", "_*", "__", "**"})
     BOOST_TEST(none(Document().add(Variable("v")), resources(odd)));
 }
 

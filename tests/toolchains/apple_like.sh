@@ -9,8 +9,8 @@ if ! command -v micromamba >/dev/null || ! command -v clang++-16 >/dev/null; the
   exit 0
 fi
 # Debian's versions of libc++ exclude each other, and `.ci/run matrix` needs a newer one.
-headers=build/old-libc++/include/c++/v1
-[[ -d $headers ]] || micromamba create -y -q -p "$PWD/build/old-libc++" -c conda-forge libcxx-devel=17
+headers=build/libc++-16/include/c++/v1
+[[ -d $headers ]] || micromamba create -y -q -p "$PWD/build/libc++-16" -c conda-forge libcxx=16.0.0
 compile=(clang++-16 -std=c++20 -nostdinc++ -isystem "$headers" -Wall -Wextra -Werror -Iinclude
   -DTFPP_SEPARATE_COMPILATION -fsyntax-only -x c++ -)
 "${compile[@]}" <<'END'
@@ -24,3 +24,5 @@ compile=(clang++-16 -std=c++20 -nostdinc++ -isystem "$headers" -Wall -Wextra -We
 #include <tfpp/terraform.hpp>
 END
 echo 'libc++ without std::stop_token: passed'
+"${compile[@]}" <<<'#include <tfpp/src.hpp>'
+echo 'the whole library with libc++ 16: passed'

@@ -17,7 +17,8 @@ int main() {
       }
     }
     for (const char* source :
-         {"log(-1, 2)", "pow(10, 400) > 1", "[1, 2][4294967296]", "slice([1, 2], 0, 4294967297)"}) {
+         {"log(-1, 2)", "[0][log(8, 2) - 3]", "[0][0.1 + 0.2 - 0.3]", "pow(10, 400) > 1",
+          "[1, 2][4294967296]", "slice([1, 2], 0, 4294967297)"}) {
       EvaluationScope nothing;
       const ParsedSyntax parsed = parse_expression(source);
       const bool has_value = evaluate(parsed.tree(), source, nothing).ok();

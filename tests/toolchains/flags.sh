@@ -17,3 +17,23 @@ for flag in -ffast-math -D_GLIBCXX_DEBUG; do
   output_with "$flag" | diff -u "$work/expected" -
   echo "the same bytes with $flag: passed"
 done
+
+# Qt and <windows.h> define these. `.ci/run platforms` and `matrix` use their real headers.
+g++ -std=c++20 -Iinclude -DTFPP_SEPARATE_COMPILATION -fsyntax-only -x c++ - <<'END'
+#include <algorithm>
+#include <chrono>
+#include <functional>
+#include <memory>
+#define emit
+#define signals public
+#define slots
+#define min(a, b) a
+#define max(a, b) a
+#include <tfpp/tfpp.hpp>
+const tfpp::Expr larger = (tfpp::fn::max)(1, 2);
+END
+echo 'after the macros of Qt and Windows: passed'
+
+errors=$(! g++ -std=c++17 -Iinclude -fsyntax-only tests/toolchains/flags.cpp 2>&1)
+[[ $(grep -c 'error:' <<<"$errors") == 2 && $(grep -m 1 'error:' <<<"$errors") == *'compile with -std=c++20'* ]]
+echo 'C++17 gets the remedy: passed'

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: BSL-1.0
 add_test(NAME tools/check_layers COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check_layers.test.sh)
+add_test(NAME tools/check_dependencies COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check_dependencies.test.sh)
 add_test(NAME tools/check_names COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check_names.test.sh)
 add_test(NAME tools/check_reference COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check_reference.test.sh)
 set_tests_properties(tools/check_reference PROPERTIES SKIP_RETURN_CODE 77)

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# tools/check_layers.py must accept a valid tree and reject each kind of violation.
+# tools/checks/check_layers.py must accept a valid tree and reject each kind of violation.
 set -uo pipefail
-check=$(dirname "${BASH_SOURCE[0]}")/../../tools/check_layers.py
+check=$(dirname "${BASH_SOURCE[0]}")/../../tools/checks/check_layers.py
 root=$(mktemp -d)
 trap 'rm -rf "$root"' EXIT
 failed=0
@@ -13,7 +13,7 @@ header() {
   { printf '#pragma once\n'; printf '#include <%s>\n' "${@:2}"; } >"$root/include/tfpp/$1"
 }
 tidy_tree() {
-  rm -rf "${root:?}/include" && mkdir -p "$root"/{tools,docs,src}
+  rm -rf "${root:?}/include" && mkdir -p "$root"/{tools/checks,docs,src}
   header error.hpp string
   header text/utf8.hpp tfpp/error.hpp string_view
   header tape/tape.hpp tfpp/text/utf8.hpp
@@ -23,9 +23,9 @@ tidy_tree() {
   header src.hpp tfpp/impl/files/load/load.ipp
   echo '#include <tfpp/impl/files/load/load.ipp>' >"$root/src/load.cpp"
   printf '%s\n' 'base: base text' 'document: tape' 'files: load' 'check: testing' 'project: plan' \
-    >"$root/tools/layers.txt"
+    >"$root/tools/checks/layers.txt"
   echo 'auto node = read_node(at);' >>"$root/include/tfpp/tape/tape.hpp"
-  echo tape/tape.hpp >"$root/tools/raw_tape_files.txt"
+  echo tape/tape.hpp >"$root/tools/checks/raw_tape_files.txt"
   echo '| values | `tfpp/value.hpp` | `tfpp::core` |' >"$root/docs/headers.md"
 }
 # expect pass|fail WORDS
@@ -41,6 +41,12 @@ expect() {
 
 tidy_tree
 expect pass '7 headers in order'
+echo 'int n = __builtin_ctz(2);' >>"$root/include/tfpp/value.hpp"
+expect fail 'value.hpp:4: __builtin_ctz is an extension'
+echo '[[gnu::cold]] void f();' >>"$root/src/load.cpp"
+expect fail 'load.cpp:2: gnu:: is an extension'
+echo 'int n = std::min(1, 2);' >>"$root/include/tfpp/value.hpp"
+expect fail 'min may be a macro'
 header text/number.hpp tfpp/tape/tape.hpp
 expect fail 'text/number.hpp:2: <tfpp/tape/tape.hpp> needs the higher layer tfpp/tape'
 header text/tables/ranges.hpp tfpp/value.hpp
@@ -84,9 +90,9 @@ for use in 'after_item(item)' 'block.first_byte()' 'tape.bytes_at(0)' 'flags & B
   echo "auto x = $use;" >>"$root/include/tfpp/value.hpp"
   expect fail 'is private to the tape; use a cursor'
 done
-echo value.hpp >>"$root/tools/raw_tape_files.txt"
+echo value.hpp >>"$root/tools/checks/raw_tape_files.txt"
 expect fail 'remove include/tfpp/value.hpp, which has no raw access'
-seq 35 >>"$root/tools/raw_tape_files.txt"
+seq 35 >>"$root/tools/checks/raw_tape_files.txt"
 expect fail 'at most 35 files'
 printf '%s\n' 'namespace tfpp {' 'struct Shown {};' '}  // namespace tfpp' >>"$root/include/tfpp/impl/files/load/load.ipp"
 expect fail 'load.ipp:6: a public type belongs in a public header'

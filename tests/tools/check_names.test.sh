@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# tools/check_names.py must accept names that exist and reject each kind of misspelling.
+# tools/checks/check_names.py must accept names that exist and reject each kind of misspelling.
 set -uo pipefail
-check=$(dirname "${BASH_SOURCE[0]}")/../../tools/check_names.py
+check=$(dirname "${BASH_SOURCE[0]}")/../../tools/checks/check_names.py
 root=$(mktemp -d)
 trap 'rm -rf "$root"' EXIT
 mkdir -p "$root/include/tfpp/text" "$root/docs"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# tools/check_reference.py must accept a documented header and report each kind of gap. Skipped (77)
+# tools/checks/check_reference.py must accept a documented header and report each kind of gap. Skipped (77)
 # without doxygen.
 set -uo pipefail
 command -v doxygen >/dev/null || { echo 'install doxygen'; exit 77; }
@@ -11,7 +11,7 @@ cd "$root" && mkdir -p include/tfpp pages && ln -s "$repository"/{docs,tools} . 
 
 check() {
   { cat docs/Doxyfile; echo 'GENERATE_HTML = NO'; } | TFPP_PAGES=pages doxygen - &&
-    tools/check_reference.py xml .
+    tools/checks/check_reference.py xml .
 }
 
 cat >include/tfpp/good.hpp <<'END'

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# Tests that tools/lint.py finds a flaw in each kind of new file, and leaves old and moved files alone.
+# Tests that tools/checks/lint.py finds a flaw in each kind of new file, and leaves old and moved files alone.
 set -euo pipefail
 root=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../..")
 for program in git clang-tidy-16 shellcheck flake8 mypy; do
@@ -18,12 +18,12 @@ git add .
 git -c user.name=test -c user.email=test@example.com commit -qm old
 git mv tools/old.py tools/moved.py
 echo '#include "old.hpp"' >include/new.hpp
-"$root/tools/lint.py" --since HEAD
+"$root/tools/checks/lint.py" --since HEAD
 
 # finds FILE TEXT PROGRAM
 finds() {
   printf '%b\n' "$2" >"$1"
-  if output=$("$root/tools/lint.py" --since HEAD --only "$3") || [[ $output != *"$1"* ]]; then
+  if output=$("$root/tools/checks/lint.py" --since HEAD --only "$3") || [[ $output != *"$1"* ]]; then
     printf '%s finds nothing in %s:\n%s\n' "$3" "$1" "$output"
     exit 1
   fi

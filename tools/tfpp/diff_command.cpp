@@ -87,7 +87,12 @@ std::string changes_between(const SeparateFile& before, const SeparateFile& afte
   // A file that the module does not need may be invalid without harm.
   if (before.name == after.name && read_text(before.path) == read_text(after.path)) return {};
   const tfpp::Document old_file = valid_file(before.path, {});
-  const std::string changes = changes_between(old_file, valid_file(after.path, {}), options);
+  const tfpp::Document new_file = valid_file(after.path, {});
+  // The modules of a test are relative to the directory that it tests.
+  if (after.path.ends_with(after.name))
+    options.secrets.add_file(after.path.substr(0, after.path.size() - after.name.size()) + '.',
+                             new_file);
+  const std::string changes = changes_between(old_file, new_file, options);
   if (changes.empty()) return {};
   return "~ file " + tfpp::detail::text::printable(after.name) + '\n' +
          tfpp::detail::printable_lines(changes, "    ");

@@ -4,7 +4,7 @@
 #include <tfpp/compat/macros.hpp>
 #include <tfpp/evaluate/number.hpp>
 #include <tfpp/evaluate/type.hpp>
-#include <tfpp/impl/base/lifetime.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 
 #include <cstddef>
 #include <cstdint>

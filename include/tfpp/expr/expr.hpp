@@ -13,9 +13,9 @@
 
 #include <tfpp/expr/known_type.hpp>
 #include <tfpp/fwd.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/included.hpp>
 #include <tfpp/impl/base/text/short_text.hpp>
-#include <tfpp/impl/document/expr/mistake.hpp>
 #include <tfpp/syntax/precedence.hpp>
 
 #include <concepts>

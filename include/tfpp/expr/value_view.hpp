@@ -4,6 +4,7 @@
 // `ValueView` and `LiteralView`: the parameter types that accept any C++ value.
 
 #include <tfpp/base/path_text.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/document/expr/designators.hpp>
 #include <tfpp/impl/document/expr/rejected_value.hpp>
@@ -45,9 +46,16 @@ class BasicKey {
   }
   // NOLINTEND(google-explicit-constructor)
 
-  /// Internal. Passes the key to `sink`.
+#ifndef emit  // A macro of Qt.
+  /// Internal: the name of `send` up to release 0.3.
   template <class Sink>
   decltype(auto) emit(Sink& sink) const {
+    return send(sink);
+  }
+#endif
+  /// Internal. Passes the key to `sink`.
+  template <class Sink>
+  decltype(auto) send(Sink& sink) const {
     if (expr_ != nullptr) [[unlikely]]
       return sink.key(expr_->view());
     return sink.key(text_);
@@ -71,16 +79,16 @@ struct BasicMember;
 
 namespace detail {
 template <class T>
-concept CopiedByView = __is_same(T, bool) || __is_same(T, float) || __is_same(T, double) ||
-                       __is_same(T, std::string_view) ||
-                       (!__is_class(T) && text::Integer<T> && sizeof(T) <= sizeof(long long));
+concept CopiedByView = TFPP_IS(same, T, bool) || TFPP_IS(same, T, float) ||
+    TFPP_IS(same, T, double) || TFPP_IS(same, T, std::string_view) ||
+    (!TFPP_IS(class, T) && text::Integer<T> && sizeof(T) <= sizeof(long long));
 template <class T>
 inline constexpr bool is_char_array = false;
 template <std::size_t N>
 inline constexpr bool is_char_array<char[N]> = true;
 template <class T>
-concept ReferredByView =
-    !is_char_array<T> && !CopiedByView<T> && !__is_same(T, const char*) && !__is_same(T, char*);
+concept ReferredByView = !is_char_array<T> && !CopiedByView<T> && !TFPP_IS(same, T, const char*) &&
+                         !TFPP_IS(same, T, char*);
 
 // Unlike `BasicView::emit`, these are no templates, so a user's file does not compile them.
 void emit_view(ValueSink& sink, const ValueView& value);
@@ -226,16 +234,23 @@ class BasicView {
   /// Returns whether the source is an empty optional. An absent value is different from null.
   [[nodiscard]] bool is_absent() const noexcept { return kind_ == Kind::absent; }
 
-  /// Emits the value to `sink`. If `Sink` is a `final` class, the calls are devirtualized.
+#ifndef emit  // A macro of Qt.
+  /// Does the same as `send`.
   template <class Sink>
   void emit(Sink& sink) const {
+    send(sink);
+  }
+#endif
+  /// Emits the value to `sink`. If `Sink` is a `final` class, the calls are devirtualized.
+  template <class Sink>
+  void send(Sink& sink) const {
     if (emit_single(sink)) return;
-    if (kind_ != Kind::members) return other_.emit(sink, other_.object);
+    if (kind_ != Kind::members) return other_.send(sink, other_.object);
     sink.begin_object();
     for (const BasicMember<Expressions>& member : members_) {
       if (member.value.is_absent()) continue;
-      member.key.emit(sink);
-      member.value.emit(sink);
+      member.key.send(sink);
+      member.value.send(sink);
     }
     sink.end_object();
   }
@@ -309,7 +324,7 @@ class BasicView {
   /// Returns the source if it is a `T` with an `emit_value` function. Null is inconclusive.
   template <class T>
   [[nodiscard]] const T* as_emitter() const noexcept {
-    const bool matches = kind_ == Kind::other && other_.emit == &emit_other<T>;
+    const bool matches = kind_ == Kind::other && other_.send == &emit_other<T>;
     return matches ? static_cast<const T*>(other_.object) : nullptr;
   }
 
@@ -332,7 +347,7 @@ class BasicView {
 
   struct Other {
     const void* object;
-    void (*emit)(ValueSink&, const void*);
+    void (*send)(ValueSink&, const void*);
   };
 
   template <class T>
@@ -452,11 +467,11 @@ using MemberView = BasicMember<true>;
 using LiteralMember = BasicMember<false>;
 
 namespace detail {
-inline void emit_view(ValueSink& sink, const ValueView& value) { value.emit(sink); }
-inline void emit_view(ValueSink& sink, const LiteralView& value) { value.emit(sink); }
+inline void emit_view(ValueSink& sink, const ValueView& value) { value.send(sink); }
+inline void emit_view(ValueSink& sink, const LiteralView& value) { value.send(sink); }
 }  // namespace detail
 
-inline void ValueSink::value(const ValueView& value) { value.emit(*this); }
+inline void ValueSink::value(const ValueView& value) { value.send(*this); }
 
 }  // namespace v1
 }  // namespace tfpp

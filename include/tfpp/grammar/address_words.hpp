@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/grammar.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -15,8 +16,8 @@ namespace tfpp {
 inline namespace v1 {
 
 // g++ wrongly warns that an enumerator shadows `tfpp::terraform`, the product.
-#pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wshadow"
+TFPP_SAVE_WARNINGS
+TFPP_IGNORE_WARNING("-Wshadow")
 /// The kind of object that an address names.
 enum class AddressKind : std::uint8_t {
   resource,   ///< `aws_instance.web`, a managed resource
@@ -33,7 +34,7 @@ enum class AddressKind : std::uint8_t {
   self_,      ///< `self`
   unknown,    ///< a bare name, such as a variable that is not in scope
 };
-#pragma GCC diagnostic pop
+TFPP_RESTORE_WARNINGS
 
 namespace detail {
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-// What the settings of Terraform's backends mean. tools/backends.json has their names and types.
+// What the settings of Terraform's backends mean. tools/generate/backends.json has their names and
+// types.
 
 #include <tfpp/grammar/built_ins.hpp>
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/compat/macros.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 
 #include <compare>
 #include <cstddef>
@@ -273,6 +274,8 @@ constexpr bool any_required(List<Argument> arguments, List<NestedBlock> blocks) 
   return false;
 }
 
+TFPP_VISIBLE extern const BlockType* const all_rows[];
+
 /// A row of the grammar: a block type in one context. The same name in another context has its own
 /// row, so a resource and a data source have different `lifecycle` rows. Each kind of file is also
 /// a row, with an empty name.
@@ -306,6 +309,8 @@ struct BlockType {
   Since since{};
   /// Whether any argument or nested block is required. Derived from the lists above.
   bool has_required_items = any_required(arguments, blocks);
+  /// Internal. The copy of the grammar that this row belongs to; see `own_row`.
+  const BlockType* const* table = all_rows;
 };
 
 }  // namespace grammar

@@ -3,7 +3,7 @@
 #pragma once
 
 #include <tfpp/base/path_text.hpp>
-#include <tfpp/impl/base/lifetime.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/shared.hpp>
 #include <tfpp/schema/item.hpp>
 #include <tfpp/schema/kind.hpp>

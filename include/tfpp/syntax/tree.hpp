@@ -3,7 +3,7 @@
 
 // The syntax tree of an expression, and the builder that the parser uses to fill it.
 
-#include <tfpp/impl/base/lifetime.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/base/utf8.hpp>
 #include <tfpp/syntax/precedence.hpp>

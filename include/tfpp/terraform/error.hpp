@@ -3,7 +3,7 @@
 
 #include <tfpp/compat/macros.hpp>
 #include <tfpp/error.hpp>
-#include <tfpp/impl/base/lifetime.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
 
 #include <cstddef>

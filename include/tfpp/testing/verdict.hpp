@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/lifetime.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
 
 #include <concepts>

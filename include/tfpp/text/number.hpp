@@ -4,7 +4,7 @@
 // Numbers as exact decimal text.
 
 #include <tfpp/error.hpp>
-#include <tfpp/impl/base/lifetime.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 
 #include <charconv>
 #include <concepts>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/expr/static_type.hpp>
 #include <tfpp/impl/document/model/body_store.hpp>
 
@@ -110,30 +111,26 @@ enum Flag : unsigned {
 /// @cond
 
 template <const char* Name, class Expected, class Found>
-__attribute__((unavailable("Terraform cannot convert this value to the argument's type"))) void
-wrong_type();
+TFPP_UNAVAILABLE("Terraform cannot convert this value to the argument's type", void wrong_type());
 template <const char* Name>
-__attribute__((unavailable("this argument is required; pass it to the constructor"))) void
-missing();
+TFPP_UNAVAILABLE("this argument is required; pass it to the constructor", void missing());
 template <const char* Name>
-__attribute__((unavailable("a required argument cannot be null or optional"))) void not_nullable();
+TFPP_UNAVAILABLE("a required argument cannot be null or optional", void not_nullable());
 template <const char* Name>
-__attribute__((unavailable("this attribute is read-only and cannot be set"))) void read_only();
+TFPP_UNAVAILABLE("this attribute is read-only and cannot be set", void read_only());
 template <const char* Name, class Expected, class Found>
-__attribute__((unavailable(
+TFPP_UNAVAILABLE(
     "expected the nested class, a function that fills it, or dynamic_blocks(...); in place of bare "
-    "designators, pass the nested class, as in Nested({.required = x}).optional(y)"))) void
-not_a_block();
+    "designators, pass the nested class, as in Nested({.required = x}).optional(y)",
+    void not_a_block());
 template <const char* Name>
-__attribute__((unavailable("at most one such block is allowed"))) void too_many();
+TFPP_UNAVAILABLE("at most one such block is allowed", void too_many());
 template <const char* Name>
-__attribute__((unavailable("these blocks form a map; pass a key before the block"))) void
-needs_key();
+TFPP_UNAVAILABLE("these blocks form a map; pass a key before the block", void needs_key());
 template <const char* Name>
-__attribute__((unavailable("take the parameter by reference: [](auto& block) { ... }"))) void
-fills_a_copy();
+TFPP_UNAVAILABLE("take the parameter by reference: [](auto& block) { ... }", void fills_a_copy());
 template <class Found>
-__attribute__((unavailable(TFPP_USE_SETTER))) void use_setter();
+TFPP_UNAVAILABLE(TFPP_USE_SETTER, void use_setter());
 /// @endcond
 
 }  // namespace typed

@@ -87,7 +87,7 @@ class BlockView {
 
   /// Returns the grammar's description of this block type.
   [[nodiscard]] const grammar::BlockType& row() const noexcept {
-    return exists() ? *row_ : grammar::unplaced_body;
+    return exists() ? grammar::own_row(*row_) : grammar::unplaced_body;
   }
   /// Returns the C++ source location where the block was built.
   [[nodiscard]] std::source_location where() const noexcept;

@@ -268,8 +268,8 @@ class ValueReader {
     T value{};
     const auto [end, error] = std::from_chars(plain.data(), plain.data() + plain.size(), value);
     if (error != std::errc() || end != plain.data() + plain.size()) {
-      fail({"the number is not an integer from ", std::to_string(std::numeric_limits<T>::min()),
-            " to ", std::to_string(std::numeric_limits<T>::max()),
+      fail({"the number is not an integer from ", std::to_string((std::numeric_limits<T>::min)()),
+            " to ", std::to_string((std::numeric_limits<T>::max)()),
             "; read it with as_number_text()"});
     }
     return value;

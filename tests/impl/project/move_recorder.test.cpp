@@ -326,6 +326,28 @@ BOOST_AUTO_TEST_CASE(removing_a_removed_block_that_keeps_its_object_is_reported)
   }
 }
 
+BOOST_AUTO_TEST_CASE(whatever_takes_an_object_away_from_its_removed_block_is_reported) {
+  const auto removed = [](const std::string& address) {
+    return "removed {\nfrom = " + address + "\nlifecycle { destroy = false }\n}\n";
+  };
+  const auto call = [](const std::string& name) {
+    return "module " + name + " { source = \"./m\" }\n";
+  };
+  const std::string moved = "moved {\nfrom = terraform_data.a\nto = terraform_data.b\n}\n";
+  const std::string inner = removed("module.m.terraform_data.a");
+  const std::string histories[][2] = {
+      {call("m") + inner, call("n") + inner},
+      {moved + "resource terraform_data b {}", removed("terraform_data.b")},
+      {removed("terraform_data.a"), "resource terraform_data a {}"},
+      {removed("module.m"), call("m")}};
+  for (const auto& [before, after] : histories) {
+    const Folder out;
+    const Root root = Root("a").file("m/main.tf", "resource terraform_data k {}");
+    save(Root(root).file("r.tf", before), out);
+    BOOST_TEST(says(save(Root(root).file("r.tf", after), out).text(), {"no longer keeps"}), after);
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace move_recorder_tests

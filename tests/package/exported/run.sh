@@ -7,10 +7,10 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 # The targets can also be exported if tfpp is built from its sources.
-for from_source in ON OFF; do
-  cmake -S library -B "$work/library" -G Ninja -DCMAKE_PREFIX_PATH="$1" -DTFPP_BUILD_FROM_SOURCE=$from_source
-done
-cmake --build "$work/library"
+cmake -S library -B "$work/source" -G Ninja -DCMAKE_PREFIX_PATH="$1" -DTFPP_BUILD_FROM_SOURCE=ON -DCMAKE_UNITY_BUILD=ON
+[[ $(cmake --build "$work/source" --target archive) == *'.o'* ]]
+cmake -S library -B "$work/library" -G Ninja -DCMAKE_PREFIX_PATH="$1"
+cmake --build "$work/library" --target all from_objects
 cmake --install "$work/library" --prefix "$work/prefix"
 cmake -S app -B "$work/app" -G Ninja -DCMAKE_PREFIX_PATH="$1;$work/prefix"
 cmake --build "$work/app"

@@ -28,8 +28,26 @@ from_source() {
 from_source __SANITIZE_ADDRESS__ '-DEARLY_OPTIONS=$<$<COMPILE_LANGUAGE:CXX>:-fsanitize=address>'
 from_source layout -DCMAKE_CXX_FLAGS=-fshort-enums
 from_source _GLIBCXX_DEBUG -DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_FLAGS_DEBUG=-D_GLIBCXX_DEBUG
-from_source _GLIBCXX_USE_CXX11_ABI -DLATE_FLAGS=-D_GLIBCXX_USE_CXX11_ABI=0 -DCMAKE_UNITY_BUILD=ON
+from_source instrumentation -DCMAKE_CXX_FLAGS=--coverage
+mkdir -p "$work/other/boost" && echo '#define BOOST_VERSION 108600' >"$work/other/boost/version.hpp"
+from_source BOOST_VERSION -DOTHER_BOOST="$work/other"
+from_source _GLIBCXX_USE_CXX11_ABI -DLATE_FLAGS=-D_GLIBCXX_USE_CXX11_ABI=0
+from_source _GLIBCXX_USE_CXX11_ABI -DLATE_OPTIONS=-D_GLIBCXX_USE_CXX11_ABI=0 -DCMAKE_UNITY_BUILD=ON
 cmake --build "$work/build" --target core
 "$work/build/core" | diff ../expected.tf.json -
 configure -DTFPP_BUILD_FROM_SOURCE=ON
 builds_tfpp || fail 'TFPP_BUILD_FROM_SOURCE was ignored'
+
+# A static RE2 brings what its own package lists.
+mkdir "$work/re2" && touch "$work/re2/libre2.a" "$work/re2/libabsl.a"
+printf '%s\n' 'add_library(re2::re2 INTERFACE IMPORTED)' \
+  "target_link_libraries(re2::re2 INTERFACE $work/re2/libabsl.a)" >"$work/re2/re2Config.cmake"
+configure -DTFPP_re2_LIBRARY="$work/re2/libre2.a" -Dre2_DIR="$work/re2"
+[[ $(ninja -C "$work/build" -t commands computing) == *libabsl.a* ]] || fail 'a static RE2 is linked without Abseil'
+
+# Headers of another commit, installed over these without a build, do not get the old archives.
+cp -r "$prefix" "$work/prefix" && prefix=$work/prefix
+mkdir "$work/commit" && cp -r ../../../{CMakeLists.txt,LICENSE,cmake,include,src} "$work/commit"
+echo '// changed' >>"$work/commit/include/tfpp/error.hpp"
+cmake -S "$work/commit" -B "$work/commit/build" -DTFPP_BUILD_TOOLS=OFF && cmake --install "$work/commit/build" --prefix "$prefix"
+from_source sources

@@ -3,11 +3,12 @@
 
 #include <tfpp/grammar/tables/parts.hpp>
 #include <tfpp/grammar/tables/resources.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 
 /// Rows for the blocks that act on existing objects: `moved`, `removed`, `import` and `check`.
 namespace tfpp {
 inline namespace v1 {
-namespace grammar {
+namespace TFPP_VISIBLE grammar {
 
 // moved
 

@@ -8,11 +8,14 @@
 #include <tfpp/grammar/tables/tests.hpp>
 #include <tfpp/grammar/tables/values.hpp>
 #include <tfpp/grammar/types.hpp>
+#include <tfpp/impl/base/compiler.hpp>
+
+#include <cstddef>
 
 /// Rows for whole files. Every other row of the grammar is reachable from a file's row.
 namespace tfpp {
 inline namespace v1 {
-namespace grammar {
+namespace TFPP_VISIBLE grammar {
 
 inline constexpr NestedBlock module_file_blocks[] = {
     {.type = &terraform_block}, {.type = &language_block}, {.type = &provider_block},
@@ -54,6 +57,104 @@ inline constexpr BlockType query_file{
     .blocks = query_file_blocks,
     .since = {{1, 14}, never},
 };
+
+/// Internal. Every row, in the same order in each binary.
+inline constexpr const BlockType* all_rows[] = {&moved_block,
+                                                &removed_lifecycle_block,
+                                                &removed_block,
+                                                &import_block,
+                                                &scoped_data_block,
+                                                &check_block,
+                                                &module_file,
+                                                &tfvars_file,
+                                                &tfbackend_file,
+                                                &query_file,
+                                                &validation_block,
+                                                &precondition_block,
+                                                &postcondition_block,
+                                                &assert_block,
+                                                &schema_escape_block,
+                                                &argument_escape_block,
+                                                &provider_nested_block,
+                                                &provider_map_block,
+                                                &unplaced_body,
+                                                &moved_from_row,
+                                                &dynamic_content_block,
+                                                &dynamic_block,
+                                                &config_block,
+                                                &backend_nested_block,
+                                                &encryption_nested_block,
+                                                &action_trigger_block,
+                                                &resource_lifecycle_block,
+                                                &data_lifecycle_block,
+                                                &ephemeral_lifecycle_block,
+                                                &connection_block,
+                                                &provisioner_block,
+                                                &local_exec_block,
+                                                &remote_exec_block,
+                                                &file_provisioner_block,
+                                                &resource_block,
+                                                &data_block,
+                                                &ephemeral_block,
+                                                &list_block,
+                                                &action_block,
+                                                &required_providers_block,
+                                                &workspaces_block,
+                                                &cloud_block,
+                                                &provider_meta_block,
+                                                &backend_block,
+                                                &state_store_provider_block,
+                                                &state_store_block,
+                                                &key_provider_block,
+                                                &encryption_method_block,
+                                                &encryption_fallback_block,
+                                                &encryption_state_block,
+                                                &encryption_plan_block,
+                                                &encryption_default_block,
+                                                &remote_state_data_source_block,
+                                                &remote_state_data_sources_block,
+                                                &encryption_block,
+                                                &terraform_block,
+                                                &compatible_with_block,
+                                                &language_block,
+                                                &provider_block,
+                                                &override_resource_block,
+                                                &override_data_block,
+                                                &override_ephemeral_block,
+                                                &override_module_block,
+                                                &mock_resource_block,
+                                                &mock_data_block,
+                                                &mock_ephemeral_block,
+                                                &mock_provider_block,
+                                                &variables_block,
+                                                &run_module_block,
+                                                &plan_options_block,
+                                                &run_backend_block,
+                                                &run_block,
+                                                &test_block,
+                                                &test_provider_block,
+                                                &test_file,
+                                                &mock_file,
+                                                &variable_block,
+                                                &output_block,
+                                                &locals_block,
+                                                &module_lifecycle_block,
+                                                &module_block};
+
+/// Internal. Returns this binary's copy of a row that another one has stored.
+TFPP_COLD inline const BlockType& copy_of_row(const BlockType& row) noexcept {
+  std::size_t index = 0;
+  while (row.table[index] != &row) ++index;
+  return *all_rows[index];
+}
+
+/// Internal. A shared library may have its own copy of the grammar. Whatever stores a row passes it
+/// through this when it is read, so that rows can be compared by address.
+TFPP_ALWAYS_INLINE inline const BlockType& own_row(const BlockType& row) noexcept {
+  if (row.table == all_rows) [[likely]]
+    return row;
+  return copy_of_row(row);
+}
 
 }  // namespace grammar
 }  // namespace v1

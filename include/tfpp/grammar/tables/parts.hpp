@@ -2,12 +2,13 @@
 #pragma once
 
 #include <tfpp/grammar/types.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 
 /// Rows shared by several parents: conditions, escape blocks, and the bodies that a provider or
 /// backend defines.
 namespace tfpp {
 inline namespace v1 {
-namespace grammar {
+namespace TFPP_VISIBLE grammar {
 
 // The `sv` suffix saves the compiler from computing the length of each literal.
 using std::string_view_literals::operator""sv;
@@ -94,6 +95,9 @@ inline constexpr BlockType unplaced_body{
     .name = ""sv,
     .content = Content::provider_schema,
 };
+
+/// Internal. The row of a moved-from block. It allows nothing.
+inline constexpr BlockType moved_from_row{.name = ""sv};
 
 /// The body of each block that a `dynamic` block generates.
 inline constexpr BlockType dynamic_content_block{

@@ -2,12 +2,13 @@
 #pragma once
 
 #include <tfpp/grammar/tables/parts.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 
 /// Rows for the blocks that a provider implements (`resource`, `data`, `ephemeral`, `list` and
 /// `action`) and for their nested blocks.
 namespace tfpp {
 inline namespace v1 {
-namespace grammar {
+namespace TFPP_VISIBLE grammar {
 
 // lifecycle.action_trigger
 

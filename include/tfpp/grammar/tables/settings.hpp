@@ -2,12 +2,13 @@
 #pragma once
 
 #include <tfpp/grammar/tables/parts.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 
 /// Rows for the blocks that set up a module: `terraform` and its nested blocks, OpenTofu's
 /// `language`, and `provider`.
 namespace tfpp {
 inline namespace v1 {
-namespace grammar {
+namespace TFPP_VISIBLE grammar {
 
 // terraform.required_providers
 

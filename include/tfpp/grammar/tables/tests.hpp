@@ -4,11 +4,12 @@
 #include <tfpp/grammar/tables/parts.hpp>
 #include <tfpp/grammar/tables/settings.hpp>
 #include <tfpp/grammar/tables/values.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 
 /// Rows for test files and mock data files.
 namespace tfpp {
 inline namespace v1 {
-namespace grammar {
+namespace TFPP_VISIBLE grammar {
 
 // Overrides in test files, runs and mock providers.
 

@@ -2,12 +2,13 @@
 #pragma once
 
 #include <tfpp/grammar/tables/parts.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 
 /// Rows for the blocks that carry values into, through and out of a module: `variable`, `locals`,
 /// `module` and `output`.
 namespace tfpp {
 inline namespace v1 {
-namespace grammar {
+namespace TFPP_VISIBLE grammar {
 
 // variable
 

@@ -15,12 +15,12 @@
 namespace tfpp {
 inline namespace v1 {
 
-[[gnu::noinline]] TFPP_INLINE Error::Error(const std::string& message)
+TFPP_NOINLINE TFPP_INLINE Error::Error(const std::string& message)
     : std::runtime_error(detail::printable_error(message)) {}
 
 namespace detail {
 
-[[gnu::noinline]] TFPP_INLINE std::string joined(std::initializer_list<std::string_view> parts) {
+TFPP_NOINLINE TFPP_INLINE std::string joined(std::initializer_list<std::string_view> parts) {
   std::size_t size = 0;
   for (const std::string_view part : parts) size += part.size();
   std::string out(size, '\0');

@@ -56,12 +56,12 @@ class Digraph {
           if (order[to] == none) {
             enter(to);
           } else if (out[to] == none) {
-            lowest[node] = std::min(lowest[node], order[to]);
+            lowest[node] = (std::min)(lowest[node], order[to]);
           }
           continue;
         }
         path.pop_back();
-        if (!path.empty()) lowest[path.back()] = std::min(lowest[path.back()], lowest[node]);
+        if (!path.empty()) lowest[path.back()] = (std::min)(lowest[path.back()], lowest[node]);
         if (lowest[node] != order[node]) continue;
         for (; out[node] == none; open.pop_back()) out[open.back()] = finished;
         ++finished;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/exchange.hpp>
 #include <tfpp/impl/base/system_memory.hpp>
 
@@ -28,7 +29,7 @@ template <class T>
 class PlainArray {
  public:
   // The standard trait would instantiate 17 classes for each element type.
-  static_assert(__is_trivially_copyable(T));
+  static_assert(TFPP_IS(trivially_copyable, T));
 
   constexpr PlainArray() noexcept = default;
   /// Creates an array with `size` copies of `item`.
@@ -93,7 +94,7 @@ class PlainArray {
   }
 
   /// Kept out of line so that `push_back` stays small enough to be inlined.
-  [[gnu::noinline]] constexpr void grow() { allocate(capacity_ == 0 ? 8 : capacity_ * 2); }
+  TFPP_NOINLINE constexpr void grow() { allocate(capacity_ == 0 ? 8 : capacity_ * 2); }
   constexpr void allocate(std::size_t capacity) {
     if (std::is_constant_evaluated()) {
       T* data = new T[capacity]{};  // NOLINT(cppcoreguidelines-owning-memory)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/exchange.hpp>
 
 #include <cstddef>
@@ -20,7 +21,7 @@ class Shared {
   Shared(const Pointer& pointer)  // NOLINT(google-explicit-constructor)
       : value_(pointer.get()), owner_(new OwnerOf<Pointer>(pointer)) {}
   Shared(const Shared& other) noexcept : value_(other.value_), owner_(other.owner_) {
-    if (owner_ != nullptr) __atomic_add_fetch(&owner_->count, 1, __ATOMIC_RELAXED);
+    if (owner_ != nullptr) TFPP_ATOMIC_ADD(owner_->count, 1);
   }
   Shared(Shared&& other) noexcept { swap(other); }
   Shared& operator=(Shared other) noexcept {
@@ -28,8 +29,7 @@ class Shared {
     return *this;
   }
   ~Shared() {
-    if (owner_ != nullptr && __atomic_sub_fetch(&owner_->count, 1, __ATOMIC_ACQ_REL) == 0)
-      owner_->destroy();
+    if (owner_ != nullptr && TFPP_ATOMIC_TAKE(owner_->count, 1) == 1) owner_->destroy();
   }
 
   [[nodiscard]] const T* operator->() const noexcept { return value_; }
@@ -39,7 +39,7 @@ class Shared {
   struct Owner {
     virtual ~Owner() = default;
     /// Not inlined, so that g++ does not mistake a later copy's destructor for a use after free.
-    [[gnu::noinline]] void destroy() noexcept { delete this; }
+    TFPP_NOINLINE void destroy() noexcept { delete this; }
     std::size_t count = 1;
   };
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
+
 #include <cstddef>
 #include <cstdint>
 
@@ -11,11 +13,6 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-/// Returns how far the stack has grown. A sanitizer may keep local variables elsewhere.
-inline std::uintptr_t stack_position() noexcept {
-  return reinterpret_cast<std::uintptr_t>(__builtin_frame_address(0));
-}
 
 inline std::size_t stack_used_since(std::uintptr_t start) noexcept {
   const std::uintptr_t now = stack_position();

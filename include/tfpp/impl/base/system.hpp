@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 // The calls to the operating system. Paths are UTF-8 on every system.
 
 #include <tfpp/impl/base/system_memory.hpp>
@@ -32,7 +33,6 @@ struct Access {
 
 // <windows.h> would define thousands of macros, such as `min`, in the user's code.
 extern "C" {
-#define TFPP_WIN32(Result) __declspec(dllimport) Result __stdcall
 TFPP_WIN32(int) CloseHandle(void*);
 TFPP_WIN32(unsigned long) GetFileAttributesW(const wchar_t*);
 TFPP_WIN32(unsigned long) GetFinalPathNameByHandleW(void*, wchar_t*, unsigned long, unsigned long);
@@ -47,7 +47,6 @@ TFPP_WIN32(void) Sleep(unsigned long);
 TFPP_WIN32(unsigned long) WaitForSingleObject(void*, unsigned long);
 TFPP_WIN32(int)
 WideCharToMultiByte(unsigned, unsigned long, const wchar_t*, int, char*, int, const char*, int*);
-#undef TFPP_WIN32
 }
 
 inline constexpr std::string_view separators = "/\\";

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
+
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
@@ -37,7 +39,7 @@ class Watched {
 class Watch {
  public:
   // Not inlined, so that g++ does not take the stored address for a dangling pointer.
-  [[gnu::noinline]] explicit Watch(Watched& watched) noexcept
+  TFPP_NOINLINE explicit Watch(Watched& watched) noexcept
       : watched_(&watched), outer_(watched.innermost_) {
     watched.innermost_ = this;
   }

@@ -212,7 +212,7 @@ class BuiltLint {
     for (std::size_t at = 0; at < text.size(); ++at) {
       // `reference-in-text` covers interpolations, and strings that are nothing but a reference.
       if (text.substr(at, 2) == "${" || text.substr(at, 2) == "%{")
-        at = std::min(text.find('}', at), text.size());
+        at = (std::min)(text.find('}', at), text.size());
       if (at != 0 && is_alphanumeric(text[at - 1])) continue;
       const std::string_view found = reference_at(text.substr(at));
       if (found.empty()) continue;

@@ -143,12 +143,12 @@ class CheckDiagnostics {
     constexpr std::string_view separators = " \t,";
     while (!comment.empty()) {
       std::string_view line = comment.substr(0, comment.find('\n'));
-      comment.remove_prefix(std::min(line.size() + 1, comment.size()));
+      comment.remove_prefix((std::min)(line.size() + 1, comment.size()));
       const std::size_t at = line.find(mark);
       if (at == std::string_view::npos) continue;
       line.remove_prefix(at + mark.size());
       while (true) {
-        line.remove_prefix(std::min(line.find_first_not_of(separators), line.size()));
+        line.remove_prefix((std::min)(line.find_first_not_of(separators), line.size()));
         const std::string_view rule = line.substr(0, line.find_first_of(separators));
         if (rule.empty()) break;
         rules.emplace_back(rule);

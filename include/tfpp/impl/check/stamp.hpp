@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/document.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/memo.hpp>
 
 #include <cstddef>
@@ -49,7 +50,7 @@ class Stamp {
 };
 
 /// Several threads may test one subject.
-inline std::mutex& memo_mutex() {
+TFPP_VISIBLE inline std::mutex& memo_mutex() {
   static std::mutex mutex;
   return mutex;
 }

@@ -124,7 +124,7 @@ class PostgresConnection {
   void read_pairs(std::string_view text, std::string_view separators) {
     while (!text.empty()) {
       const std::string_view pair = text.substr(0, text.find_first_of(separators));
-      text.remove_prefix(std::min(pair.size() + 1, text.size()));
+      text.remove_prefix((std::min)(pair.size() + 1, text.size()));
       const std::size_t equals = pair.find('=');
       if (equals == std::string_view::npos) {
         // What cannot be read is kept under the empty name.

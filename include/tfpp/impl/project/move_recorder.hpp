@@ -217,6 +217,13 @@ class MoveRecorder {
     return statements;
   }
 
+  static std::vector<MoveStatement> without(std::vector<MoveStatement> moves,
+                                            const std::vector<MoveStatement>& others) {
+    const std::set<MoveStatement> known(others.begin(), others.end());
+    std::erase_if(moves, [&](const MoveStatement& move) { return known.contains(move); });
+    return moves;
+  }
+
   /// Compares a root with its saved version at the path `former`, and updates its `moves`.
   MoveSuggestions update(const std::string& root, const std::string& former,
                          std::vector<RecordedMove>& moves) {
@@ -239,9 +246,7 @@ class MoveRecorder {
     if (options_.moves && !previous && !previous.files().empty())
       news.diagnostics = before_.files().located(previous.diagnostics());
 
-    std::vector<MoveStatement> written = before.declarations().moves;
-    const std::set<MoveStatement> generated(known.begin(), known.end());
-    std::erase_if(written, [&](const MoveStatement& move) { return generated.contains(move); });
+    const std::vector<MoveStatement> written = without(before.declarations().moves, known);
     const std::vector<MoveStatement> earlier = statements_of(moves);
     const EarlierMoves carried(earlier, written, before, after, finder);
     news.refused.insert(news.refused.end(), carried.refused().begin(), carried.refused().end());
@@ -249,14 +254,14 @@ class MoveRecorder {
     if (!options_.moves || !old) return news;
     const PossibleLosses losses(last, next, statements_of(moves));
     losses.add_to(news);
-    report_removed_moves(before, written, after, statements_of(moves), news);
-    report_removed_forgets(before.declarations(), after.declarations(), news);
 
+    const std::vector<MoveStatement>& own = after.declarations().moves;
     std::vector<MoveStatement> added = statements_of(moves);
-    added.insert(added.end(), after.declarations().moves.begin(), after.declarations().moves.end());
-    std::set<MoveStatement> seen(generated);
-    seen.insert(written.begin(), written.end());
-    std::erase_if(added, [&](const MoveStatement& move) { return seen.contains(move); });
+    const std::vector<MoveStatement> dropped = without(written, own);
+    if (!dropped.empty()) report_removed_moves(before, written, after, added, news);
+    added.insert(added.end(), own.begin(), own.end());
+    added = without(without(std::move(added), known), written);
+    report_removed_forgets(before.declarations(), after.declarations(), added, dropped, news);
     report_reused_addresses(deleted_in(root, former), added, news);
     record_deletions(root, losses, news);
     return news;
@@ -276,7 +281,7 @@ class MoveRecorder {
     for (const MoveWarning& object : news.lost)
       if (InstanceAddress::parse(object.address)) deleted[object.address] = new_version();
     for (const auto& [address, entry] : losses.entries()) {
-      if (entry.risk == PossibleLosses::Risk::gone)
+      if (entry.risk == PossibleLosses::Risk::gone || entry.risk == PossibleLosses::Risk::forgotten)
         deleted[entry.item.place.without_keys().text()] = new_version();
     }
     std::erase_if(manifest_.deleted, [](const auto& entry) { return entry.second.empty(); });
@@ -284,7 +289,7 @@ class MoveRecorder {
 
   /// The next save would drop an older one before any state has had it.
   [[nodiscard]] unsigned new_version() const {
-    return std::max(options_.moves->version, options_.moves->drop_before);
+    return (std::max)(options_.moves->version, options_.moves->drop_before);
   }
 
   [[nodiscard]] std::vector<RecordedMove> records_of(const std::string& root,
@@ -292,7 +297,7 @@ class MoveRecorder {
                                                      const EarlierMoves& carried,
                                                      const std::vector<SuggestedMove>& news) const {
     unsigned version = 1;
-    for (const RecordedMove& move : earlier) version = std::max(version, move.version);
+    for (const RecordedMove& move : earlier) version = (std::max)(version, move.version);
     if (options_.moves) version = new_version();
     std::vector<RecordedMove> records;
     records.reserve(carried.moves().size() + news.size());

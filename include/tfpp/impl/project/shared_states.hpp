@@ -113,7 +113,7 @@ class SharedStates {
         if (at->second == &location || !at->first.ends_with(own->after) ||
             !may_agree(location, *at->second, own->part))
           continue;
-        add(std::min(&location, at->second), std::max(&location, at->second), false,
+        add((std::min)(&location, at->second), (std::max)(&location, at->second), false,
             "if one of them selects a certain workspace; choose names that cannot overlap");
         break;
       }
@@ -144,7 +144,7 @@ class SharedStates {
         if (!is_absolute && --levels != 0) continue;
         if (const auto other = by_key.find(std::string("local").append(1, '\0').append(path));
             other != by_key.end())
-          add(std::min(&location, other->second), std::max(&location, other->second), false,
+          add((std::min)(&location, other->second), (std::max)(&location, other->second), false,
               "if the project is saved in a certain folder; write both paths alike");
       }
     }

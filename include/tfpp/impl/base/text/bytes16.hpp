@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#ifdef __SSE2__
+#include <tfpp/impl/base/compiler.hpp>
+
+#ifdef TFPP_HAS_VECTORS
 
 #include <cstring>
 
@@ -12,7 +14,7 @@ inline namespace v1 {
 namespace detail::text {
 
 /// A vector of sixteen bytes. In the result of a comparison, 0xFF means true and 0 means false.
-using Bytes16 [[gnu::vector_size(16)]] = unsigned char;
+using Bytes16 TFPP_VECTOR16 = unsigned char;
 
 inline Bytes16 load16(const char* from) noexcept {
   Bytes16 bytes;
@@ -22,7 +24,7 @@ inline Bytes16 load16(const char* from) noexcept {
 inline void store16(char* to, Bytes16 bytes) noexcept { std::memcpy(to, &bytes, sizeof bytes); }
 /// Loads eight bytes from each address. `store_halves16` is the inverse.
 inline Bytes16 load_halves16(const char* low, const char* high) noexcept {
-  using Halves [[gnu::vector_size(16)]] = unsigned long long;
+  using Halves TFPP_VECTOR16 = unsigned long long;
   unsigned long long halves[2];
   std::memcpy(&halves[0], low, 8);
   std::memcpy(&halves[1], high, 8);
@@ -30,7 +32,7 @@ inline Bytes16 load_halves16(const char* low, const char* high) noexcept {
 }
 /// Loads four bytes from each address, twice.
 inline Bytes16 load_quarters16(const char* low, const char* high) noexcept {
-  using Quarters [[gnu::vector_size(16)]] = unsigned;
+  using Quarters TFPP_VECTOR16 = unsigned;
   unsigned first = 0;
   unsigned second = 0;
   std::memcpy(&first, low, sizeof first);
@@ -39,13 +41,13 @@ inline Bytes16 load_quarters16(const char* low, const char* high) noexcept {
 }
 /// Fills a vector with copies of three bytes.
 inline Bytes16 load_three16(char a, char b, char c) noexcept {
-  using Quarters [[gnu::vector_size(16)]] = unsigned;
+  using Quarters TFPP_VECTOR16 = unsigned;
   const auto byte = [](char x) -> unsigned { return static_cast<unsigned char>(x); };
   const unsigned word = byte(a) * 0x0101U | byte(b) << 16U | byte(c) << 24U;
   return reinterpret_cast<Bytes16>(Quarters{word, word, word, word});
 }
 inline void store_halves16(char* low, char* high, Bytes16 bytes) noexcept {
-  using Halves [[gnu::vector_size(16)]] = unsigned long long;
+  using Halves TFPP_VECTOR16 = unsigned long long;
   const auto halves = reinterpret_cast<Halves>(bytes);
   const unsigned long long first = halves[0];
   const unsigned long long second = halves[1];
@@ -62,13 +64,13 @@ inline Bytes16 at_most16(Bytes16 bytes, unsigned char byte) noexcept {
 }
 /// Marks the bytes that are greater than `byte`, compared as signed.
 inline Bytes16 above16(Bytes16 bytes, signed char byte) noexcept {
-  using Signed16 [[gnu::vector_size(16)]] = signed char;
+  using Signed16 TFPP_VECTOR16 = signed char;
   return reinterpret_cast<Bytes16>(reinterpret_cast<Signed16>(bytes) > byte);
 }
 /// Returns the top bit of each byte, with the first byte in the lowest bit.
 inline unsigned mask16(Bytes16 bytes) noexcept {
-  using Chars16 [[gnu::vector_size(16)]] = char;
-  return static_cast<unsigned>(__builtin_ia32_pmovmskb128(reinterpret_cast<Chars16>(bytes)));
+  using Chars16 TFPP_VECTOR16 = char;
+  return static_cast<unsigned>(TFPP_TOP_BITS(reinterpret_cast<Chars16>(bytes)));
 }
 
 }  // namespace detail::text

@@ -13,6 +13,7 @@
 //
 // See https://developer.hashicorp.com/terraform/language/expressions/strings#escape-sequences
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/text/text_scan.hpp>
 
 #include <cstddef>
@@ -52,8 +53,8 @@ inline char* write_json_unit(char* out, std::uint32_t unit) noexcept {
 
 /// Implements `write_json_code_point` beyond ASCII. It is out of line because a compiler inlines
 /// only so much per file, and the user's hot code needs that budget more.
-[[gnu::noinline]] inline char* write_json_non_ascii(char* out, std::string_view text,
-                                                    std::size_t& at) noexcept {
+TFPP_NOINLINE inline char* write_json_non_ascii(char* out, std::string_view text,
+                                                std::size_t& at) noexcept {
   const CodePoint code = decode_utf8(text, at);
   if (joins_what_follows(code.value)) {
     at += code.length;
@@ -84,7 +85,7 @@ inline char* write_json_code_point(char* out, std::string_view text, std::size_t
 /// have room for `json_growth * text.size()` bytes.
 inline char* write_json_escaped(char* out, std::string_view text) noexcept {
   std::size_t at = 0;
-#ifdef __SSE2__
+#ifdef TFPP_HAS_VECTORS
   // Copy sixteen bytes at once, but advance only as far as the first special byte.
   while (text.size() - at >= 16) {
     const Bytes16 bytes = load16(text.data() + at);

@@ -4,6 +4,7 @@
 // Recognizes identifiers and other kinds of names.
 // See https://developer.hashicorp.com/terraform/language/syntax/configuration#identifiers
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/text/bytes16.hpp>
 #include <tfpp/impl/base/text/short_text.hpp>
 #include <tfpp/impl/base/text/tables/identifier_ranges.hpp>
@@ -68,7 +69,7 @@ inline constexpr auto identifier_bytes = [] {
   return table;
 }();
 
-#ifdef __SSE2__
+#ifdef TFPP_HAS_VECTORS
 
 /// Bit masks of the ASCII bytes in a vector that can start or continue an identifier.
 struct IdentifierMasks {
@@ -115,7 +116,7 @@ constexpr bool may_start_identifier(char c) noexcept {
 constexpr std::size_t identifier_end(std::string_view text, std::size_t begin) noexcept {
   std::size_t at = begin;
 
-#ifdef __SSE2__
+#ifdef TFPP_HAS_VECTORS
   if (!std::is_constant_evaluated() && text.size() >= 16 && begin != text.size()) {
     // Near the end of the string, start the load before `begin` to stay in bounds.
     const std::size_t last = text.size() - 16;
@@ -153,7 +154,7 @@ constexpr std::size_t identifier_length(std::string_view text) noexcept {
 /// Returns whether Terraform accepts `text` as an identifier, such as the name of an argument,
 /// variable or resource. Keywords such as `for` and `null` are identifiers too.
 constexpr bool is_identifier(std::string_view text) noexcept {
-#ifdef __SSE2__
+#ifdef TFPP_HAS_VECTORS
   if (!std::is_constant_evaluated() && text.size() >= 4 && text.size() <= 32 &&
       is_short_ascii_identifier(text)) {
     return true;
@@ -171,7 +172,7 @@ constexpr bool is_identifier(std::string_view text) noexcept {
 
 /// Returns whether `text` is an identifier that consists of ASCII characters.
 inline bool is_ascii_identifier(std::string_view text) noexcept {
-#ifdef __SSE2__
+#ifdef TFPP_HAS_VECTORS
   if (text.size() >= 4 && text.size() <= 32) return is_short_ascii_identifier(text);
 #endif
   unsigned needed = 1;
@@ -186,7 +187,7 @@ inline bool is_ascii_identifier(std::string_view text) noexcept {
 /// is a fast path, so false is inconclusive. Sixteen bytes must be readable even if `text` is
 /// shorter.
 inline bool is_short_dotted_name(std::string_view text) noexcept {
-#ifdef __SSE2__
+#ifdef TFPP_HAS_VECTORS
   const std::size_t size = text.size();
   if (size == 0 || size > 32) return false;
   const char* const at = text.data();
@@ -215,7 +216,7 @@ inline bool is_short_dotted_name(std::string_view text) noexcept {
 /// Returns the number of names if `text` is 16 to 48 bytes of ASCII identifiers separated by single
 /// dots. This is a fast path, so 0 is inconclusive.
 inline std::size_t count_dotted_names(std::string_view text) noexcept {
-#ifdef __SSE2__
+#ifdef TFPP_HAS_VECTORS
   const std::size_t size = text.size();
   if (size < 16 || size > 48) return 0;
   std::uint64_t starts = 0;

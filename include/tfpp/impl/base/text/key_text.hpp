@@ -78,7 +78,7 @@ TFPP_ALWAYS_INLINE inline std::string_view c_string(const char* array, std::size
 /// Converts to a `std::string_view` without following a null pointer or reading past an array.
 template <class T>
 std::string_view checked_view(const T& text) {
-  if constexpr (__is_class(T) || __is_union(T)) {
+  if constexpr (TFPP_IS(class, T) || TFPP_IS(union, T)) {
     return text;
   } else if constexpr (std::extent_v<T> != 0) {
     return c_string(text, sizeof text);

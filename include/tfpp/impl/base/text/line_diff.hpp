@@ -117,8 +117,8 @@ class LineDiff {
   void append_hunk(std::string& out, std::size_t first, std::size_t last) const {
     const LineChange& head = changes_[first];
     const LineChange& tail = changes_[last];
-    const std::size_t above = std::min(context, head.removed.begin);
-    const std::size_t below = std::min(context, before_.size() - tail.removed.end);
+    const std::size_t above = (std::min)(context, head.removed.begin);
+    const std::size_t below = (std::min)(context, before_.size() - tail.removed.end);
     const LineRange shown{head.removed.begin - above, tail.removed.end + below};
     out += "@@ -" + range_text(shown) + " +" +
            range_text({head.added.begin - above, tail.added.end + below}) + " @@\n";

@@ -46,7 +46,7 @@ TFPP_ALWAYS_INLINE inline void copy_text(char* to, const char* from, std::size_t
   for (std::size_t at = 0; at < size - 16; at += 16) {
     std::memcpy(to + at, from + at, 16);
     // Keeps compilers from turning the loop back into a call.
-    __asm__("" : "+r"(at));
+    TFPP_HIDE_VALUE(at);
   }
   std::memcpy(to + size - 16, from + size - 16, 16);
 }
@@ -153,7 +153,7 @@ class ShortText {
   static constexpr std::size_t inline_capacity = 48;
 
   /// Reallocates and appends `text`, which may point into this string.
-  [[gnu::noinline]] void append_grown(std::string_view text) {
+  TFPP_NOINLINE void append_grown(std::string_view text) {
     char* const old = grow(text.size());
     std::memcpy(data_ + size_, text.data(), text.size());
     size_ += text.size();
@@ -161,7 +161,7 @@ class ShortText {
   }
 
   /// Makes room for `count` more bytes. Returns the buffer that the caller must free, or null.
-  [[gnu::noinline]] char* grow(std::size_t count) {
+  TFPP_NOINLINE char* grow(std::size_t count) {
     std::size_t capacity = capacity_ * 2;
     while (capacity - size_ < count) capacity *= 2;
     auto* const data = static_cast<char*>(std::malloc(capacity));

@@ -44,7 +44,7 @@ struct SpecialBytes {
   bool non_ascii = false;
 };
 
-#ifdef __SSE2__
+#ifdef TFPP_HAS_VECTORS
 
 /// Marks the special bytes, which need the slow path: bytes that JSON escapes, non-ASCII bytes and,
 /// if `Markers` is set, opening braces.
@@ -220,7 +220,7 @@ inline constexpr std::size_t scan_padding = 16;
 /// The number of bytes past the end of a string that `copy_unescaped_scanned` may read and write.
 inline constexpr std::size_t wide_padding = 32;
 
-[[gnu::noinline]] inline std::uint8_t scan_slow_path(std::string_view text) {
+TFPP_NOINLINE inline std::uint8_t scan_slow_path(std::string_view text) {
   const SpecialBytes found = classify(text.data(), text.size());
   auto needs = static_cast<std::uint8_t>((found.escapes ? json_escape : 0) |
                                          (found.markers ? template_escape : 0));

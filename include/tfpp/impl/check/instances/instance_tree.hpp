@@ -275,6 +275,8 @@ class InstanceTree {
     if (source)
       problem =
           InstanceList::problem_of(block.module.facts.module, source.place().role(), all.value);
+    if (problem && problem->severity == Severity::warning)
+      report(site, {*std::exchange(problem, std::nullopt), part_of(source), {}, {}, is_secret});
     block.list = InstanceList::of(source, problem ? EvaluatedValue() : all.value,
                                   [&](std::size_t count) { return admits(count, site); });
     if (!problem && !block.list.is_known && all.causes.bind_terraform())

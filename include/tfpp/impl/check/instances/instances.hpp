@@ -56,8 +56,14 @@ struct InstanceList {
   /// Returns why Terraform refuses `value` for that argument.
   static std::optional<Finding> problem_of(const CheckedModule& module, grammar::Role role,
                                            const EvaluatedValue& value) {
-    if (role == grammar::Role::count) return check_count(value, !module.is_for_terraform());
-    return role == grammar::Role::enabled ? check_enabled(value) : check_for_each(value);
+    if (role != grammar::Role::count)
+      return role == grammar::Role::enabled ? check_enabled(value) : check_for_each(value);
+    std::optional<Finding> problem = check_count(value, !module.is_for_terraform());
+    if (problem || module.target()) return problem;
+    // Only OpenTofu accepts an ephemeral count.
+    problem = check_count(value, false);
+    if (problem) problem->severity = Severity::warning;
+    return problem;
   }
 
   /// Returns the instances for the value of `source`. They are unknown if it is invalid, or unless
@@ -120,7 +126,7 @@ struct InstanceList {
 
   /// Returns the place in `all` of the instance with this index, or `all.size()`. Logarithmic.
   [[nodiscard]] std::size_t find(const EvaluatedValue& index) const {
-    if (kind == Kind::by_count) return std::min(count_of(index).value_or(all.size()), all.size());
+    if (kind == Kind::by_count) return (std::min)(count_of(index).value_or(all.size()), all.size());
     const EvaluatedValue key = convert(index, EvaluatedType::string()).value;
     if (!key.has_content()) return all.size();
     const auto found = std::lower_bound(all.begin(), all.end(), key.as_string(),

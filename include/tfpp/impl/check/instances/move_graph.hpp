@@ -46,8 +46,8 @@ class MoveGraph {
   /// Returns what is wrong with a statement, next to the first `others` statements of the graph.
   [[nodiscard]] Fault fault_of(const MoveStatement& move, std::size_t others) const {
     if (declarations_.instances.has_within(move.from)) return Fault::declared;
-    return std::max(declarations_.may_declare(move.from) ? Fault::maybe : Fault::none,
-                    conflict_of(move, others).first);
+    return (std::max)(declarations_.may_declare(move.from) ? Fault::maybe : Fault::none,
+                      conflict_of(move, others).first);
   }
 
   /// Returns the worst conflict with one of the first `others` statements, and that statement.
@@ -126,7 +126,7 @@ class MoveGraph {
     // Terraform compares the blocks of a module only for the instances that the module has.
     const auto note = [&](const InstanceAddress& end) {
       const bool exists = declarations_.instances.has_within(prefix_of(end, inner.depth));
-      fault = std::max(fault, exists ? Fault::ambiguous : Fault::maybe);
+      fault = (std::max)(fault, exists ? Fault::ambiguous : Fault::maybe);
     };
     if (is_same(a.from, b.from) && inner.applied(outer.from) != outer.to) note(outer.from);
     if (is_same(a.to, b.to) && inner.undone(outer.to) != outer.from) note(outer.to);

@@ -18,7 +18,7 @@ namespace detail {
 class BudgetShare {
  public:
   BudgetShare(EvaluationBudget& whole, std::size_t most) noexcept
-      : whole_(whole), size_(std::min(whole.left(), most)), own_(size_) {}
+      : whole_(whole), size_((std::min)(whole.left(), most)), own_(size_) {}
   BudgetShare(const BudgetShare&) = delete;
   BudgetShare& operator=(const BudgetShare&) = delete;
   ~BudgetShare() { whole_.spend(size_ - own_.left()); }

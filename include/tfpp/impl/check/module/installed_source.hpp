@@ -18,7 +18,7 @@ inline std::vector<std::string_view> nonempty_parts(std::string_view text, char 
   std::vector<std::string_view> parts;
   while (!text.empty()) {
     const std::string_view part = text.substr(0, text.find(separator));
-    text.remove_prefix(std::min(part.size() + 1, text.size()));
+    text.remove_prefix((std::min)(part.size() + 1, text.size()));
     if (!part.empty()) parts.push_back(part);
   }
   return parts;
@@ -105,7 +105,7 @@ class InstalledSource {
   void read_repository(std::string_view host, std::string_view path) {
     const std::size_t end = host == "bitbucket.org"
                                 ? path.size()
-                                : std::min(path.find('/', path.find('/', 1) + 1), path.size());
+                                : (std::min)(path.find('/', path.find('/', 1) + 1), path.size());
     const std::string_view name = path.substr(0, end);
     package_ = joined({"https://", host, name, name.ends_with(".git") ? "" : ".git"});
     add_directories(path.substr(end));

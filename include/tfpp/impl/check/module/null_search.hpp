@@ -46,7 +46,8 @@ class NullSearch {
     return NullSearch(block).in_value(value, {block, &module}, std::nullopt);
   }
 
-  /// Returns the names of the arguments and members in `block`, at any depth, that it `finds`.
+  /// Returns the names of the arguments and members in `block`, at any depth, that it `finds`, and
+  /// the types of its dynamic blocks, which may generate none.
   static std::vector<std::string_view> nullable_names(const BlockView& block,
                                                       const TestedModule& module) {
     std::vector<std::string_view> names;
@@ -71,7 +72,10 @@ class NullSearch {
   static void add_nullable(const BlockView& body, const Site& site,
                            std::vector<std::string_view>& names) {
     for (const ArgumentView& one : body.arguments()) add_nullable(one.name, one.value, site, names);
-    for (const BlockView& nested : body.blocks()) add_nullable(nested, site, names);
+    for (const BlockView& nested : body.blocks()) {
+      if (&nested.row() == &grammar::dynamic_block) names.push_back(nested.label(0));
+      add_nullable(nested, site, names);
+    }
   }
   static void add_nullable(std::string_view name, const ValueReader& value, const Site& site,
                            std::vector<std::string_view>& names) {

@@ -126,7 +126,7 @@ class RemoteSource {
     std::size_t depth = 0;
     for (std::string_view rest = subdirectory_; !rest.empty();) {
       const std::string_view name = rest.substr(0, rest.find('/'));
-      rest.remove_prefix(std::min(name.size() + 1, rest.size()));
+      rest.remove_prefix((std::min)(name.size() + 1, rest.size()));
       if (name.empty() || name == ".") continue;
       if (name != "..") {
         ++depth;

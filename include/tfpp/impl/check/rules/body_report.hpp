@@ -52,7 +52,7 @@ class BodyReport {
   /// Calls `f` with a coverage that is no greater than `coverage`.
   template <class F>
   void with_coverage(BodyCoverage coverage, const F& f) {
-    const BodyCoverage outer = std::exchange(coverage_, std::max(coverage_, coverage));
+    const BodyCoverage outer = std::exchange(coverage_, (std::max)(coverage_, coverage));
     f();
     coverage_ = outer;
   }

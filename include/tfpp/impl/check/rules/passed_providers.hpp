@@ -108,7 +108,7 @@ class PassedProviderCheck {
     const bool is_own = !providers_.configured().empty();
     for (const std::string_view name : {"count", "for_each", "depends_on"}) {
       const ValueReader value = overrides_.get(call, name);
-      if (!value) continue;
+      if (!value || (name == "depends_on" && value.empty())) continue;
       if (!is_own && !leads_to_provider()) return;
       return problems_.add(
           {rules::repeated_provider_configuration,

@@ -205,7 +205,7 @@ struct GuardCheck {
       if (schemas == nullptr && !is_vouched_for && is_slip_of(plain, other))
         return doubt(type, "the type looks misspelled", other);
       // The name of the provider may be missing or short, as `azure` is for `azurerm`.
-      const std::string_view rest = other.substr(std::min(other.find('_'), other.size() - 1));
+      const std::string_view rest = other.substr((std::min)(other.find('_'), other.size() - 1));
       const bool lacks_provider =
           rest.substr(1) == plain ||
           (other.starts_with(provider) && plain.substr(provider.size()) == rest);
@@ -230,7 +230,7 @@ struct GuardCheck {
     const bool names_provider = !provider.empty() && (provider != plain || has_wildcards(plain) ||
                                                       kind != SchemaKind::resource);
     if (!is_described && names_provider) return {};
-    const std::string_view last = plain.substr(std::min(plain.rfind('_'), plain.size()));
+    const std::string_view last = plain.substr((std::min)(plain.rfind('_'), plain.size()));
     const auto like = std::ranges::find_if(present, [&](std::string_view other) {
       return !provider.empty() && other.starts_with(provider) &&
              (other.ends_with(last) || plain.starts_with(other));

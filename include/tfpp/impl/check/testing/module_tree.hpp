@@ -54,7 +54,7 @@ class ModuleTree {
     // A module is finished before each of its callers.
     for (std::size_t i = finished_.size(); i-- > 0;) {
       for (TreeNode* child : finished_[i]->children)
-        child->calls = std::min(child->calls + finished_[i]->calls, most_calls);
+        child->calls = (std::min)(child->calls + finished_[i]->calls, most_calls);
     }
   }
   ModuleTree(const ModuleTree&) = delete;

@@ -92,13 +92,23 @@ class Rereading {
     // In a policy, `*` and `s3:*` are plain values.
     if (given == "*" || (given.ends_with('*') && given.find(':') != std::string_view::npos))
       return false;
+    if (given.find('|') != std::string_view::npos) {
+      for (std::size_t at = 0, end = 0; at < given.size(); at = end + 1) {
+        end = (std::min)(given.find('|', at), given.size());
+        if (end != at && takes_for(given.substr(at, end - at), text, is_part)) return true;
+      }
+      return false;
+    }
     std::string glob = letters_of(given);
-    const bool is_regex = std::erase(glob, '^') + std::erase(glob, '$') != 0;
+    const bool is_regex = std::erase_if(glob, [](char c) {
+                            return std::string_view("^$()").find(c) != std::string_view::npos;
+                          }) != 0;
+    is_part = is_part || text.ends_with(joined({"/", given}));
     for (std::size_t at = 0; (at = glob.find(".*")) != std::string::npos;) glob.erase(at, 1);
     return matches_glob(is_part || is_regex ? '*' + glob + '*' : glob, letters_of(text)) &&
            assumes(Slip::possible,
-                   "text must have the same case and spacing, and has no wildcards; did you mean "
-                   "regex?");
+                   "case and spacing count, and * is no wildcard; did you mean substring, or (?i) "
+                   "or .* in a regex?");
   }
 
  private:
@@ -124,7 +134,7 @@ class Rereading {
   }
 
   static std::string relocate(std::string_view name, Place::Member& other) {
-    const bool is_short_form = std::min(name.size(), other.name.size()) >= 3 &&
+    const bool is_short_form = (std::min)(name.size(), other.name.size()) >= 3 &&
                                (other.name.starts_with(name) || name.starts_with(other.name));
     if (SimilarNames(name).consider(other.name) || is_short_form)
       return joined({"did you mean [\"", other.name, "\"]?"});

@@ -61,7 +61,7 @@ TFPP_INLINE std::string Selector::problem() const {
   if (name_.ends_with(']')) return invalid("has an instance key; omit it, or test a plan");
   const std::size_t most =
       row == nullptr ? 1 : row->labels.size() + (row == &grammar::provider_block ? 1 : 0);
-  if (name_.empty() || (parts_.size() > most && name_ != "*"))
+  if (name_.empty() || name_.ends_with('.') || (parts_.size() > most && name_ != "*"))
     return invalid(detail::joined({"cannot be that of any ", noun_}));
   return {};
 }

@@ -62,6 +62,8 @@ struct Shape {
     const SchemaType body = body_of(type);
     if (path == grammar::provisioner_block.name && !is_in_plan && lacks_hyphen(std::string(name))) {
       out.problem = joined({"there is no provisioner ", name, "; write it with a hyphen"});
+    } else if (path == grammar::provisioner_block.name && !is_in_plan) {
+      out.row = &grammar::provisioner_block_of(name);
     } else if (is_in_plan && row == nullptr && path.empty() && !body[name] &&
                (grammar::find_argument(grammar::resource_block, name) != nullptr ||
                 grammar::find_block(grammar::resource_block, name) != nullptr)) {

@@ -116,7 +116,8 @@ class RegexRule final : public MatcherRule {
 
   void match_text(const Place& place, MatchRecord& record) const {
     const std::string& text = place.primitive().as_string();
-    if (is_in(text)) return;
+    if (is_in(text) || (!has("^") && !has("$") && record.reading().takes_for(pattern_, text, true)))
+      return;
     // Perl and Terraform disagree about that.
     if (text.ends_with('\n') && has("$") && is_in(text.substr(0, text.size() - 1)))
       return record.doubt(description(), place, R"(it ends in a newline; write \n?$ or \z)");

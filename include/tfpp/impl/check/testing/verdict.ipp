@@ -20,9 +20,9 @@ namespace detail {
 inline std::string printable_message(std::string_view message) {
   std::string out;
   while (!message.empty()) {
-    const std::size_t end = std::min(message.find_first_of("\n\t"), message.size());
+    const std::size_t end = (std::min)(message.find_first_of("\n\t"), message.size());
     (out += text::printable(message.substr(0, end))) += message.substr(end, 1);
-    message.remove_prefix(std::min(end + 1, message.size()));
+    message.remove_prefix((std::min)(end + 1, message.size()));
   }
   return out;
 }

@@ -73,9 +73,8 @@ TFPP_INLINE void mark_discarding(Tape& tape, NodeRef node) noexcept {
            node.as_block() ? BlockFlag::discards : ValueFlag::discards);
 }
 
-[[gnu::noinline]] inline void replace_collection(BodyStore& body, const Name& name,
-                                                 const ValueView& value,
-                                                 std::source_location where) {
+TFPP_NOINLINE inline void replace_collection(BodyStore& body, const Name& name,
+                                             const ValueView& value, std::source_location where) {
   const Value before(Stored{body.find_value(name)});
   body.set(name, value, where);
   const ArgumentRef after = body.items().argument(name.view());

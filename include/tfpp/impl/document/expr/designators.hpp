@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
+
 #include <concepts>
 #include <cstddef>
 #include <optional>
@@ -21,13 +23,7 @@ namespace detail {
 
 /// Returns whether the compiler may drop designators. An error that quotes a constraint with this
 /// call shows the remedy.
-consteval bool drops_designators(const char* /*remedy*/ = "") {
-#if defined(__GNUC__) && !defined(__clang__) && __GNUC__ < 14
-  return true;
-#else
-  return false;
-#endif
-}
+consteval bool drops_designators(const char* /*remedy*/ = "") { return TFPP_DROPS_DESIGNATORS; }
 
 /// Holds if a view takes expressions with a plain constructor. As a concept, it lets the twin be
 /// more constrained.
@@ -47,30 +43,29 @@ concept ViewedByTemplate = !std::derived_from<T, View> &&
 /// Internal. Defines an explicit twin of a converting constructor of the class template `Class`.
 /// Conversions do not see it and parentheses may call it, but braces that select it are an error.
 /// It cannot be a template, which g++ 12 would overlook. The tag gives it a symbol of its own.
-#define TFPP_TWIN(Class, Parameter, ...)                                                 \
-  [[gnu::abi_tag("twin"), gnu::always_inline]] explicit Class(Parameter value) requires( \
-      __VA_OPT__(__VA_ARGS__ &&)                                                         \
-          detail::drops_designators("write {{key, value}}, not {.key = value}"))         \
+#define TFPP_TWIN(Class, Parameter, ...)                                                     \
+  TFPP_TWIN_SYMBOL explicit Class(Parameter value) requires(__VA_OPT__(                      \
+      __VA_ARGS__ &&) detail::drops_designators("write {{key, value}}, not {.key = value}")) \
       : Class(converted<Parameter>(value)) {}
 
 /// Internal. Defines the twins for the usual types of values.
 /// @param for_expressions a further constraint on the twin for `Expr`
-#define TFPP_TWINS(Class, for_expressions)                                \
-  template <class Parameter>                                              \
-  [[gnu::always_inline]] static Class converted(const Parameter& value) { \
-    return value;                                                         \
-  }                                                                       \
-  TFPP_TWIN(Class, std::nullptr_t)                                        \
-  TFPP_TWIN(Class, std::nullopt_t)                                        \
-  TFPP_TWIN(Class, const char*)                                           \
-  TFPP_TWIN(Class, const bool&)                                           \
-  TFPP_TWIN(Class, const int&)                                            \
-  TFPP_TWIN(Class, const unsigned&)                                       \
-  TFPP_TWIN(Class, const long&)                                           \
-  TFPP_TWIN(Class, const unsigned long&)                                  \
-  TFPP_TWIN(Class, const double&)                                         \
-  TFPP_TWIN(Class, const std::string&)                                    \
-  TFPP_TWIN(Class, const std::string_view&)                               \
-  TFPP_TWIN(Class, const Expr&, for_expressions)                          \
-  TFPP_TWIN(Class, const Object&)                                         \
+#define TFPP_TWINS(Class, for_expressions)                                      \
+  template <class Parameter>                                                    \
+  TFPP_INLINE_EVEN_UNOPTIMIZED static Class converted(const Parameter& value) { \
+    return value;                                                               \
+  }                                                                             \
+  TFPP_TWIN(Class, std::nullptr_t)                                              \
+  TFPP_TWIN(Class, std::nullopt_t)                                              \
+  TFPP_TWIN(Class, const char*)                                                 \
+  TFPP_TWIN(Class, const bool&)                                                 \
+  TFPP_TWIN(Class, const int&)                                                  \
+  TFPP_TWIN(Class, const unsigned&)                                             \
+  TFPP_TWIN(Class, const long&)                                                 \
+  TFPP_TWIN(Class, const unsigned long&)                                        \
+  TFPP_TWIN(Class, const double&)                                               \
+  TFPP_TWIN(Class, const std::string&)                                          \
+  TFPP_TWIN(Class, const std::string_view&)                                     \
+  TFPP_TWIN(Class, const Expr&, for_expressions)                                \
+  TFPP_TWIN(Class, const Object&)                                               \
   TFPP_TWIN(Class, const List<0>&)

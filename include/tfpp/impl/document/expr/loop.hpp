@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/expr/expr.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/language/syntax/lexer.hpp>
 
 #include <cstddef>
@@ -16,7 +17,7 @@ inline namespace v1 {
 namespace detail {
 
 /// The number of loops that this thread is currently building.
-inline constinit thread_local std::size_t open_loops = 0;
+TFPP_VISIBLE inline constinit thread_local std::size_t open_loops = 0;
 
 /// Returns whether `text` uses `name` as a free or bound variable, as opposed to an attribute name,
 /// an object key or a function name.
@@ -32,7 +33,7 @@ class Loop {
   Loop();
   Loop(const Loop&) = delete;
   Loop& operator=(const Loop&) = delete;
-  ~Loop() { --open_loops; }
+  ~Loop();
 
   Expr key();
   [[nodiscard]] Expr value() const {

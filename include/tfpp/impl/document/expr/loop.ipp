@@ -6,6 +6,7 @@
 #include <tfpp/impl/document/expr/native_printer.hpp>
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -33,12 +34,15 @@ TFPP_INLINE bool names_variable(std::string_view text, Lexer::Start start, std::
 }
 
 TFPP_INLINE Loop::Loop() : number_(++open_loops) {
-  const std::string number = std::to_string(number_) + '_';
+  // A shared library may count its loops separately.
+  const std::string number = std::to_string(reinterpret_cast<std::uintptr_t>(this)) + '_';
   key_ += "tfpp__key_";
   key_ += number;
   value_ += "tfpp__value_";
   value_ += number;
 }
+
+TFPP_INLINE Loop::~Loop() { --open_loops; }
 
 TFPP_INLINE Expr Loop::key() {
   has_key_ = true;

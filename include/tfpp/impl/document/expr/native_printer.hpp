@@ -4,6 +4,7 @@
 #include <tfpp/expr/compare.hpp>
 #include <tfpp/expr/native.hpp>
 #include <tfpp/expr/value_view.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/exchange.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/language/syntax/native_text.hpp>
@@ -28,7 +29,7 @@ class OpenKeys {
     names_ += name;
   }
   /// A constant counts as the string that it converts to.
-  [[gnu::noinline]] void add(std::size_t depth, ExprView name) {
+  TFPP_NOINLINE void add(std::size_t depth, ExprView name) {
     const ParsedSyntax parsed =
         name.is_template ? parse_template(name.text) : parse_expression(name.text);
     if (!parsed.ok()) return add(depth, name.text, true);
@@ -93,7 +94,7 @@ class NativePrinter final : public ValueSink {
   /// Prints `value`, which must emit exactly one value.
   template <class View>
   void print(const View& value) {
-    value.emit(*this);
+    value.send(*this);
     if (depth_ != 0 || !has_value_ || after_key_) fail_emission();
   }
 
@@ -220,8 +221,8 @@ struct NativePiecePrinter {
 };
 
 /// Appends `value` as an operand, in parentheses if its precedence is below `minimum`.
-[[gnu::noinline]] inline void append_operand(text::ShortText& out, const ValueView& value,
-                                             Precedence minimum) {
+TFPP_NOINLINE inline void append_operand(text::ShortText& out, const ValueView& value,
+                                         Precedence minimum) {
   const NativePiecePrinter piece{out, minimum};
   if (value.emit_single(piece)) return;
   NativePrinter printer(out, minimum);

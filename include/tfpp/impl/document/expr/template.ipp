@@ -52,7 +52,7 @@ TFPP_INLINE Template& Template::interpolate(const ValueView& value) TFPP_LIFETIM
   if (const unsigned long long* number = value.as_natural()) {
     text_ += detail::text::NumberText(*number).view();
   } else {
-    value.emit(inserter);
+    value.send(inserter);
   }
   return *this;
 }
@@ -121,9 +121,9 @@ TFPP_INLINE void Template::prepare_for_marker(char marker) {
 
 namespace detail {
 
-[[noreturn, gnu::noinline]] inline void fail_empty_placeholder(std::string_view format,
-                                                               std::size_t number,
-                                                               std::source_location where) {
+[[noreturn]] TFPP_NOINLINE inline void fail_empty_placeholder(std::string_view format,
+                                                              std::size_t number,
+                                                              std::source_location where) {
   fail({"tmpl (", to_text(where), "): placeholder ", text::NumberText(number).view(), " of \"",
         format, "\" is an empty optional; provide a fallback with optional.value_or(\"...\")"});
 }
@@ -144,12 +144,12 @@ inline bool fill_simple_template(text::ShortText& out, std::string_view format,
   }
   // If g++ sees that the format is short, it warns about the code that copies longer texts.
   const char* characters = format.data();
-  __asm__("" : "+r"(characters));
+  TFPP_HIDE_VALUE(characters);
   char* const start = out.extend(longest);
   char* to = start;
   std::size_t done = 0;
   for (const ValueView* value = values; placeholders != 0; placeholders &= placeholders - 1) {
-    const auto at = static_cast<std::size_t>(__builtin_ctzll(placeholders));
+    const auto at = static_cast<std::size_t>(TFPP_LOWEST_BIT(placeholders));
     to = text::put_text(to, {characters + done, at - done});
     done = at + 2;
     if (const Expr* e = value->as_expr()) {
@@ -173,8 +173,8 @@ inline Expr as_string_template(Expr parts) {
   return Expr::from_template(text::ShortText(joined({"${\"\"}", parts.view().text})));
 }
 
-[[gnu::noinline]] inline Expr fill_template(std::string_view format, bool is_plain,
-                                            const ValueView* values, std::source_location where) {
+TFPP_NOINLINE inline Expr fill_template(std::string_view format, bool is_plain,
+                                        const ValueView* values, std::source_location where) {
   Template out;
   std::size_t count = 0;
   for (std::size_t start = 0; start < format.size();) {

@@ -3,6 +3,7 @@
 
 // Validates an argument that a program sets on a block.
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/model/name_check.hpp>
 #include <tfpp/impl/document/model/reading_check.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
@@ -100,8 +101,8 @@ inline bool may_be_attribute(const grammar::BlockType& row, ValueRef value) noex
 }
 
 /// Throws unless `row` allows an argument that it does not list.
-[[gnu::noinline]] inline void check_unlisted(const grammar::BlockType& row, std::string_view name,
-                                             ValueRef value) {
+TFPP_NOINLINE inline void check_unlisted(const grammar::BlockType& row, std::string_view name,
+                                         ValueRef value) {
   const bool is_block = &row != &grammar::unplaced_body &&
                         grammar::find_block(row, name) != nullptr &&
                         row.content != grammar::Content::free_form && !may_be_attribute(row, value);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/expr/call.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/model/placement.hpp>
 #include <tfpp/impl/document/tape/item_encoder.hpp>
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
@@ -139,7 +140,7 @@ inline void make_set_of_instances(Tape& tape, ValueRef list) {
 }
 
 /// The slow path of `append_argument`, which handles every name and row.
-[[gnu::noinline]] inline std::uint16_t append_checked_argument(
+TFPP_NOINLINE inline std::uint16_t append_checked_argument(
     Tape& tape, const grammar::BlockType& row, const text::KeyText& name, bool is_listed,
     const ValueView& value, std::size_t items, const std::source_location* where = nullptr) {
   const bool unlisted = !is_listed && row.content != grammar::Content::closed;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/tape/offset_index.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
 
@@ -35,8 +36,8 @@ class ArgumentIndex {
   }
 
   /// Returns the argument called `name`, or a null cursor. The body starts at offset `items`.
-  [[nodiscard, gnu::noinline]] ArgumentRef find(const Tape& tape, std::size_t items,
-                                                const text::KeyText& name) const {
+  [[nodiscard]] TFPP_NOINLINE ArgumentRef find(const Tape& tape, std::size_t items,
+                                               const text::KeyText& name) const {
     if (count_ <= linear_search_limit) return find_argument(tape.items(items), name);
     const std::uint32_t at = index_.find(name.hash(), [&](std::uint32_t offset) {
       return tape.cursor<ArgumentRef>(offset).name() == name.view();

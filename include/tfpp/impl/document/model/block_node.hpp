@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/tape/cursor.hpp>
 #include <tfpp/value.hpp>
 
@@ -32,7 +33,7 @@ class LabelTexts {
 };
 
 /// Returns a description such as `resource "aws_instance" "web"`.
-[[gnu::noinline]] inline std::string describe_block(BlockRef block) {
+TFPP_NOINLINE inline std::string describe_block(BlockRef block) {
   std::string out(block.type());
   for (const ValueRef label : block.labels()) {
     out += " \"";

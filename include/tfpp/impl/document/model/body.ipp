@@ -19,8 +19,8 @@ TFPP_INLINE Body::Body(std::initializer_list<MemberView> arguments) { set_once(a
 namespace detail {
 
 /// The slow path of `top_level_row`, for a block whose own row is not listed for this kind of file.
-[[gnu::noinline]] inline const grammar::BlockType& other_top_level_row(FileKind kind,
-                                                                       const BodyStore& block) {
+TFPP_NOINLINE inline const grammar::BlockType& other_top_level_row(FileKind kind,
+                                                                   const BodyStore& block) {
   if (!block.is_block()) throw Error("cannot add a moved-from block");
   const FileRow& file = file_row(kind);
   const auto reject = [&](std::initializer_list<std::string_view> why) {
@@ -74,6 +74,26 @@ TFPP_INLINE bool OpenIterator::is_open(std::string_view name) noexcept {
   return false;
 }
 
+TFPP_INLINE std::size_t OpenIterator::foreign_namesakes(Items items) const noexcept {
+  std::size_t count = 0;
+  for (const ItemRef item : items) {
+    const BlockRef block = item.as_block();
+    if (!block) continue;
+    count += foreign_namesakes(block.items());
+    if (!block.is_foreign() || &block.row() != &grammar::dynamic_block) continue;
+    const ValueRef named = block.items().value("iterator");
+    if (name_ == (named ? named.text() : block.label(0))) ++count;
+  }
+  return count;
+}
+
+TFPP_INLINE void OpenIterator::check_added(Items before, Items after) const {
+  if (foreign_namesakes(after) > foreign_namesakes(before)) {
+    fail({"a dynamic block from another shared library has the iterator \"", name_,
+          "\", which shadows the enclosing one; give one of them another name with iterator()"});
+  }
+}
+
 TFPP_INLINE bool OpenIterator::shadows(std::string_view name) noexcept {
   constexpr std::string_view roots =
       "var local module data ephemeral path terraform each count self resource";
@@ -95,6 +115,7 @@ TFPP_INLINE void Dynamic::fill_content(const std::source_location& where,
     const detail::OpenIterator open(name);
     Body body;
     fill(body, Iterator(name));
+    open.check_added(Body().items(), body.items());
     const detail::ValueRef named = find_value("iterator");
     if (name != (named ? named.text() : label(0)))
       throw Error("the iterator was changed inside content(); call iterator() before content()");

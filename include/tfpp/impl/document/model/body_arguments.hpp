@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/model/argument_encoder.hpp>
 #include <tfpp/impl/document/model/body_errors.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
@@ -32,7 +33,7 @@ inline bool are_inert(std::initializer_list<MemberView> members) noexcept {
   return true;
 }
 
-[[gnu::noinline]] inline bool has_inert_parts(const ValueView& value) noexcept {
+TFPP_NOINLINE inline bool has_inert_parts(const ValueView& value) noexcept {
   if (const auto* const members = value.as_members()) return are_inert(*members);
   const auto* const list = value.as_emitter<Elements>();
   if (list == nullptr) return value.is_absent();
@@ -85,8 +86,8 @@ inline void store_argument(BodyStorage& body, const Name& name, const ValueView&
 }
 
 /// Like `store_argument`, but encodes `value` before it touches the body.
-[[gnu::noinline]] inline void store_copy(BodyStorage& body, const Name& name,
-                                         const ValueView& value, std::source_location where) {
+TFPP_NOINLINE inline void store_copy(BodyStorage& body, const Name& name, const ValueView& value,
+                                     std::source_location where) {
   Value copy(nullptr);
   try {
     copy = Value(value);
@@ -97,8 +98,8 @@ inline void store_argument(BodyStorage& body, const Name& name, const ValueView&
 }
 
 /// The general path of `set_argument`.
-[[gnu::noinline]] inline void set_any_argument(BodyStorage& body, const Name& name,
-                                               const ValueView& value, std::source_location where) {
+TFPP_NOINLINE inline void set_any_argument(BodyStorage& body, const Name& name,
+                                           const ValueView& value, std::source_location where) {
   if (!is_inert(value)) [[unlikely]]
     return store_copy(body, name, value, where);
   store_argument(body, name, value, where);
@@ -106,8 +107,8 @@ inline void store_argument(BodyStorage& body, const Name& name, const ValueView&
 
 /// Adds a usual argument that the body is known not to have. Skipping the general path's lookups
 /// saves 2 % of the instructions of building and writing.
-[[gnu::noinline]] inline void add_new_argument(BodyStorage& body, const Name& name,
-                                               const ValueView& value, std::source_location where) {
+TFPP_NOINLINE inline void add_new_argument(BodyStorage& body, const Name& name,
+                                           const ValueView& value, std::source_location where) {
   if (value.is_absent() || !is_inert(value)) return set_any_argument(body, name, value, where);
   const std::size_t at = body.tape().size();
   try {
@@ -120,10 +121,10 @@ inline void store_argument(BodyStorage& body, const Name& name, const ValueView&
 }
 
 /// Validates and sets an argument. The body is unchanged if this throws.
-[[gnu::noinline]] inline void set_argument(BodyStorage& body, const Name& name,
-                                           const ValueView& value, std::source_location where) {
+TFPP_NOINLINE inline void set_argument(BodyStorage& body, const Name& name, const ValueView& value,
+                                       std::source_location where) {
   const text::KeyText& key = name.key();
-  if (!is_usual_argument(body.row(), key) || !body.index().is_new(key) ||
+  if (!is_usual_argument(body.any_row(), key) || !body.index().is_new(key) ||
       !body.tape().has_room(simple_value_room)) [[unlikely]]
     return set_any_argument(body, name, value, where);
   if (!append_simple_argument(body.open_tape(), key, value, where))
@@ -132,8 +133,8 @@ inline void store_argument(BodyStorage& body, const Name& name, const ValueView&
 }
 
 /// Sets the arguments of a braced list. Throws `Error` if one is already set.
-[[gnu::noinline]] inline void set_arguments(BodyStorage& body,
-                                            std::initializer_list<MemberView> arguments) {
+TFPP_NOINLINE inline void set_arguments(BodyStorage& body,
+                                        std::initializer_list<MemberView> arguments) {
   for (const MemberView& argument : arguments) {
     const Name name = name_of(argument);
     if (body.argument(name.key()))

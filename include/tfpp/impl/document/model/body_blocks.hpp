@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/model/body_arguments.hpp>
 #include <tfpp/impl/document/model/body_object.hpp>
 
@@ -96,7 +97,7 @@ inline void nest_body(BodyStorage& parent, const Name& type, Labels labels, cons
 }
 
 /// The general path for the arguments of a nested block. Returns their greatest nesting depth.
-[[gnu::noinline]] inline std::uint16_t append_any_arguments(
+TFPP_NOINLINE inline std::uint16_t append_any_arguments(
     BodyStorage& parent, const grammar::BlockType& row,
     std::initializer_list<MemberView> arguments) {
   Tape& tape = parent.open_tape();
@@ -121,9 +122,9 @@ inline void nest_body(BodyStorage& parent, const Name& type, Labels labels, cons
 }
 
 /// Adds a nested block through a standalone body, for when it cannot be encoded in place.
-[[gnu::noinline]] inline void nest_indirectly(BodyStorage& parent, const Name& type, Labels labels,
-                                              std::initializer_list<MemberView> arguments,
-                                              const std::source_location& where) {
+TFPP_NOINLINE inline void nest_indirectly(BodyStorage& parent, const Name& type, Labels labels,
+                                          std::initializer_list<MemberView> arguments,
+                                          const std::source_location& where) {
   BodyStorage body;
   try {
     set_arguments(body, arguments);

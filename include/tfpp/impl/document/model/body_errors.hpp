@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/error.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/model/body_storage.hpp>
 
@@ -44,9 +45,9 @@ void change_or_undo(BodyStorage& body, std::string_view item, const F& change) {
   }
 }
 
-[[noreturn, gnu::noinline]] inline void fail_head(std::string_view type, Labels labels,
-                                                  const std::source_location& where,
-                                                  const Error& error) {
+[[noreturn]] TFPP_NOINLINE inline void fail_head(std::string_view type, Labels labels,
+                                                 const std::source_location& where,
+                                                 const Error& error) {
   std::string head(type);
   for (const std::string_view label : labels) head.append(" \"").append(label).append("\"");
   fail({head, " (", to_text(where), "): ", error.what()});

@@ -18,11 +18,11 @@ namespace detail {
 struct BodyObject {
   Items items;
 
-  friend void emit_value(ValueSink& sink, const BodyObject& body) { body.emit(sink, {}, false); }
+  friend void emit_value(ValueSink& sink, const BodyObject& body) { body.send(sink, {}, false); }
 
   /// Emits the body, wrapped in one object per label.
   /// @param in_list Whether the result is an element of a list of blocks.
-  void emit(ValueSink& sink, Labels labels, bool in_list) const {
+  void send(ValueSink& sink, Labels labels, bool in_list) const {
     for (const std::string_view label : labels) {
       sink.begin_object();
       sink.key(label, false);
@@ -85,7 +85,7 @@ struct BodyObject {
     sink.key(type, false);
     if (is_list) sink.begin_list();
     for (const BlockRef block : items.from(first).blocks())
-      if (block.type() == type) BodyObject{block.items()}.emit(sink, LabelTexts(block), is_list);
+      if (block.type() == type) BodyObject{block.items()}.send(sink, LabelTexts(block), is_list);
     if (is_list) sink.end_list();
   }
 };
@@ -110,14 +110,14 @@ struct ExtendedBlocks {
 
   friend void emit_value(ValueSink& sink, const ExtendedBlocks& blocks) {
     const bool has_blocks = blocks.before && !blocks.before.is_null();
-    if (!has_blocks && !blocks.always_list) return blocks.body.emit(sink, blocks.labels, false);
+    if (!has_blocks && !blocks.always_list) return blocks.body.send(sink, blocks.labels, false);
     sink.begin_list();
     if (has_blocks && blocks.before.is_list()) {
       for (const ValueRef element : blocks.before.elements()) emit_node(sink, element);
     } else if (has_blocks) {
       emit_node(sink, blocks.before);
     }
-    blocks.body.emit(sink, blocks.labels, true);
+    blocks.body.send(sink, blocks.labels, true);
     sink.end_list();
   }
 };

@@ -125,16 +125,18 @@ TFPP_INLINE void BodyStorage::assign(Items others) {
   append(others);
 }
 
-[[gnu::noinline]] TFPP_INLINE void BodyStorage::relink() {
+TFPP_NOINLINE TFPP_INLINE void BodyStorage::relink() {
   last_block_ = none;
   for (const BlockRef nested : items().blocks())
     link(tape_.offset_of(nested), text::hash(nested.type()));
   note_size();
 }
 
-TFPP_INLINE void BodyStorage::mark_moved_from() noexcept { row_ = &moved_from_row; }
+TFPP_INLINE void BodyStorage::mark_moved_from() noexcept { row_ = &grammar::moved_from_row; }
 
-TFPP_INLINE bool BodyStorage::is_moved_from() const noexcept { return row_ == &moved_from_row; }
+TFPP_INLINE bool BodyStorage::is_moved_from() const noexcept {
+  return &row() == &grammar::moved_from_row;
+}
 
 TFPP_INLINE void BodyStorage::link(std::size_t at, std::uint32_t hash_of_type) {
   set_next_of_block(tape_.bytes_at(at), 0);

@@ -19,13 +19,10 @@ namespace detail {
 /// The version assumed without a target. Labels that only later versions reject are accepted.
 inline constexpr grammar::Version newest_common_version{1, 11};
 
-/// The row of a moved-from block. It allows nothing.
-inline constexpr grammar::BlockType moved_from_row{.name = ""};
-
 /// Throws an error that explains why `row` has no argument or block (`what`) with this name.
 [[noreturn]] inline void fail_unknown(const grammar::BlockType& row, std::string_view what,
                                       std::string_view name) {
-  if (&row == &moved_from_row)
+  if (&row == &grammar::moved_from_row)
     fail({"cannot add the ", what, " \"", name, "\" to a moved-from block"});
   if (grammar::find_argument(row, name) != nullptr) {
     fail({"\"", name, "\" is an argument here, not a block; set it"});

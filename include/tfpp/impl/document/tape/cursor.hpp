@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/text/short_text.hpp>
 #include <tfpp/impl/base/text/text_scan.hpp>
 #include <tfpp/impl/document/tape/node.hpp>
@@ -15,10 +16,8 @@
 #include <string_view>
 
 // What a cursor returns points into the tape, but g++ assumes that it points into the cursor.
-#pragma GCC diagnostic push
-#if defined(__GNUC__) && __GNUC__ >= 13
-#pragma GCC diagnostic ignored "-Wdangling-reference"
-#endif
+TFPP_SAVE_WARNINGS
+TFPP_IGNORE_DANGLING_REFERENCES
 
 /// Typed positions on a tape. A cursor is the size of a pointer, is passed by value, and is valid
 /// until its tape changes. A default-constructed cursor is null and converts to `false`.
@@ -290,7 +289,11 @@ class BlockRef : public ItemRef {
     for (++index; index > 0; --index) word = after_value(word);
     return text_of(word);
   }
-  [[nodiscard]] const grammar::BlockType& row() const noexcept { return *read_head(at_).row; }
+  [[nodiscard]] const grammar::BlockType& row() const noexcept {
+    return grammar::own_row(*read_head(at_).row);
+  }
+  /// Returns whether a binary with its own copy of tfpp has made the block.
+  [[nodiscard]] bool is_foreign() const noexcept { return read_head(at_).row != &row(); }
   /// Returns the C++ location that created the block.
   [[nodiscard]] std::source_location where() const noexcept { return read_head(at_).where; }
   [[nodiscard]] Items items() const noexcept;
@@ -408,4 +411,4 @@ inline Items BlockRef::items() const noexcept {
 }  // namespace v1
 }  // namespace tfpp
 
-#pragma GCC diagnostic pop
+TFPP_RESTORE_WARNINGS

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
 
 #include <cstddef>
@@ -52,7 +53,7 @@ inline void append_argument_name(Tape& tape, const text::KeyText& name, grammar:
 }
 
 /// Appends text nodes to the head of the block at offset `block`.
-[[gnu::noinline]] inline void append_labels(Tape& tape, std::size_t block, Labels labels) {
+TFPP_NOINLINE inline void append_labels(Tape& tape, std::size_t block, Labels labels) {
   for (const std::string_view label : labels)
     tape.append_scanned<text::json_escape>(Node{Tag::text, 0, 0, node_size(label.size())}, label);
   const std::uint32_t items = node_size(tape.size() - block);

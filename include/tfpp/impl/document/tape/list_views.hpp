@@ -46,7 +46,7 @@ struct ExtendedList {
     if (list.before)
       for (const ValueRef element : list.before.elements()) emit_node(sink, element);
     FlatSink flat(sink, list.check);
-    for (const ValueView& element : list.more) element.emit(flat);
+    for (const ValueView& element : list.more) element.send(flat);
     sink.end_list();
   }
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 
 #include <cstddef>
@@ -89,7 +90,7 @@ class OffsetIndex {
     if ((count_ + 1) * 2 > slots_.size()) [[unlikely]]
       grow();
   }
-  [[gnu::noinline]] void grow() {
+  TFPP_NOINLINE void grow() {
     PlainArray<Slot> old(slots_.empty() ? 64 : slots_.size() * 2, Slot{});
     old.swap(slots_);
     // Half of the slots are free, so a branch on that would be unpredictable.

@@ -17,7 +17,7 @@ inline namespace v1 {
 namespace detail {
 
 /// Returns whether Terraform converts a key to exactly the text that is stored.
-[[gnu::noinline]] inline bool means_its_text(ValueRef key) noexcept {
+TFPP_NOINLINE inline bool means_its_text(ValueRef key) noexcept {
   const std::string_view text = key.text();
   if (key.is_text()) return !key.is_verbatim() || !text::has_template_markers(text);
   return text == "true" || text == "false" ||
@@ -100,7 +100,7 @@ class PieceEncoder {
   /// Appends an expression as a key, normalized so that equal keys are stored identically. A
   /// template becomes a string if it has no interpolations or the mode is `raw`. A template that
   /// consists of one interpolation becomes the interpolated expression.
-  [[gnu::noinline]] std::uint32_t key(ExprView name) {
+  TFPP_NOINLINE std::uint32_t key(ExprView name) {
     if (mode_ == EncodeMode::raw && name.is_template) {
       text(name.text, true);
       return text::hash(name.text);
@@ -129,7 +129,7 @@ class PieceEncoder {
   }
 
  private:
-  [[noreturn, gnu::noinline]] static void fail_expression(std::string_view text) {
+  [[noreturn]] TFPP_NOINLINE static void fail_expression(std::string_view text) {
     fail({"an expression is not allowed here: Terraform reads this position literally. Found: ",
           text});
   }
@@ -203,12 +203,12 @@ class KeyCheck {
  private:
   static constexpr std::uint32_t linear_search_limit = 32;
 
-  [[gnu::noinline]] static void compare(const Tape& tape, std::size_t first, std::size_t at) {
+  TFPP_NOINLINE static void compare(const Tape& tape, std::size_t first, std::size_t at) {
     for (const MemberRef member : NodeRange<MemberRef>(tape.bytes_at(first), tape.bytes_at(at))) {
       if (same_text(member.key, tape.cursor<ValueRef>(at))) fail_repeated_key(member.key.text());
     }
   }
-  [[gnu::noinline]] static void sort(const Tape& tape, std::size_t first) {
+  TFPP_NOINLINE static void sort(const Tape& tape, std::size_t first) {
     PlainArray<ValueRef> keys;
     for (const MemberRef member :
          NodeRange<MemberRef>(tape.bytes_at(first), tape.bytes_at(tape.size())))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/tape/tape_buffer.hpp>
 
 #include <cstddef>
@@ -31,7 +32,7 @@ class SpareBuffers {
    private:
     /// Makes room at the first use, and returns whether it did. The stack has no destructor,
     /// because static documents are destroyed after the thread's objects. It is closed instead.
-    [[gnu::noinline]] bool open() noexcept {
+    TFPP_NOINLINE bool open() noexcept {
       if (room_ != 0 || of_thread().is_closed_) return false;
       static thread_local const struct Closer {
         ~Closer() {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/exchange.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
-#include <tfpp/impl/base/prefetch.hpp>
 #include <tfpp/impl/base/system_memory.hpp>
 #include <tfpp/impl/base/text/key_text.hpp>
 #include <tfpp/impl/base/text/short_text.hpp>
@@ -204,21 +204,21 @@ class Tape {
   /// Like `reserve`, but updates `characters` if it points into this tape and the tape moves.
   char* reserve_for(std::size_t bytes, std::string_view& characters) {
     // No object is this large. Without the hint, g++ warns about sizes that wrap in `has_room`.
-    if (characters.size() > std::size_t{PTRDIFF_MAX}) __builtin_unreachable();
+    if (characters.size() > std::size_t{PTRDIFF_MAX}) TFPP_UNREACHABLE();
     if (!has_room(bytes)) [[unlikely]]
       characters = {grow_for(bytes, characters.data()), characters.size()};
     return data_ + size_;
   }
 
   /// Returns the new address of `characters`.
-  [[gnu::noinline]] const char* grow_for(std::size_t bytes, const char* characters) {
+  TFPP_NOINLINE const char* grow_for(std::size_t bytes, const char* characters) {
     const bool own = characters >= data_ && characters < data_ + size_;
     const std::ptrdiff_t offset = own ? characters - data_ : 0;
     grow(bytes + text::scan_padding);
     return own ? data_ + offset : characters;
   }
 
-  [[gnu::noinline]] void grow(std::size_t bytes) {
+  TFPP_NOINLINE void grow(std::size_t bytes) {
     if (capacity_ == 0) {
       use(SpareBuffers::of_thread().values.take());
       if (capacity_ >= bytes) return;
@@ -237,7 +237,7 @@ class Tape {
     capacity_ = spare.capacity;
   }
 
-  [[gnu::noinline]] void allocate(std::size_t capacity) {
+  TFPP_NOINLINE void allocate(std::size_t capacity) {
     TapeBuffer* const old = buffer();
     const bool is_kept = old != nullptr && !old->is_private();
     void* const memory = std::realloc(is_kept ? nullptr : old, sizeof(TapeBuffer) + capacity);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/exchange.hpp>
 
 #include <cstddef>
@@ -24,18 +25,17 @@ class TapeBuffer {
 
   // These are atomic, because several threads may read one document.
 
-  void add_owner() noexcept { __atomic_add_fetch(&state_, owner, __ATOMIC_RELAXED); }
+  void add_owner() noexcept { TFPP_ATOMIC_ADD(state_, owner); }
   /// Removes an owner. The last one frees the buffer.
-  [[gnu::noinline]] static void release(TapeBuffer* buffer) noexcept {
-    while (buffer != nullptr &&
-           __atomic_fetch_sub(&buffer->state_, owner, __ATOMIC_ACQ_REL) < owner) {
+  TFPP_NOINLINE static void release(TapeBuffer* buffer) noexcept {
+    while (buffer != nullptr && TFPP_ATOMIC_TAKE(buffer->state_, owner) < owner) {
       TapeBuffer* const earlier = buffer->earlier_;
       std::free(buffer);
       buffer = earlier;
     }
   }
   /// See `Tape::lend`.
-  void lend() noexcept { __atomic_or_fetch(&state_, lent, __ATOMIC_RELAXED); }
+  void lend() noexcept { TFPP_ATOMIC_OR(state_, lent); }
   [[nodiscard]] TapeBuffer* oldest() noexcept {
     return earlier_ == nullptr ? this : earlier_->oldest();
   }
@@ -55,9 +55,7 @@ class TapeBuffer {
   static constexpr std::size_t lent = 1;
   static constexpr std::size_t owner = 2;
 
-  [[nodiscard]] std::size_t state() const noexcept {
-    return __atomic_load_n(&state_, __ATOMIC_ACQUIRE);
-  }
+  [[nodiscard]] std::size_t state() const noexcept { return TFPP_ATOMIC_LOAD(state_); }
 
   /// The flag `lent`, plus `owner` for each owner but one.
   std::size_t state_ = 0;

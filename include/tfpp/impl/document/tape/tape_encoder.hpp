@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/tape/piece_encoder.hpp>
 
 #include <cstddef>
@@ -98,7 +99,7 @@ class TapeEncoder final : public ValueSink {
   template <class View>
   std::uint16_t encode(const View& value) {
     const std::size_t at = tape_.size();
-    value.emit(static_cast<ValueSink&>(*this));
+    value.send(static_cast<ValueSink&>(*this));
     if (open_ != 0 || !has_value_) fail_emission();
     return tape_.cursor<ValueRef>(at).depth();
   }
@@ -242,7 +243,7 @@ struct Elements {
   std::initializer_list<ValueView> elements;
   friend void emit_value(ValueSink& sink, const Elements& list) {
     sink.begin_list();
-    for (const ValueView& element : list.elements) element.emit(sink);
+    for (const ValueView& element : list.elements) element.send(sink);
     sink.end_list();
   }
 };
@@ -313,9 +314,9 @@ inline char* put_simple_object(char* const header, const char* limit,
 }
 
 template <bool Expressions>
-[[gnu::noinline]] std::uint16_t append_any_list(
-    Tape& tape, EncodeMode mode, std::initializer_list<BasicView<Expressions>> elements,
-    std::size_t outer) {
+TFPP_NOINLINE std::uint16_t append_any_list(Tape& tape, EncodeMode mode,
+                                            std::initializer_list<BasicView<Expressions>> elements,
+                                            std::size_t outer) {
   if (outer == max_depth) fail_depth();
   const std::size_t header = tape.size();
   tape.append(Node{Tag::list, PieceEncoder(tape, mode).raw_flag(), 0, 0});
@@ -329,7 +330,7 @@ template <bool Expressions>
 }
 
 template <bool Expressions>
-[[gnu::noinline]] std::uint16_t append_any_object(
+TFPP_NOINLINE std::uint16_t append_any_object(
     Tape& tape, EncodeMode mode, std::initializer_list<BasicMember<Expressions>> members,
     std::size_t outer) {
   if (outer == max_depth) fail_depth();
@@ -341,7 +342,7 @@ template <bool Expressions>
   for (const BasicMember<Expressions>& member : members) {
     if (member.value.is_absent()) continue;
     const std::size_t key = tape.size();
-    keys.add(tape, key, member.key.emit(pieces));
+    keys.add(tape, key, member.key.send(pieces));
     const std::uint16_t own = append_value(tape, mode, member.value, outer + 1);
     if (depth < own) depth = own;
   }
@@ -363,9 +364,9 @@ inline bool append_simple(Tape& tape, const Put& put) noexcept {
 
 /// Appends a braced list and returns its nesting depth.
 template <bool Expressions>
-[[gnu::noinline]] std::uint16_t append_list(Tape& tape, EncodeMode mode,
-                                            std::initializer_list<BasicView<Expressions>> elements,
-                                            std::size_t outer = 0) {
+TFPP_NOINLINE std::uint16_t append_list(Tape& tape, EncodeMode mode,
+                                        std::initializer_list<BasicView<Expressions>> elements,
+                                        std::size_t outer = 0) {
   const auto put = [&](char* out, const char* limit) {
     return put_simple_list(out, limit, elements);
   };
@@ -375,9 +376,9 @@ template <bool Expressions>
 
 /// Appends a braced object, skipping absent members, and returns its nesting depth.
 template <bool Expressions>
-[[gnu::noinline]] std::uint16_t append_object(
-    Tape& tape, EncodeMode mode, std::initializer_list<BasicMember<Expressions>> members,
-    std::size_t outer = 0) {
+TFPP_NOINLINE std::uint16_t append_object(Tape& tape, EncodeMode mode,
+                                          std::initializer_list<BasicMember<Expressions>> members,
+                                          std::size_t outer = 0) {
   const auto put = [&](char* out, const char* limit) {
     return put_simple_object(out, limit, members);
   };
@@ -386,8 +387,7 @@ template <bool Expressions>
 }
 
 /// Appends a copy of the value at `node` and returns its nesting depth.
-[[gnu::noinline]] inline std::uint16_t append_stored(Tape& tape, const char* node,
-                                                     std::size_t outer) {
+TFPP_NOINLINE inline std::uint16_t append_stored(Tape& tape, const char* node, std::size_t outer) {
   check_not_moved_from(node);
   const std::uint16_t depth = ValueRef(NodeBytes{node}).depth();
   if (outer + depth > max_depth) fail_depth();
@@ -396,16 +396,14 @@ template <bool Expressions>
 }
 
 template <bool Expressions>
-[[gnu::noinline]] std::uint16_t append_emitted(Tape& tape, EncodeMode mode,
-                                               const BasicView<Expressions>& value,
-                                               std::size_t outer) {
+TFPP_NOINLINE std::uint16_t append_emitted(Tape& tape, EncodeMode mode,
+                                           const BasicView<Expressions>& value, std::size_t outer) {
   return TapeEncoder(tape, mode, outer).encode(value);
 }
 
 template <bool Expressions>
-[[gnu::noinline]] std::uint16_t append_single(Tape& tape, EncodeMode mode,
-                                              const BasicView<Expressions>& value,
-                                              std::size_t outer) {
+TFPP_NOINLINE std::uint16_t append_single(Tape& tape, EncodeMode mode,
+                                          const BasicView<Expressions>& value, std::size_t outer) {
   if (PieceEncoder pieces(tape, mode); value.emit_single(pieces)) return 0;
   return append_emitted(tape, mode, value, outer);
 }

@@ -79,7 +79,7 @@ TFPP_INLINE Object& Object::set(const BasicKey<true>& key,
   if (tape_.empty()) *this = Object();  // it was moved from
   Tape single;
   PieceEncoder pieces(single, EncodeMode::any);
-  key.emit(pieces);
+  key.send(pieces);
   const std::uint16_t depth = append_value(single, EncodeMode::any, value, 1);
   const std::size_t added_size = value.is_absent() ? 0 : single.size();
   std::size_t at = tape_.size();

@@ -25,7 +25,7 @@ TFPP_INLINE BlockView::BlockView(const detail::BodyStore& body) noexcept
 TFPP_INLINE BlockView::BlockView(detail::ValueRef value, std::string_view name,
                                  const BlockView& parent) noexcept
     : node_(value),
-      row_(grammar::unlisted_block(*parent.row_)),
+      row_(grammar::unlisted_block(parent.row())),
       name_(name),
       owner_(parent.owner_) {}
 
@@ -96,7 +96,7 @@ inline bool is_body_value(ValueRef value) noexcept {
 
 TFPP_INLINE void BlockView::append_bodies(std::vector<BlockView>& out, std::string_view name,
                                           detail::ValueRef value) const {
-  if (grammar::unlisted_block(*row_) == nullptr || grammar::find_argument(*row_, name) != nullptr)
+  if (grammar::unlisted_block(row()) == nullptr || grammar::find_argument(row(), name) != nullptr)
     return;
   for (const detail::ValueRef body : value.elements_or_self())
     if (!detail::is_body_value(body)) return;
@@ -181,7 +181,7 @@ TFPP_INLINE detail::BodyStore BlockView::store() const {
       Tape comment;
       value.is_text() ? append_comment(comment, value.text()) : append_comment(comment, value);
       body.append_items(comment.items());
-    } else if (value.is_compound() && grammar::find_block(*row_, name) == &grammar::dynamic_block) {
+    } else if (value.is_compound() && grammar::find_block(row(), name) == &grammar::dynamic_block) {
       add_generators(body, value);
     } else if (!body.find_value(name)) {
       body.set(name, Stored{value});

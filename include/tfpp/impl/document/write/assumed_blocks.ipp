@@ -57,7 +57,7 @@ TFPP_INLINE void BlockExpansion::append_items(const grammar::BlockType& row, Val
   }
 }
 
-[[gnu::noinline]] TFPP_INLINE bool AssumedBlocks::contains(ArgumentRef argument) {
+TFPP_NOINLINE TFPP_INLINE bool AssumedBlocks::contains(ArgumentRef argument) {
   const ValueRef value = argument.value();
   if (!block_ || !value.is_compound() || argument.is_never_blocks()) return false;
   if (is_built_in_block(block_, argument)) return likeness_of(value) != BlockLikeness::impossible;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/model/argument_index.hpp>
 #include <tfpp/impl/document/model/placement.hpp>
 #include <tfpp/impl/document/write/variable_default.hpp>
@@ -16,8 +17,8 @@ inline namespace v1 {
 namespace detail {
 
 /// @param block the block that contains the argument, or null in a file of values
-[[noreturn, gnu::noinline]] inline void fail_to_write(BlockRef block, std::string_view argument,
-                                                      std::initializer_list<std::string_view> why) {
+[[noreturn]] TFPP_NOINLINE inline void fail_to_write(BlockRef block, std::string_view argument,
+                                                     std::initializer_list<std::string_view> why) {
   if (!block) fail({argument, ": ", joined(why)});
   const bool is_built = block.where().line() != 0;
   fail({is_built ? describe_with_place(block) : describe_block(block), ", ", argument, ": ",

@@ -27,10 +27,9 @@ TFPP_INLINE std::string_view HclValueWriter::take() {
   return scratch_;
 }
 
-[[gnu::noinline]] TFPP_INLINE void HclValueWriter::write_member(MemberRef member,
-                                                                grammar::Reading reading, Room room,
-                                                                std::size_t width,
-                                                                bool may_be_first) {
+TFPP_NOINLINE TFPP_INLINE void HclValueWriter::write_member(MemberRef member,
+                                                            grammar::Reading reading, Room room,
+                                                            std::size_t width, bool may_be_first) {
   const std::size_t start = out_.view().size();
   const std::string_view name = member.key.text();
   if (is_bare(member.key)) {
@@ -57,8 +56,8 @@ TFPP_INLINE void HclValueWriter::put_equals(std::size_t width, std::size_t used)
   put("= ");
 }
 
-[[gnu::noinline]] TFPP_INLINE void HclValueWriter::write_quoted(std::string_view text,
-                                                                bool needs_escapes) {
+TFPP_NOINLINE TFPP_INLINE void HclValueWriter::write_quoted(std::string_view text,
+                                                            bool needs_escapes) {
   if (needs_escapes) {
     // Reserving for the worst case would waste too much memory on a long string.
     if (text.size() > 4096) return text::append_quoted(out_, text);
@@ -107,8 +106,8 @@ TFPP_INLINE void HclValueWriter::write_argument(ArgumentRef argument, Items comm
     write_trailing_comment(comments_.rest.front().as_comment(), exchange_value(is_first, false));
 }
 
-[[gnu::noinline, gnu::flatten]] TFPP_INLINE void HclValueWriter::write_plain_run(
-    Items arguments, std::size_t width) {
+TFPP_NOINLINE TFPP_FLATTEN TFPP_INLINE void HclValueWriter::write_plain_run(Items arguments,
+                                                                            std::size_t width) {
   // Advancing before writing lets the compiler decode each argument only once.
   for (auto each = arguments.begin(); each != arguments.end();) {
     const ArgumentRef argument = (*each++).as_argument();
@@ -140,7 +139,7 @@ TFPP_INLINE bool HclValueWriter::has_comment_within(std::size_t count) const noe
          next.elements_before() < comments_.position + count;
 }
 
-[[gnu::noinline]] TFPP_INLINE void HclValueWriter::write_inner_comments(bool has_room) {
+TFPP_NOINLINE TFPP_INLINE void HclValueWriter::write_inner_comments(bool has_room) {
   for (bool is_first = true; has_room && has_comment_within(1); is_first = false) {
     const CommentRef comment = comments_.rest.front().as_comment();
     comments_.rest = comments_.rest.after(comment);
@@ -158,8 +157,9 @@ TFPP_INLINE void HclValueWriter::open(char bracket, bool tall) {
         {"lists and objects are nested more than 200 deep, which tfpp supports only in JSON"});
 }
 
-[[gnu::noinline, gnu::flatten]] TFPP_INLINE void HclValueWriter::write_list(
-    ValueRef list, grammar::Reading reading, Room room) {
+TFPP_NOINLINE TFPP_FLATTEN TFPP_INLINE void HclValueWriter::write_list(ValueRef list,
+                                                                       grammar::Reading reading,
+                                                                       Room room) {
   const bool tall = room != Room::one_line &&
                     (is_tall(list) ||
                      (!comments_.rest.empty() && has_comment_within(list.elements().size() + 1)) ||
@@ -180,9 +180,8 @@ TFPP_INLINE void HclValueWriter::open(char bracket, bool tall) {
   close(']', tall);
 }
 
-[[gnu::noinline]] TFPP_INLINE bool HclValueWriter::is_too_wide(ValueRef list,
-                                                               grammar::Reading reading,
-                                                               Room room) {
+TFPP_NOINLINE TFPP_INLINE bool HclValueWriter::is_too_wide(ValueRef list, grammar::Reading reading,
+                                                           Room room) {
   if (list.empty()) return false;
   // The padding depends on the sizes of the neighbors, which grow when their lines are broken. If
   // it counted, the list could come out differently when it is loaded and written again.
@@ -200,8 +199,9 @@ TFPP_INLINE void HclValueWriter::open(char bracket, bool tall) {
   return is_wide;
 }
 
-[[gnu::noinline, gnu::flatten]] TFPP_INLINE void HclValueWriter::write_object(
-    ValueRef object, grammar::Reading reading, Room room) {
+TFPP_NOINLINE TFPP_FLATTEN TFPP_INLINE void HclValueWriter::write_object(ValueRef object,
+                                                                         grammar::Reading reading,
+                                                                         Room room) {
   const bool tall = room != Room::one_line && (is_tall(object) || has_comment_within(1));
   const std::size_t first = members_.size();
   push_members(object);
@@ -255,8 +255,8 @@ TFPP_INLINE void HclValueWriter::write_other_key(ValueRef key, grammar::Reading 
   }
 }
 
-[[gnu::noinline]] TFPP_INLINE void HclValueWriter::enclose_from(std::size_t start,
-                                                                grammar::Reading reading) {
+TFPP_NOINLINE TFPP_INLINE void HclValueWriter::enclose_from(std::size_t start,
+                                                            grammar::Reading reading) {
   if (reading != grammar::Reading::traversal) return parenthesize_from(start);
   // Terraform accepts neither around an element of `configuration_aliases`.
   if (block_ && block_.row().rest == grammar::Reading::provider_requirement)
@@ -278,9 +278,8 @@ TFPP_INLINE void HclValueWriter::parenthesize_from(std::size_t start) {
   out_.append(text);
 }
 
-[[gnu::noinline]] TFPP_INLINE void HclValueWriter::write_string(ValueRef value,
-                                                                grammar::Reading reading,
-                                                                Room room) {
+TFPP_NOINLINE TFPP_INLINE void HclValueWriter::write_string(ValueRef value,
+                                                            grammar::Reading reading, Room room) {
   using grammar::Reading;
   const std::string_view text = value.text();
   const bool is_raw = value.is_verbatim();
@@ -301,9 +300,9 @@ TFPP_INLINE void HclValueWriter::parenthesize_from(std::size_t start) {
   write_quoted(text, is_raw || value.needs_json_escape() || value.needs_template_escape());
 }
 
-[[gnu::noinline]] TFPP_INLINE void HclValueWriter::write_within_width(ValueRef value,
-                                                                      grammar::Reading reading,
-                                                                      Room room) {
+TFPP_NOINLINE TFPP_INLINE void HclValueWriter::write_within_width(ValueRef value,
+                                                                  grammar::Reading reading,
+                                                                  Room room) {
   const LinePlace place{options_.line_width, margin_, current_column(true),
                         room == Room::lines ? 1U : 0U};
   const std::size_t start = out_.view().size();

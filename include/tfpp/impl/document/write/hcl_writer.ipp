@@ -95,7 +95,7 @@ TFPP_INLINE bool HclWriter::write_items(Items items, CommentRef* closing) {
   return first != last;
 }
 
-[[gnu::flatten]] TFPP_INLINE void HclWriter::push_entries(Items items, CommentRef* closing) {
+TFPP_FLATTEN TFPP_INLINE void HclWriter::push_entries(Items items, CommentRef* closing) {
   AssumedBlocks assumed(hcl_.block());
   while (!items.empty()) {
     ItemRef item = items.front();
@@ -151,7 +151,7 @@ TFPP_INLINE bool HclWriter::are_separated(const Entry& a, const Entry& b) noexce
   return !is_comment_on(a.item, Attachment::block) || !is_comment_on(b.item, Attachment::block);
 }
 
-[[gnu::noinline]] TFPP_INLINE void HclWriter::write_entry(Entry entry, std::size_t width) {
+TFPP_NOINLINE TFPP_INLINE void HclWriter::write_entry(Entry entry, std::size_t width) {
   for (const CommentRef comment : entry.items.before(entry.item).comments())
     hcl_.write_comment_above(comment);
   if (const CommentRef comment = entry.item.as_comment()) return hcl_.write_comment(comment);

@@ -52,7 +52,7 @@ TFPP_INLINE void JsonValueWriter::next(bool first) {
   out_.advance(out + line_);
 }
 
-[[gnu::noinline]] TFPP_INLINE void JsonValueWriter::write_key(NodeRef node, std::string_view name) {
+TFPP_NOINLINE TFPP_INLINE void JsonValueWriter::write_key(NodeRef node, std::string_view name) {
   if (plain().write_key(out_, node)) return;
   quote(name);
   out_.append(pretty_ ? ": " : ":");
@@ -62,8 +62,7 @@ TFPP_INLINE void JsonValueWriter::finish() {
   if (pretty_) out_.append('\n');
 }
 
-[[gnu::noinline]] TFPP_INLINE void JsonValueWriter::write_argument(ArgumentRef argument,
-                                                                   bool first) {
+TFPP_NOINLINE TFPP_INLINE void JsonValueWriter::write_argument(ArgumentRef argument, bool first) {
   next(first);
   argument_ = argument.name();
   write_key(argument, argument_);
@@ -144,7 +143,7 @@ TFPP_INLINE void JsonValueWriter::quote(std::string_view text) {
   out_.append('"');
 }
 
-[[gnu::noinline]] TFPP_INLINE void JsonValueWriter::append_escaped(std::string_view text) {
+TFPP_NOINLINE TFPP_INLINE void JsonValueWriter::append_escaped(std::string_view text) {
   while (!text.empty()) {
     std::size_t length = text.size() < chunk_size ? text.size() : chunk_size;
     // Do not split a code point.

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/exchange.hpp>
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/impl/base/prefetch.hpp>
 #include <tfpp/impl/document/model/comment_lines.hpp>
 #include <tfpp/impl/document/write/block_check.hpp>
 #include <tfpp/impl/document/write/json_writer.hpp>
@@ -160,7 +160,7 @@ TFPP_INLINE void JsonWriter::write_body(Items items) {
     write_any_body(items);
 }
 
-[[gnu::noinline]] TFPP_INLINE void JsonWriter::write_any_body(Items items) {
+TFPP_NOINLINE TFPP_INLINE void JsonWriter::write_any_body(Items items) {
   const Comments outer = exchange_value(comments_, {nullptr, items, false});
   json_.open('{');
   bool first = true;

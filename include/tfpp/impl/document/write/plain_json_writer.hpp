@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
-#include <tfpp/impl/base/prefetch.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 
@@ -122,8 +122,8 @@ class PlainJsonWriter {
     return close(out, '}', first == end, line);
   }
 
-  [[gnu::noinline]] char* put_value(char* out, const char* value, TextForm form,
-                                    std::size_t line) const noexcept {
+  TFPP_NOINLINE char* put_value(char* out, const char* value, TextForm form,
+                                std::size_t line) const noexcept {
     return put_next_value(out, value, form, line);
   }
 
@@ -143,8 +143,8 @@ class PlainJsonWriter {
     return {characters, std::size_t{node.size}};
   }
 
-  [[gnu::noinline]] char* put_other_item(char* out, const char* item, bool is_first,
-                                         std::size_t line) const noexcept {
+  TFPP_NOINLINE char* put_other_item(char* out, const char* item, bool is_first,
+                                     std::size_t line) const noexcept {
     const Node node = read_node(item);
     if (node.tag == Tag::argument) {
       if (!is_plain_key(node, text::json_escape)) return nullptr;
@@ -172,8 +172,8 @@ class PlainJsonWriter {
     return put_other(out, at, form);
   }
 
-  [[gnu::noinline]] char* put_list(char* out, const char* first, const char* end, TextForm form,
-                                   std::size_t line) const noexcept {
+  TFPP_NOINLINE char* put_list(char* out, const char* first, const char* end, TextForm form,
+                               std::size_t line) const noexcept {
     const std::size_t inner = line + indent_;
     if (inner > longest_line) return nullptr;
     *out++ = '[';
@@ -184,8 +184,8 @@ class PlainJsonWriter {
     return close(out, ']', first == end, line);
   }
 
-  [[gnu::noinline]] char* put_object(char* out, const char* first, const char* end, TextForm form,
-                                     std::size_t line) const noexcept {
+  TFPP_NOINLINE char* put_object(char* out, const char* first, const char* end, TextForm form,
+                                 std::size_t line) const noexcept {
     const std::size_t inner = line + indent_;
     if (inner > longest_line) return nullptr;
     *out++ = '{';
@@ -215,7 +215,7 @@ class PlainJsonWriter {
   }
 
   /// Writes a value that is not a list, an object or a bool.
-  [[gnu::noinline]] static char* put_other(char* out, const char* value, TextForm form) noexcept {
+  TFPP_NOINLINE static char* put_other(char* out, const char* value, TextForm form) noexcept {
     const Node node = read_node(value);
     if (node.tag == Tag::expression) {
       if (form == TextForm::literal || form == TextForm::undecided) return nullptr;
@@ -233,8 +233,8 @@ class PlainJsonWriter {
 
   /// @param wraps Whether to enclose the text in `${ }`.
   /// @param doubles_markers Whether `${` becomes `$${` and `%{` becomes `%%{`.
-  [[gnu::noinline]] static char* put_escaped(char* out, const char* value, bool wraps,
-                                             bool doubles_markers) noexcept {
+  TFPP_NOINLINE static char* put_escaped(char* out, const char* value, bool wraps,
+                                         bool doubles_markers) noexcept {
     constexpr std::size_t step = text::scan_padding;
     const std::string_view text = text_of(value);
     if (doubles_markers && text.starts_with(text::byte_order_mark)) return nullptr;
@@ -252,7 +252,7 @@ class PlainJsonWriter {
       const std::size_t size = text.size() - begin < step ? text.size() - begin : step;
       for (unsigned found = text::find_special(text.data() + begin, size); found != 0;
            found &= found - 1) {
-        const std::size_t at = begin + static_cast<unsigned>(__builtin_ctz(found));
+        const std::size_t at = begin + static_cast<unsigned>(TFPP_LOWEST_BIT(found));
         if (at < done) continue;  // This byte belongs to the previous code point.
         copy_up_to(at);
         // A quote or a brace itself is copied with the text that follows it.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/document.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 
 #include <string_view>
 
@@ -12,18 +13,17 @@ namespace detail {
 /// Starts the suffix that `Scope::inner` and `Scope::outer` give a name until the scope adds it.
 inline constexpr std::string_view scope_mark = "__tfpp_scope_";
 /// Whether any name has been marked. Other programs do not pay for the search. Access is atomic.
-inline constinit bool has_scope_marks = false;
+TFPP_VISIBLE inline constinit bool has_scope_marks = false;
 
 /// Keeps marked names out of files.
 inline void check_unmarked(BlockRef block) {
-  if (!__atomic_load_n(&has_scope_marks, __ATOMIC_RELAXED) || !block.may_hold_text(scope_mark))
-    return;
+  if (!TFPP_ATOMIC_LOAD(has_scope_marks) || !block.may_hold_text(scope_mark)) return;
   fail({describe_with_place(block),
         " uses the result of Scope::inner or Scope::outer, but was not added to that scope; add it "
         "there, or use Scope::resolve"});
 }
 inline void check_unmarked(const Document& document) {
-  if (!__atomic_load_n(&has_scope_marks, __ATOMIC_RELAXED)) return;
+  if (!TFPP_ATOMIC_LOAD(has_scope_marks)) return;
   for (const BlockTree::Entry& entry : document.tree().entries())
     check_unmarked(block_of(document, entry));
   for (const ItemRef item : document.header().items())

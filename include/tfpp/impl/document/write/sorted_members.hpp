@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/document/tape/cursor.hpp>
 
@@ -10,7 +11,7 @@ namespace detail {
 
 /// Returns the members of an object in the order of `Order::sorted`: by the text of their keys,
 /// with a string before an expression of the same text.
-[[gnu::noinline]] inline PlainArray<MemberRef> sorted_members(ValueRef object) {
+TFPP_NOINLINE inline PlainArray<MemberRef> sorted_members(ValueRef object) {
   PlainArray<MemberRef> members;
   for (const MemberRef member : object.members()) members.push_back(member);
   sort(members, [](MemberRef a, MemberRef b) {

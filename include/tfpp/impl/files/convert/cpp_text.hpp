@@ -44,7 +44,7 @@ inline std::string separated(const Pieces& pieces, std::string_view separator) {
 /// Returns a list in brackets. A long last item continues the first line, as a lambda would.
 inline std::string bracketed(std::string_view open, const Pieces& items, std::string_view close) {
   std::string flat = joined({open, separated(items, ", "), close});
-  const std::size_t first_line = std::min(flat.find('\n'), flat.size());
+  const std::size_t first_line = (std::min)(flat.find('\n'), flat.size());
   const bool is_call = close != "}";
   const bool hangs =
       items.empty() || (is_call && first_line >= flat.size() - close.size() - items.back().size() &&
@@ -86,7 +86,7 @@ inline std::string literal(std::string_view text) {
     return raw_literal(text);
   Pieces lines;
   do {
-    const std::string_view line = text.substr(0, std::min(text.find('\n'), text.size()) + 1);
+    const std::string_view line = text.substr(0, (std::min)(text.find('\n'), text.size()) + 1);
     // Compilers warn about the bidirectional controls, which start with this byte.
     lines.push_back(
         string_literal(line, /*keeps_unicode=*/line.find('\xE2') == std::string_view::npos));

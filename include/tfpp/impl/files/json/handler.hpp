@@ -99,7 +99,7 @@ class JsonHandler {
 
   /// Stores a part, with which the string reaches `size` bytes. This drops any earlier string, so
   /// strings in one part never touch the buffer.
-  [[gnu::noinline]] bool keep(string_view part, std::size_t size) {
+  TFPP_NOINLINE bool keep(string_view part, std::size_t size) {
     if (size == part.size()) parts_.clear();
     parts_.append(part.data(), part.size());
     return true;

@@ -26,7 +26,7 @@ inline NumberError check_json_number(std::string_view word) noexcept {
   const bool negative = digits.front() == '-';
   if (negative || digits.front() == '+') digits.remove_prefix(1);
   std::uint64_t exponent = 0;
-  constexpr std::uint64_t limit = std::numeric_limits<std::int64_t>::max();
+  constexpr std::uint64_t limit = (std::numeric_limits<std::int64_t>::max)();
   for (const char c : digits) {
     const auto digit = static_cast<std::uint64_t>(c - '0');
     if (exponent > (limit - digit) / 10) return NumberError::exponent;
@@ -52,8 +52,8 @@ inline NumberError check_json_number(std::string_view word) noexcept {
   bits += static_cast<double>(std::bit_width(static_cast<std::uint64_t>(leading)));
   const double shift = scale + (negative ? -1.0 : 1.0) * static_cast<double>(exponent);
   const double power = bits + shift;
-  const bool fits = power >= std::numeric_limits<std::int32_t>::min() &&
-                    power <= std::numeric_limits<std::int32_t>::max();
+  const bool fits = power >= (std::numeric_limits<std::int32_t>::min)() &&
+                    power <= (std::numeric_limits<std::int32_t>::max)();
   return fits ? NumberError::none : NumberError::exponent;
 }
 

@@ -31,7 +31,7 @@ inline std::size_t blank_comments_and_trailing_commas(std::string& json) {
     if (is_block || c == '#' || text.substr(at, 2) == "//") {
       const std::size_t end = is_block ? text.find("*/", at + 2) : text.find_first_of("\r\n", at);
       if (is_block && end == none) return at;
-      const std::size_t last = is_block ? end + 1 : std::min(end, text.size()) - 1;
+      const std::size_t last = is_block ? end + 1 : (std::min)(end, text.size()) - 1;
       for (std::size_t i = at; i <= last; ++i) json[i] = text[i] == '\n' ? '\n' : ' ';
       at = last;
       continue;

@@ -21,7 +21,7 @@ class SavedOutput {
     const std::size_t first = text_.find_first_not_of(blank);
     is_empty_ = first == std::string_view::npos;
     if (is_empty_ || text_[first] == '{') return;
-    const std::size_t line = std::min(text_.find("\n{", first), text_.find("\r{", first));
+    const std::size_t line = (std::min)(text_.find("\n{", first), text_.find("\r{", first));
     has_object_ = line != std::string_view::npos;
     if (has_object_) start_ = line + 1;
   }

@@ -345,7 +345,7 @@ class JsonScanner {
 };
 
 TFPP_INLINE JsonScan scan_json(std::string_view text, JsonRoot root) {
-  if (text.size() > std::numeric_limits<std::uint32_t>::max()) {
+  if (text.size() > (std::numeric_limits<std::uint32_t>::max)()) {
     const Finding too_long(rules::json_syntax, "Text too long",
                            "Files of 4 GiB or more are not supported; split the file.");
     return {.problems = {JsonProblem{too_long}}};

@@ -30,7 +30,7 @@ TFPP_INLINE SourceText::SourceText(std::string name, std::string_view text, Synt
 }
 
 TFPP_INLINE SourcePosition SourceText::position(std::size_t offset) const {
-  offset = std::min(offset, text_.size());
+  offset = (std::min)(offset, text_.size());
   const auto after = std::upper_bound(
       marks_.begin(), marks_.end(), offset,
       [](std::size_t sought, const Cursor& mark) { return sought < mark.position.offset; });
@@ -41,7 +41,7 @@ TFPP_INLINE SourcePosition SourceText::position(std::size_t offset) const {
 }
 
 TFPP_INLINE SourceRange SourceText::range(std::size_t begin, std::size_t end) const {
-  return {name_, position(begin), position(std::max(begin, end))};
+  return {name_, position(begin), position((std::max)(begin, end))};
 }
 
 TFPP_INLINE std::string_view SourceText::line(std::size_t offset) const noexcept {
@@ -54,13 +54,13 @@ TFPP_INLINE std::string_view SourceText::line(std::size_t offset) const noexcept
 TFPP_INLINE void SourceText::locate(Diagnostic& diagnostic, std::size_t begin,
                                     std::size_t end) const {
   constexpr std::size_t near_bytes = 600;
-  begin = std::min(begin, text_.size());
+  begin = (std::min)(begin, text_.size());
   diagnostic.range = range(begin, end);
   const std::string_view whole = line(begin);
   const std::size_t line_start = line_begin(begin);
-  const std::size_t in_line = std::min(begin - line_start, whole.size());
+  const std::size_t in_line = (std::min)(begin - line_start, whole.size());
   std::size_t first = in_line > near_bytes ? in_line - near_bytes : 0;
-  std::size_t last = std::min(whole.size(), in_line + near_bytes);
+  std::size_t last = (std::min)(whole.size(), in_line + near_bytes);
   while (first > 0 && first < in_line && is_continuation_byte(whole[first])) ++first;
   while (last < whole.size() && last > in_line && is_continuation_byte(whole[last])) --last;
   diagnostic.snippet = whole.substr(first, last - first);
@@ -78,13 +78,13 @@ TFPP_INLINE void SourceText::advance(Cursor& cursor) const noexcept {
     return;
   }
   // A cluster of invalid UTF-8 can swallow a line break, which must still end the line.
-  const std::size_t bytes = std::min(text_.substr(at, step.bytes).find('\n'), step.bytes);
+  const std::size_t bytes = (std::min)(text_.substr(at, step.bytes).find('\n'), step.bytes);
   position.offset += bytes;
   position.column += step.columns;
 }
 
 TFPP_INLINE std::size_t SourceText::line_begin(std::size_t offset) const noexcept {
-  offset = std::min(offset, text_.size());
+  offset = (std::min)(offset, text_.size());
   return offset == 0 ? 0 : text_.rfind('\n', offset - 1) + 1;
 }
 

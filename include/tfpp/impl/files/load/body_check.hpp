@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/model/name_check.hpp>
 #include <tfpp/impl/document/model/placement.hpp>
 #include <tfpp/impl/files/load/reporter.hpp>
@@ -125,8 +126,8 @@ class BodyCheck {
                                                                 : state_.property().token;
   }
 
-  [[gnu::cold]] void report_combination(const Rule& rule, std::string_view first,
-                                        std::string_view second, TokenIndex token) const {
+  TFPP_COLD void report_combination(const Rule& rule, std::string_view first,
+                                    std::string_view second, TokenIndex token) const {
     reporter_.add({rule, joined({"Invalid combination of \"", first, "\" and \"", second, "\""}),
                    joined({"Use either \"", first, "\" or \"", second, "\" here, not both."})},
                   token);

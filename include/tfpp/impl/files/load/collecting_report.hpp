@@ -4,6 +4,7 @@
 #include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/grammar/type_keywords.hpp>
 #include <tfpp/grammar/version_text.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/model/name_check.hpp>
 #include <tfpp/impl/document/model/reading_check.hpp>
 #include <tfpp/impl/files/load/reporter.hpp>
@@ -58,7 +59,7 @@ class CollectingReport {
 
   // Errors that `ReadingCheck` found.
 
-  [[gnu::cold]] void mismatch(Reading expected, ValueRef value) {
+  TFPP_COLD void mismatch(Reading expected, ValueRef value) {
     const bool is_wildcard = property_.reading == Reading::all_or_relative_traversals &&
                              expected == Reading::traversal && word_in(value) == "*";
     if (is_wildcard) {

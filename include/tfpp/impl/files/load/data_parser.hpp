@@ -136,7 +136,7 @@ class DataParser {
     open_.pop();
     if (!open_.empty()) note_depth(depth);
   }
-  void note_depth(std::uint16_t depth) { open_.top().depth = std::max(open_.top().depth, depth); }
+  void note_depth(std::uint16_t depth) { open_.top().depth = (std::max)(open_.top().depth, depth); }
 
   void append_key(std::string_view name, std::size_t offset) {
     const std::size_t at = file_.tape().size();

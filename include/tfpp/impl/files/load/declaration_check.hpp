@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/model/declarations.hpp>
 #include <tfpp/impl/files/load/reporter.hpp>
 #include <tfpp/impl/files/load/state.hpp>
@@ -25,7 +26,7 @@ class DeclarationCheck {
   }
 
   /// Reports a conflict between the top-level block `body` and an earlier declaration.
-  [[gnu::cold]] void report(const Collision& collision, const OpenBody& body) {
+  TFPP_COLD void report(const Collision& collision, const OpenBody& body) {
     // In an override file, the last duplicate wins.
     if (state_.context().is_override) return;
     const BlockTree& tree = state_.document().tree();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/files/load/reporter.hpp>
 
 #include <string_view>
@@ -20,7 +21,7 @@ class ForeignDocument {
   }
 
   /// If the format is recognized, replaces the findings about its properties with a single one.
-  [[gnu::cold]] void report(LoadReporter& reporter) const {
+  TFPP_COLD void report(LoadReporter& reporter) const {
     const std::string_view format = description();
     if (format.empty()) return;
     std::erase_if(reporter.findings(), [](const LoadProblem& finding) {

@@ -96,7 +96,7 @@ class HclLoader {
       if (--skipped_ == 0) skip_to(end);
       return;
     }
-    append_comments_before(std::max(done_, end - 1), Attachment::none);
+    append_comments_before((std::max)(done_, end - 1), Attachment::none);
     skip_to(end);
     append_closing_comment();
     const OpenBlock open = open_.back();

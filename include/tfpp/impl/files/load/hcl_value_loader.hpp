@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/write/hcl_strings.hpp>
 #include <tfpp/impl/files/load/hcl_constants.hpp>
 #include <tfpp/impl/files/load/hcl_places.hpp>
@@ -129,7 +130,7 @@ class HclValueLoader {
     std::uint16_t depth = 0;
     for (const SyntaxNode element : tuple) {
       pass_element(element);
-      depth = std::max(depth, append(element, reading));
+      depth = (std::max)(depth, append(element, reading));
     }
     return close_compound(at, tuple, depth);
   }
@@ -141,7 +142,7 @@ class HclValueLoader {
       const SyntaxNode key = *child;
       pass_element(key);
       append(key, reading, /*is_key=*/true);
-      depth = std::max(depth, append(*++child, member_reading(reading, key.text())));
+      depth = (std::max)(depth, append(*++child, member_reading(reading, key.text())));
     }
     return close_compound(at, object, depth);
   }
@@ -212,7 +213,7 @@ class HclValueLoader {
 
   /// Computes an expression at a position that takes literals. Returns false if it must stay an
   /// expression.
-  [[gnu::noinline]] bool append_constant(const SyntaxNode& node, Reading reading, bool is_key) {
+  TFPP_NOINLINE bool append_constant(const SyntaxNode& node, Reading reading, bool is_key) {
     const TextSpan span = argument_->extent(node).inner;
     // A key is converted to a string, and a heredoc ends only with its line.
     const std::string_view start = is_key ? "\" ${~" : "";
@@ -270,7 +271,7 @@ class HclValueLoader {
   }
 
   /// Reports the quotes of Terraform 0.11, and returns whether Terraform looks inside them.
-  [[gnu::cold]] bool unquote(Reading reading, TextSpan span) {
+  TFPP_COLD bool unquote(Reading reading, TextSpan span) {
     if (reading == Reading::type_expression) {
       const std::string_view modern = modern_type(span.in(text_));
       const bool is_known = modern != span.in(text_);

@@ -214,7 +214,7 @@ class JsonLoader {
   }
 
   /// Opens a bracket that does not belong to a value.
-  [[gnu::noinline]] void open(bool is_object) {
+  TFPP_NOINLINE void open(bool is_object) {
     if (brackets_.empty()) return open_file(is_object);
     switch (top().kind) {
       case Kind::body:
@@ -279,7 +279,7 @@ class JsonLoader {
   }
 
   /// Stores a label for the blocks that follow.
-  [[gnu::noinline]] void start_label(std::string_view text) {
+  TFPP_NOINLINE void start_label(std::string_view text) {
     top().has_labels = true;
     blocks_.label(top().labels).assign(text, values_.strings().is_in_source(text), state_.token());
   }
@@ -350,12 +350,12 @@ class JsonLoader {
     if (values_.close()) properties_.finish();
   }
 
-  [[gnu::cold]] void report_root() {
+  TFPP_COLD void report_root() {
     reporter_.add(
         {rules::root_not_object, "A configuration must be a JSON object, or an array of objects."},
         state_.token());
   }
-  [[gnu::cold]] void report_type(std::string_view detail) {
+  TFPP_COLD void report_type(std::string_view detail) {
     reporter_.add({rules::wrong_json_type, std::string(detail)}, state_.token());
   }
 

@@ -117,7 +117,7 @@ class JsonValueLoader {
     SeenNames names{};
   };
 
-  [[gnu::noinline]] void append_other_text(std::string_view text, LoadedForm form) {
+  TFPP_NOINLINE void append_other_text(std::string_view text, LoadedForm form) {
     if (!strings_.append(text, form)) [[unlikely]]
       report_template();
   }
@@ -135,7 +135,7 @@ class JsonValueLoader {
   /// Appends a key, and reports it if it is not a valid template. If its value is an object or
   /// array, the key may be the label of a provider's block, and `open` withdraws the
   /// findings.
-  [[gnu::noinline]] void append_other_key(std::string_view name, const OpenValue& object) {
+  TFPP_NOINLINE void append_other_key(std::string_view name, const OpenValue& object) {
     if (strings_.append(name, object.form)) return;
     if (object.may_be_blocks) {
       invalid_key_ = state_.token();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/files/load/body_check.hpp>
 #include <tfpp/impl/files/load/collecting_report.hpp>
 #include <tfpp/impl/files/load/foreign_document.hpp>
@@ -99,7 +100,7 @@ class PropertyLoader {
   [[nodiscard]] std::string_view unknown_type() const noexcept { return unknown_type_; }
 
  private:
-  [[gnu::noinline]] void start_other_property(std::string_view name, std::uint32_t hash) {
+  TFPP_NOINLINE void start_other_property(std::string_view name, std::uint32_t hash) {
     OpenProperty& property = state_.property();
     const grammar::BlockType& row = *state_.bodies().top().row;
     if (reporter_.is_muted() && state_.bodies().size() == 1) reporter_.set_muted(false);
@@ -136,7 +137,7 @@ class PropertyLoader {
       BodyCheck(state_, reporter_).check_argument_name(name);
   }
 
-  [[gnu::noinline]] void finish_other_property() {
+  TFPP_NOINLINE void finish_other_property() {
     OpenProperty& property = state_.property();
     if (std::exchange(property.type, PropertyType::none) == PropertyType::comment)
       return finish_comment();
@@ -216,7 +217,7 @@ class PropertyLoader {
     }
   }
 
-  [[gnu::noinline]] void check_reading() {
+  TFPP_NOINLINE void check_reading() {
     OpenProperty& property = state_.property();
     if (property.form == LoadedForm::raw) return;
     const std::optional<grammar::Target>& target = state_.context().target;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/grammar/version_text.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/files/load/lazy_parts.hpp>
 #include <tfpp/impl/files/load/problem.hpp>
 #include <tfpp/impl/files/load/state.hpp>
@@ -32,7 +33,7 @@ class LoadReporter {
   void set_muted(bool muted) noexcept { is_muted_ = muted; }
 
   /// Records a finding in the current block. The result is valid until the next call.
-  [[gnu::cold]] LoadProblem& add(Finding finding, TokenIndex token) {
+  TFPP_COLD LoadProblem& add(Finding finding, TokenIndex token) {
     LoadProblem located{std::move(finding), token};
     if (is_muted_ || findings_.size() > max_load_problems)
       return dropped_.emplace(std::move(located));
@@ -44,20 +45,20 @@ class LoadReporter {
   }
 
   /// Like the overload above, for a range of a text in native syntax.
-  [[gnu::cold]] void add(Finding finding, TextSpan span) {
+  TFPP_COLD void add(Finding finding, TextSpan span) {
     LoadProblem& problem = add(std::move(finding), static_cast<TokenIndex>(span.begin));
     problem.begin = 0;
     problem.size = span.end - span.begin;
   }
 
   /// Withdraws all but the first `count` findings.
-  [[gnu::cold]] void truncate(std::size_t count) noexcept {
+  TFPP_COLD void truncate(std::size_t count) noexcept {
     while (findings_.size() > count) findings_.pop_back();
   }
 
   /// Reports an error in the native syntax inside the string at `token`.
-  [[gnu::cold]] LoadProblem& syntax_error(const Rule& rule, const SyntaxProblem& problem,
-                                          TokenIndex token) {
+  TFPP_COLD LoadProblem& syntax_error(const Rule& rule, const SyntaxProblem& problem,
+                                      TokenIndex token) {
     LoadProblem& finding = add({rule, problem.summary,
                                 state_.context().syntax == Syntax::native
                                     ? sentence(problem.detail)
@@ -69,8 +70,8 @@ class LoadReporter {
   }
 
   /// @param item whether native syntax spells it as an argument or as a block; null for JSON
-  [[gnu::cold]] void unknown_property(const grammar::BlockType& row, std::string_view name,
-                                      TokenIndex token, Tag item = Tag::null) {
+  TFPP_COLD void unknown_property(const grammar::BlockType& row, std::string_view name,
+                                  TokenIndex token, Tag item = Tag::null) {
     const std::string_view nearby = grammar::nearest_name(row, name);
     std::string detail = grammar::is_reserved(row, name)
                              ? joined({"Terraform does not allow \"", name, "\" here."})
@@ -87,8 +88,7 @@ class LoadReporter {
         token);
   }
 
-  [[gnu::cold]] void missing_label(const grammar::BlockType& row, std::size_t label,
-                                   TokenIndex token) {
+  TFPP_COLD void missing_label(const grammar::BlockType& row, std::size_t label, TokenIndex token) {
     add({rules::missing_label,
          joined({"Expected at least one property whose name is the ", state_.block_type(row),
                  " block's ", row.labels[label].name, "."})},
@@ -96,7 +96,7 @@ class LoadReporter {
   }
 
   /// Reports a scalar under a name that is reserved for blocks.
-  [[gnu::cold]] void reserved_scalar(TokenIndex token) {
+  TFPP_COLD void reserved_scalar(TokenIndex token) {
     add({rules::reserved_name, rules::wrong_json_type.summary,
          "The name is reserved for blocks. Expected an object, or an array of objects."},
         token);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/files/load/reporter.hpp>
 #include <tfpp/impl/files/load/state.hpp>
 
@@ -18,7 +19,7 @@ class ReservedBlockCheck {
       : state_(state), reporter_(reporter) {}
 
   /// Checks the current property, whose value is complete.
-  [[gnu::cold]] void run() const {
+  TFPP_COLD void run() const {
     const grammar::BlockType& row = *state_.bodies().top().row;
     const OpenProperty& property = state_.property();
     const std::string_view name = state_.property_name();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
+
 #include <cstddef>
 #include <vector>
 
@@ -32,7 +34,7 @@ class ReusedStack {
   }
 
  private:
-  [[gnu::noinline]] void grow() {
+  TFPP_NOINLINE void grow() {
     elements_.emplace_back();
     ++constructed_;
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/document/tape/offset_index.hpp>
 #include <tfpp/impl/document/tape/piece_encoder.hpp>
@@ -78,8 +79,8 @@ class SeenNames {
     return name_at(tape, a) == name_at(tape, b);
   }
 
-  [[gnu::noinline]] const Seen* find_among_few(const Tape& tape, std::size_t at,
-                                               std::uint32_t mark) const noexcept {
+  TFPP_NOINLINE const Seen* find_among_few(const Tape& tape, std::size_t at,
+                                           std::uint32_t mark) const noexcept {
     for (const Seen& seen : names_) {
       if (seen.mark == mark && is_same_name(tape, seen.at, at)) return &seen;
     }
@@ -87,7 +88,7 @@ class SeenNames {
   }
 
   /// Finds the name in the index or inserts it. Builds the index on first use.
-  [[gnu::noinline]] const Seen* add_to_many(const Tape& tape, std::size_t at) {
+  TFPP_NOINLINE const Seen* add_to_many(const Tape& tape, std::size_t at) {
     if (index_.empty()) {
       for (std::uint32_t id = 0; id < names_.size(); ++id)
         index_.insert(text::hash(name_at(tape, names_[id].at)), id);

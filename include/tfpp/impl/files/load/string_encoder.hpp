@@ -3,6 +3,7 @@
 
 #include <tfpp/expr/native.hpp>
 #include <tfpp/grammar/types.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
 #include <tfpp/impl/files/load/loaded_form.hpp>
 #include <tfpp/impl/files/load/template_scan.hpp>
@@ -114,7 +115,7 @@ class StringEncoder {
   }
 
   /// Appends a template whose markers are all escaped as plain text, so `$${` becomes `${`.
-  [[gnu::noinline]] void append_unescaped(std::string_view text) {
+  TFPP_NOINLINE void append_unescaped(std::string_view text) {
     char* const begin = tape_.reserve(sizeof(Node) + text.size()) + sizeof(Node);
     char* out = begin;
     std::size_t done = 0;
@@ -162,7 +163,7 @@ class StringEncoder {
     return append_parsed_template(text);
   }
 
-  [[gnu::noinline]] bool append_parsed_template(std::string_view text) {
+  TFPP_NOINLINE bool append_parsed_template(std::string_view text) {
     const ParsedSyntax parsed = parse_template(text);
     if (parsed.ok()) {
       append_expression(text, ExpressionFlag::is_template);

@@ -22,7 +22,7 @@ TFPP_INLINE TextSpan HclItems::within(ValueRef node, TextSpan part) const {
   if (spelling.copy) return {*spelling.copy + part.begin, *spelling.copy + part.end};
   const auto start = std::ranges::lower_bound(spelling.starts, part.begin, {}, &Start::stored);
   if (start == spelling.starts.end()) return own.whole;
-  return {start->source, std::min(own.core.end, start->source + part.end - part.begin)};
+  return {start->source, (std::min)(own.core.end, start->source + part.end - part.begin)};
 }
 
 TFPP_INLINE std::vector<ItemRef> HclItems::path_to(BlockRef block, std::size_t offset) const {

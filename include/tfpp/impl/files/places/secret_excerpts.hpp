@@ -39,7 +39,7 @@ inline Diagnostics without_secret_excerpts(const Diagnostics& diagnostics,
                                    : std::string();
     const SecretDefaults secrets(source, file_syntax(file) == Syntax::native);
     for (Diagnostic* each : in_file) {
-      const std::size_t begin = std::min(each->snippet_offset, source.size());
+      const std::size_t begin = (std::min)(each->snippet_offset, source.size());
       const bool is_current = std::string_view(source).substr(begin).starts_with(each->snippet);
       // A file for -var-file may have any name.
       const bool is_unsure = FileName(file).suffixes == nullptr ||

@@ -52,7 +52,7 @@ class HclEditor {
   /// Returns the offset of the next token on the line, or of the line's end. Skips block comments.
   [[nodiscard]] std::size_t next_on_line(std::size_t at) const noexcept {
     while (true) {
-      at = std::min(text_.find_first_not_of(" \t\r", at), text_.size());
+      at = (std::min)(text_.find_first_not_of(" \t\r", at), text_.size());
       if (text_.substr(at, 2) != "/*") return at;
       at = find_comment(text_, {at, text_.size()}).end;
     }
@@ -64,7 +64,7 @@ class HclEditor {
   }
   /// Returns the start of the next line. `ends_line(at)` must be true.
   [[nodiscard]] std::size_t next_line(std::size_t at) const noexcept {
-    return std::min(text_.find('\n', next_on_line(at)), text_.size() - 1) + 1;
+    return (std::min)(text_.find('\n', next_on_line(at)), text_.size() - 1) + 1;
   }
 
   /// Replaces part of a line with formatted text.
@@ -87,7 +87,7 @@ class HclEditor {
 
   /// Removes a span, and its lines if nothing else is on them.
   void remove(TextSpan span) {
-    const std::size_t next = std::min(text_.find_first_not_of(" \t\r", span.end), text_.size());
+    const std::size_t next = (std::min)(text_.find_first_not_of(" \t\r", span.end), text_.size());
     if (!starts_line(span.begin))
       return changes_.replace(text_.find_last_not_of(" \t", span.begin - 1) + 1, span.end, {});
     if (next != text_.size() && text_[next] != '\n') return changes_.replace(span.begin, next, {});
@@ -147,11 +147,11 @@ class HclEditor {
       TextSpan run = removed_[i];
       for (; i < removed_.size() && removed_[i].begin <= text_.find_first_not_of(space, run.end);
            ++i)
-        run.end = std::max(run.end, removed_[i].end);
+        run.end = (std::max)(run.end, removed_[i].end);
       const std::size_t before = text_.substr(0, run.begin).find_last_not_of(space);
       const std::size_t after = text_.find_first_not_of(space, run.end);
       const std::size_t first =
-          before == npos ? 0 : std::min(run.begin - 1, text_.find('\n', before)) + 1;
+          before == npos ? 0 : (std::min)(run.begin - 1, text_.find('\n', before)) + 1;
       const std::size_t last = after == npos ? text_.size() : line_begin(after);
       if (before == npos || text_[before] == '{') {
         run.end = last;

@@ -132,7 +132,7 @@ class HclRewriter {
       const std::string_view sequence = sequence_of(body, body.after[j]);
       if (sequence.empty() || matches[j] == unmatched) continue;
       std::uint32_t& latest = last[sequence];
-      latest = std::max(latest, matches[j]);
+      latest = (std::max)(latest, matches[j]);
       if (latest != matches[j]) matches[j] = unmatched;
     }
     if (body.before.size() == body.after.size()) match_renamed_arguments(body, matches);
@@ -241,7 +241,7 @@ class HclRewriter {
     const std::size_t begin = place(item).whole.begin;
     const BlockRef block = item.as_block();
     if (!block || block.items().empty()) return begin;
-    return std::min(begin, place(block.items().front()).whole.begin);
+    return (std::min)(begin, place(block.items().front()).whole.begin);
   }
 
   void rewrite_block(BlockRef parent, BlockRef before, BlockRef after) {
@@ -254,7 +254,7 @@ class HclRewriter {
       // A block on one line has no room for more.
       const std::size_t end = body.before.empty() ? 0 : place(body.before.back()).whole.end;
       blocks_.write_block(after);
-      return editor_.replace({begin_of(before), std::max(end, own.whole.end)}, writer_.take());
+      return editor_.replace({begin_of(before), (std::max)(end, own.whole.end)}, writer_.take());
     }
     if (!same_labels(before, after)) {
       writer_.write_type_and_labels(after);

@@ -285,7 +285,7 @@ class HclValueRewriter {
       if (!added.empty())
         editor_.replace({kept.begin, kept.begin}, std::exchange(added, {}) + ", ", true);
       rewrite_element(edit, j, /*may_precede_comma=*/true);
-      end = std::max(end, kept.end);
+      end = (std::max)(end, kept.end);
     }
     if (added.empty()) return;
     if (end != 0 && editor_.text()[end - 1] != ',') editor_.insert_comma(end);

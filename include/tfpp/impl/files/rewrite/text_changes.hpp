@@ -53,10 +53,10 @@ class TextChanges {
     std::size_t written = 0;
     for (const std::uint32_t i : order) {
       const Change& change = changes_[i];
-      const std::string_view kept = text.substr(done, std::max(done, change.begin) - done);
+      const std::string_view kept = text.substr(done, (std::max)(done, change.begin) - done);
       append(out, kept);
       append(out, change.text);
-      done = std::max(done, change.end);
+      done = (std::max)(done, change.end);
       written += kept.size() + change.text.size();
       if (touched == nullptr || change.rank == Rank::in_place) continue;
       touched->push_back(written - change.text.size());

@@ -107,7 +107,7 @@ class ImageCheck {
     for (std::size_t i = 0, count = record.children(); i != count; ++i) {
       const SchemaWord child = record.word(i);
       if (!is_record(child, sort_of_child(record, i))) return false;
-      depth = std::max(depth, depths_[child]);
+      depth = (std::max)(depth, depths_[child]);
       weight += weights_[child];
     }
     depths_[record.at] = static_cast<std::uint16_t>(depth + 1);

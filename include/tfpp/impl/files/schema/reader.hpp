@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/files/schema/image_builder.hpp>
 #include <tfpp/impl/files/schema/properties.hpp>
 #include <tfpp/impl/files/schema/provider_source.hpp>
@@ -374,7 +375,7 @@ class SchemaReader {
     }
   }
 
-  [[gnu::cold]] void reject() {
+  TFPP_COLD void reject() {
     std::string path;
     for (const Draft& item : drafts_)
       path.append(path.empty() ? " in " : ".").append(image_.record(item.name).text());

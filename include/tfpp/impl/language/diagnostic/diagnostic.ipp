@@ -117,7 +117,7 @@ inline void append_snippet(std::string& out, const Diagnostic& diagnostic, bool 
   line = line.substr(0, line.find('\n'));
   if (line.ends_with('\r')) line.remove_suffix(1);
   const auto in_line = [&](const SourcePosition& position) {
-    return position.offset - std::min(position.offset, diagnostic.snippet_offset);
+    return position.offset - (std::min)(position.offset, diagnostic.snippet_offset);
   };
   const ShownLine shown(line, in_line(diagnostic.range.start), in_line(diagnostic.range.end));
   const std::string number = is_numbered ? std::to_string(diagnostic.range.start.line) + ' ' : "";
@@ -151,7 +151,7 @@ inline void append_json_range(JsonReport& report, const Diagnostic& diagnostic) 
 
 inline void append_json_snippet(JsonReport& report, const Diagnostic& diagnostic) {
   const auto in_code = [&](std::size_t offset) {
-    return utf8_size(diagnostic.snippet, offset - std::min(offset, diagnostic.snippet_offset));
+    return utf8_size(diagnostic.snippet, offset - (std::min)(offset, diagnostic.snippet_offset));
   };
   report.key("snippet");
   report.begin_object();
@@ -163,8 +163,8 @@ inline void append_json_snippet(JsonReport& report, const Diagnostic& diagnostic
   report.member("code", diagnostic.snippet);
   report.member("start_line", diagnostic.range.start.line);
   report.member("highlight_start_offset", in_code(diagnostic.range.start.offset));
-  report.member("highlight_end_offset",
-                in_code(std::max(diagnostic.range.end.offset, diagnostic.range.start.offset + 1)));
+  report.member("highlight_end_offset", in_code((std::max)(diagnostic.range.end.offset,
+                                                           diagnostic.range.start.offset + 1)));
   report.key("values");
   report.begin_array();
   report.end_array();

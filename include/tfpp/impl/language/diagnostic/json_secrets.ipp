@@ -41,7 +41,7 @@ TFPP_INLINE void SecretCollector::end_block() {
 TFPP_INLINE PlainArray<SecretSpan> SecretCollector::spans() && {
   sort(spans_, [](const SecretSpan& a, const SecretSpan& b) { return a.begin < b.begin; });
   for (std::size_t i = 1; i < spans_.size(); ++i)
-    spans_[i].end = std::max(spans_[i].end, spans_[i - 1].end);
+    spans_[i].end = (std::max)(spans_[i].end, spans_[i - 1].end);
   return std::move(spans_);
 }
 
@@ -51,7 +51,7 @@ TFPP_INLINE bool JsonSecrets::find(std::string_view source, SecretCollector& fou
 }
 
 TFPP_INLINE char JsonSecrets::peek() noexcept {
-  at_ = std::min(text_.find_first_not_of(" \t\r\n", at_), text_.size());
+  at_ = (std::min)(text_.find_first_not_of(" \t\r\n", at_), text_.size());
   return at_ == text_.size() ? '\0' : text_[at_];
 }
 
@@ -75,7 +75,7 @@ TFPP_INLINE bool JsonSecrets::value(std::size_t level, std::string_view block, s
   const bool is_object = take('{');
   if (!is_object && !take('[')) {
     const std::size_t begin = at_;
-    at_ = std::min(text_.find_first_of(" \t\r\n,:{}[]\"", at_), text_.size());
+    at_ = (std::min)(text_.find_first_of(" \t\r\n,:{}[]\"", at_), text_.size());
     return at_ != begin;
   }
   if (depth == deepest) return false;

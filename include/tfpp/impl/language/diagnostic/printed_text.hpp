@@ -20,12 +20,12 @@ namespace detail {
 inline std::string printable_lines(std::string_view lines, std::string_view indentation = {}) {
   std::string out;
   while (!lines.empty()) {
-    const std::size_t end = std::min(lines.find('\n'), lines.size());
-    const std::size_t start = std::min(lines.find_first_not_of(" \t"), end);
+    const std::size_t end = (std::min)(lines.find('\n'), lines.size());
+    const std::size_t start = (std::min)(lines.find_first_not_of(" \t"), end);
     out += indentation;
     for (const char space : lines.substr(0, start)) out += space == '\t' ? "  " : " ";
     (out += printable_line(lines.substr(start, end - start))) += '\n';
-    lines.remove_prefix(std::min(end + 1, lines.size()));
+    lines.remove_prefix((std::min)(end + 1, lines.size()));
   }
   return out;
 }

@@ -66,14 +66,14 @@ class ShownLine {
  public:
   /// @param begin,end the byte range to highlight, which is clamped to the line
   ShownLine(std::string_view line, std::size_t begin, std::size_t end) {
-    begin = std::min(begin, line.size());
+    begin = (std::min)(begin, line.size());
     end = std::clamp(end, begin, line.size());
     // Skip text that is too far away to be shown.
     constexpr std::size_t near_bytes = 1024;
     const std::size_t first = begin > near_bytes ? begin - near_bytes : 0;
-    const std::size_t last = std::min(line.size(), begin + near_bytes);
+    const std::size_t last = (std::min)(line.size(), begin + near_bytes);
     for (std::size_t at = first; at < last;) {
-      const std::size_t size = std::min(text::cluster_size(line, at), last - at);
+      const std::size_t size = (std::min)(text::cluster_size(line, at), last - at);
       if (at + size <= begin) ++start_;
       if (at < end) ++stop_;
       cells_.push_back(cell(line.substr(at, size)));

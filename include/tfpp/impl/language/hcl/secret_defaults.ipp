@@ -28,12 +28,12 @@ TFPP_INLINE SecretDefaults::SecretDefaults(std::string_view source, bool is_nati
 TFPP_INLINE void SecretDefaults::find_inputs(std::string_view source, bool is_native) {
   bool is_inside = false;
   for (std::size_t at = 0, end = 0; at < source.size(); at = end + 1) {
-    end = std::min(source.find(is_native ? '\n' : '"', at), source.size());
-    const std::size_t first = std::min(source.find_first_not_of(" \t", at), end);
+    end = (std::min)(source.find(is_native ? '\n' : '"', at), source.size());
+    const std::size_t first = (std::min)(source.find_first_not_of(" \t", at), end);
     const std::string_view word =
         source.substr(first, (is_native ? text::identifier_end(source, first) : end) - first);
     if (grammar::has_word("module run variables", word)) {
-      inputs_.push_back({std::min(source.substr(0, end).find('=', at), end), end});
+      inputs_.push_back({(std::min)(source.substr(0, end).find('=', at), end), end});
       is_inside = true;
     } else if (first == at && grammar::find_block(grammar::module_file, word) != nullptr) {
       is_inside = false;
@@ -45,13 +45,13 @@ TFPP_INLINE void SecretDefaults::find_inputs(std::string_view source, bool is_na
 TFPP_INLINE void SecretDefaults::add_guesses(std::string_view source, SecretCollector& found) {
   if (may_set(source, "sensitive") || may_set(source, "ephemeral")) {
     const std::size_t first =
-        std::min({source.find("default", source.find("variable")), source.find("optional("),
-                  source.find("value", source.find("output"))});
+        (std::min)({source.find("default", source.find("variable")), source.find("optional("),
+                    source.find("value", source.find("output"))});
     if (first != none) found.add({first, source.size()});
   }
   const std::size_t provider = source.find("provider");
   for (std::size_t at = 0, end = 0; at < source.size(); at = end + 1) {
-    end = std::min(source.find('\n', at), source.size());
+    end = (std::min)(source.find('\n', at), source.size());
     const std::string_view line = source.substr(at, end - at);
     if (marks_literal(line) || has_password_in_url(line) ||
         end_of_name(line, names_credential, /*is_assigned=*/false) != 0 ||
@@ -90,7 +90,7 @@ TFPP_INLINE void screen_excerpt(Diagnostic& diagnostic, const KnownSecrets& know
   const bool is_malformed_input =
       diagnostic.violates(rules::native_syntax, rules::json_syntax, rules::expression_syntax,
                           rules::duplicate_argument, rules::duplicate_attribute,
-                          rules::redefined_argument) &&
+                          rules::redefined_argument, rules::reference_in_test_variables) &&
       known.in_file != nullptr && known.in_file->may_be_input(diagnostic.range.start.offset);
   // Another file says whether the variable is secret.
   const bool is_new_default = FileName(diagnostic.range.file).stem.ends_with("override") &&

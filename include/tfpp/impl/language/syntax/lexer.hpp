@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 
@@ -111,7 +112,7 @@ class Lexer {
   /// If the current token opens a string that needs no decoding, skips to its closing quote and
   /// returns true. This is a fast path, so false is inconclusive.
   constexpr bool skip_plain_string() noexcept {
-#ifdef __SSE2__
+#ifdef TFPP_HAS_VECTORS
     using namespace text;
     for (std::size_t at = at_; !std::is_constant_evaluated() && at + 16 <= text_.size(); at += 16) {
       const Bytes16 bytes = load16(text_.data() + at);
@@ -328,7 +329,7 @@ class Lexer {
 
   constexpr void skip_blanks() noexcept {
     std::size_t at = at_;
-#ifdef __SSE2__
+#ifdef TFPP_HAS_VECTORS
     if (!std::is_constant_evaluated() && at + 16 <= text_.size() && text_[at] == ' ')
       at += static_cast<std::size_t>(
           std::countr_one(text::mask16(text::equal16(text::load16(text_.data() + at), ' '))));

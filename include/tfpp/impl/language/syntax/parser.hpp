@@ -11,6 +11,7 @@
 //
 // See https://github.com/hashicorp/hcl/blob/main/hclsyntax/spec.md
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/language/syntax/expression_parser.hpp>
 
 #include <string_view>
@@ -38,7 +39,7 @@ class Parser final : public ExpressionReader {
   // The entry points are noinline: inlining the whole parser into its caller slows it by a third.
 
   /// Reads an expression.
-  [[gnu::noinline]] constexpr void read_expression(std::string_view text) {
+  TFPP_NOINLINE constexpr void read_expression(std::string_view text) {
     TokenStream& tokens = start(text, Lexer::Start::expression);
     expressions_.builder().set_root(expressions_.read());
     if (!tokens.is_recovering() && tokens.type() != TokenType::end) {
@@ -50,7 +51,7 @@ class Parser final : public ExpressionReader {
   }
 
   /// Reads an unquoted template.
-  [[gnu::noinline]] constexpr void read_template(std::string_view text) {
+  TFPP_NOINLINE constexpr void read_template(std::string_view text) {
     TokenStream& tokens = start(text, Lexer::Start::template_text);
     expressions_.builder().set_root(
         expressions_.templates().template_until(TokenType::end, tokens.token(), false));

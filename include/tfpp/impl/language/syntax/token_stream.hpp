@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/language/syntax/lexer.hpp>
 #include <tfpp/syntax/tree.hpp>
 
@@ -116,8 +117,7 @@ class TokenStream {
 
   /// Reports an error and suppresses further errors until `recover` finds a closing bracket.
   /// Returns `range`.
-  [[gnu::cold]] constexpr Token fail(Token range, std::string_view summary,
-                                     std::string_view detail) {
+  TFPP_COLD constexpr Token fail(Token range, std::string_view summary, std::string_view detail) {
     // Invalid tokens were already reported when they were fetched.
     if (range.type <= TokenType::line_comment) note(range, summary, detail);
     if (!recovering_) last_failure_ = range.begin;
@@ -137,8 +137,8 @@ class TokenStream {
     return false;
   }
 
-  [[gnu::cold]] constexpr void add_problem(Token range, std::string_view summary,
-                                           std::string_view detail) {
+  TFPP_COLD constexpr void add_problem(Token range, std::string_view summary,
+                                       std::string_view detail) {
     if (problems_.size() == max_problems) return;
     problems_.push_back({range.begin, 1, 1, range.end - range.begin, summary, detail});
   }
@@ -184,7 +184,7 @@ class TokenStream {
   }
 
   /// The slow path of `fetch`: skips line breaks and reports invalid tokens.
-  [[gnu::noinline]] constexpr void fetch_further() {
+  TFPP_NOINLINE constexpr void fetch_further() {
     do {
       if (lexer_.token().type > TokenType::line_comment) return report_stray_token();
       if (!has_line_break_) {

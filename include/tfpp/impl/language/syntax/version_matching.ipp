@@ -100,10 +100,10 @@ class ReleaseSet {
   }
 
  private:
-  static constexpr std::uint64_t unlimited = std::numeric_limits<std::uint64_t>::max();
+  static constexpr std::uint64_t unlimited = (std::numeric_limits<std::uint64_t>::max)();
 
-  void least(std::uint64_t patch) { first_ = std::max(first_, patch); }
-  void most(std::uint64_t patch) { last_ = std::min(last_, patch); }
+  void least(std::uint64_t patch) { first_ = (std::max)(first_, patch); }
+  void most(std::uint64_t patch) { last_ = (std::min)(last_, patch); }
   void take_none() {
     first_ = 1;
     last_ = 0;

@@ -38,8 +38,9 @@ class SecretNames {
     for (const BlockView& call : document.blocks(grammar::module_block.name)) add_call(call);
     for (const BlockView& provider : document.blocks(grammar::provider_block.name))
       add_credentials(provider);
-    reads_secret_file_ = reads_secret_file_ || DocumentAccess::source(document).text.find(
-                                                   "sensitive(file") != std::string::npos;
+    const std::string& source = DocumentAccess::source(document).text;
+    add_marked(source);
+    reads_secret_file_ = reads_secret_file_ || source.find("sensitive(file") != std::string::npos;
     return *this;
   }
 
@@ -74,9 +75,9 @@ class SecretNames {
       return has_variable(name) || names_credential(name);
     };
     for (std::size_t end = 0; (end = end_of_name(source, is_secret, /*is_assigned=*/true)) != 0;) {
-      source.remove_prefix(std::min(source.find_first_not_of("\" \t", end) + 1, source.size()));
+      source.remove_prefix((std::min)(source.find_first_not_of("\" \t", end) + 1, source.size()));
       const std::string_view value = source.substr(0, source.find('\n'));
-      if (has_literal(value.substr(std::min(value.find_first_not_of(' '), value.size()))))
+      if (has_literal(value.substr((std::min)(value.find_first_not_of(' '), value.size()))))
         return true;
     }
     return false;
@@ -170,15 +171,24 @@ class SecretNames {
     sources_[receiver].push_back(std::move(source));
   }
 
+  /// Adds what follows a call of `sensitive` on its line.
+  void add_marked(std::string_view source) {
+    for (std::size_t at = 0; (at = source.find("sensitive(", at)) != std::string_view::npos; ++at) {
+      if (at != 0 && text::may_start_identifier(source[at - 1])) continue;
+      const std::string_view line = source.substr(at, source.find('\n', at) - at);
+      add_sources({}, line);
+      at += line.size() - 1;
+    }
+  }
+
   /// Adds the variables and local values that `value` refers to.
   void add_sources(const std::string& receiver, std::string_view value) {
+    if (!receiver.empty()) add_marked(value);
     for (const std::string_view root : {"var.", "local."}) {
       for (std::size_t at = 0; (at = value.find(root, at)) != std::string_view::npos;) {
         const std::size_t end = text::identifier_end(value, at + root.size());
-        std::string source(value.substr(at, end - at));
-        const std::string_view before = value.substr(0, std::exchange(at, end));
-        const bool is_marked = before.ends_with("sensitive(") && !before.ends_with("nonsensitive(");
-        add_source(is_marked ? std::string() : receiver, std::move(source));
+        add_source(receiver, std::string(value.substr(at, end - at)));
+        at = end;
       }
     }
   }

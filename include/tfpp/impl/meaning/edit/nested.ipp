@@ -73,7 +73,7 @@ class BodyReplacer {
     BodyObject body;
     bool in_list;
     friend void emit_value(ValueSink& sink, const BodyValue& value) {
-      value.body.emit(sink, {}, value.in_list);
+      value.body.send(sink, {}, value.in_list);
     }
   };
 
@@ -137,6 +137,7 @@ inline void edit_copies(BodyStore& block, const std::string& type, BodyEdit edit
   for (std::size_t i = 0; i < after.size(); ++i) {
     const OpenIterator open(iterators[i]);
     edit(after[i]);
+    open.check_added(before[i].items(), after[i].items());
     if (!is_same(before[i], after[i])) ++pending;
   }
   if (pending == 0) return;

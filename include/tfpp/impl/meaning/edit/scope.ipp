@@ -339,7 +339,7 @@ TFPP_INLINE std::string Scope::mark(bool is_inner) const {
 }
 
 TFPP_INLINE Expr Scope::marked(const ValueView& value, bool is_inner) const {
-  __atomic_store_n(&detail::has_scope_marks, true, __ATOMIC_RELAXED);
+  TFPP_ATOMIC_STORE(detail::has_scope_marks, true);
   std::string text;
   return detail::replace_references(to_expr(value), [&](const Reference& used) {
     text = used.address.text() + mark(is_inner);

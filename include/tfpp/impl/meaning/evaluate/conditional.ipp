@@ -36,7 +36,7 @@ inline EvaluatedValue either(const EvaluatedValue& yes, const EvaluatedValue& no
     if (type.is(EvaluatedKind::number) && equal(yes, no) == true) return yes;
     const std::optional<EvaluatedValue::Bounds> a = yes.bounds();
     const std::optional<EvaluatedValue::Bounds> b = no.bounds();
-    if (a && b) out = out.within({std::min(a->low, b->low), std::max(a->high, b->high)});
+    if (a && b) out = out.within({(std::min)(a->low, b->low), (std::max)(a->high, b->high)});
   }
   return yes.is_never_null() && no.is_never_null() ? out.never_null() : out;
 }

@@ -23,12 +23,11 @@ namespace tfpp {
 inline namespace v1 {
 
 TFPP_INLINE void EvaluatedNumber::retain() const noexcept {
-  __atomic_add_fetch(&state_.payload.wide->owners, 1, __ATOMIC_RELAXED);
+  TFPP_ATOMIC_ADD(state_.payload.wide->owners, 1);
 }
 
 TFPP_INLINE void EvaluatedNumber::release() const noexcept {
-  if (__atomic_sub_fetch(&state_.payload.wide->owners, 1, __ATOMIC_ACQ_REL) == 0)
-    state_.payload.wide->destroy();
+  if (TFPP_ATOMIC_TAKE(state_.payload.wide->owners, 1) == 1) state_.payload.wide->destroy();
 }
 
 TFPP_INLINE std::optional<EvaluatedNumber> EvaluatedNumber::parse(std::string_view text) {
@@ -165,8 +164,8 @@ TFPP_INLINE Numbers::Result Numbers::from_digits(std::string_view digits, int ba
   std::int64_t value = 0;
   bool fits = true;
   for (const char digit : digits) {
-    fits = fits && !__builtin_mul_overflow(value, base, &value) &&
-           !__builtin_add_overflow(value, static_cast<unsigned char>(digit), &value);
+    fits = fits && !TFPP_MULTIPLY_OVERFLOWS(value, base, value) &&
+           !TFPP_ADD_OVERFLOWS(value, static_cast<unsigned char>(digit), value);
   }
   if (fits) {
     if (const auto compact =
@@ -187,7 +186,7 @@ TFPP_INLINE Numbers::Result Numbers::from_double(double value) {
   if (value == 0) return zero(has_minus, precision);
   int twos = 0;
   auto odd = static_cast<std::int64_t>(
-      __builtin_ldexp(__builtin_frexp(has_minus ? -value : value, &twos), precision));
+      TFPP_MATH(ldexp)(TFPP_MATH(frexp)(has_minus ? -value : value, &twos), precision));
   for (twos -= precision; odd % 2 == 0; odd /= 2) ++twos;
   // 1/2 is 5/10.
   const auto mantissa =

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/big_numbers.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/decimal_digits.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
@@ -28,7 +29,7 @@ struct WideNumber {
   mutable std::size_t owners = 1;
 
   /// Not inlined, so that g++ does not mistake a later copy's destructor for a use after free.
-  [[gnu::noinline]] void destroy() const noexcept { delete this; }
+  TFPP_NOINLINE void destroy() const noexcept { delete this; }
 };
 
 /// What the evaluator needs of numbers beyond the interface of `EvaluatedNumber`. A missing result

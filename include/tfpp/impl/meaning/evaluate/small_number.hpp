@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
+
 #include <compare>
 #include <cstdint>
 #include <numeric>
@@ -49,7 +51,7 @@ struct SmallNumber {
   static constexpr std::optional<std::int64_t> scaled(std::int64_t value, int count,
                                                       std::int64_t base = 10) noexcept {
     for (; count > 0 && value != 0; --count) {
-      if (__builtin_mul_overflow(value, base, &value)) return std::nullopt;
+      if (TFPP_MULTIPLY_OVERFLOWS(value, base, value)) return std::nullopt;
     }
     return value;
   }
@@ -109,13 +111,13 @@ struct SmallNumber {
     const auto left = scaled(a.mantissa, a.exponent - zeros);
     const auto right = scaled(b.mantissa, b.exponent - zeros);
     std::int64_t total = 0;
-    if (!left || !right || __builtin_add_overflow(*left, *right, &total)) return std::nullopt;
+    if (!left || !right || TFPP_ADD_OVERFLOWS(*left, *right, total)) return std::nullopt;
     return make(total, zeros, larger_precision(a, b));
   }
 
   static constexpr Result product(const SmallNumber& a, const SmallNumber& b) noexcept {
     std::int64_t total = 0;
-    if (!a.is_binary() || !b.is_binary() || __builtin_mul_overflow(a.mantissa, b.mantissa, &total))
+    if (!a.is_binary() || !b.is_binary() || TFPP_MULTIPLY_OVERFLOWS(a.mantissa, b.mantissa, total))
       return std::nullopt;
     // This is negative zero.
     if (total == 0 && (a.mantissa < 0 || b.mantissa < 0)) return std::nullopt;
@@ -132,7 +134,7 @@ struct SmallNumber {
     // 1/2 is 5/10, 1/5 is 2/10.
     for (const std::int64_t factor : {2, 5}) {
       for (; denominator % factor == 0; denominator /= factor, --zeros) {
-        if (__builtin_mul_overflow(numerator, 10 / factor, &numerator)) return std::nullopt;
+        if (TFPP_MULTIPLY_OVERFLOWS(numerator, 10 / factor, numerator)) return std::nullopt;
       }
     }
     if (denominator != 1) return std::nullopt;

@@ -20,7 +20,7 @@ TFPP_INLINE void EvaluatedType::Inner::count(const EvaluatedType& part) noexcept
   has_dynamic = has_dynamic || part.has_dynamic();
   has_optional = has_optional || (part.inner_ && part.inner_->has_optional);
   weight += part.weight();
-  depth = std::max(depth, part.depth() + 1);
+  depth = (std::max)(depth, part.depth() + 1);
 }
 
 TFPP_INLINE EvaluatedType::EvaluatedType(EvaluatedKind kind, Inner inner) : kind_(kind) {

@@ -17,7 +17,7 @@ namespace detail {
 
 TFPP_INLINE bool TypeRules::converts(const EvaluatedType& from, const EvaluatedType& to) const {
   using enum EvaluatedKind;
-  if (!budget_.spend(1 + std::min(from.weight(), to.weight()))) return guess();
+  if (!budget_.spend(1 + (std::min)(from.weight(), to.weight()))) return guess();
   if (to.is_dynamic() || from.is_dynamic() || from == to) return true;
   if (!grammar::kind_converts(from.kind(), to.kind())) return false;
   if (to.is_primitive()) return true;

@@ -68,7 +68,7 @@ TFPP_INLINE const EvaluatedValue::Items& EvaluatedValue::items() const noexcept 
 }
 
 TFPP_INLINE std::size_t EvaluatedValue::depth() const noexcept {
-  return std::max(type_.depth(), items().depth);
+  return (std::max)(type_.depth(), items().depth);
 }
 
 TFPP_INLINE std::size_t EvaluatedValue::own_weight() const noexcept {
@@ -92,10 +92,10 @@ TFPP_INLINE EvaluatedValue EvaluatedValue::with_items(EvaluatedType type, Items 
     items.is_wholly_known = items.is_wholly_known && value.is_wholly_known();
     items.marks = items.marks | value.deep_marks();
     items.weight += value.own_weight();
-    items.depth = std::max(items.depth, value.depth() + 1);
+    items.depth = (std::max)(items.depth, value.depth() + 1);
   }
   for (const std::string& key : items.keys) items.weight += 1 + key.size() / 16;
-  if (std::max(items.depth, type.depth()) > max_depth || items.weight > max_weight ||
+  if ((std::max)(items.depth, type.depth()) > max_depth || items.weight > max_weight ||
       type.weight() > max_weight)
     return {};
   return {std::move(type), State::known, std::make_shared<const Items>(std::move(items))};

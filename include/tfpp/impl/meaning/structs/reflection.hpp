@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
+
 // The structs layer: finds the members of plain structs and the names of enumerators.
 //
 // In: a C++ type. Out: its names and members, at compile time. Boost.Describe is used for a type
@@ -34,7 +36,7 @@ constexpr std::string_view without_underscore(std::string_view name) noexcept {
 
 template <auto Value>
 constexpr const char* signature() noexcept {
-  return __PRETTY_FUNCTION__;
+  return TFPP_SIGNATURE;
 }
 
 /// Returns the last name in a signature, or an empty string if it ends with a number.

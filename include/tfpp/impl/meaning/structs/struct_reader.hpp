@@ -95,12 +95,12 @@ class StructReader {
     require(ValueKind::number, value);
     if constexpr (std::floating_point<T>) {
       const std::optional<double> real = value.try_as<double>();
-      if (!real || *real > Limits::max() || *real < Limits::lowest() ||
+      if (!real || *real > (Limits::max)() || *real < Limits::lowest() ||
           (*real != 0 && static_cast<T>(*real) == 0))
         fail_at({"the number is out of range for its floating-point type"});
     } else if (!value.try_as<T>()) {
-      fail_at({"expected an integer from ", std::to_string(Limits::min()), " to ",
-               std::to_string(Limits::max())});
+      fail_at({"expected an integer from ", std::to_string((Limits::min)()), " to ",
+               std::to_string((Limits::max)())});
     }
   }
 

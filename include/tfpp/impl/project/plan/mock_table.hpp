@@ -338,7 +338,7 @@ class MockTable {
   static bool names_module_instances(Entry& entry, const InstanceAddress& address) {
     if (!entry.is_block()) return true;
     const std::vector<InstanceAddress::Step> steps = entry.pattern.certain_steps();
-    for (std::size_t i = 0; i + 1 < std::min(steps.size(), address.steps.size()); ++i)
+    for (std::size_t i = 0; i + 1 < (std::min)(steps.size(), address.steps.size()); ++i)
       if (steps[i].key.empty() && !address.steps[i].key.empty()) entry.lacks_key = true;
     return !entry.lacks_key;
   }

@@ -103,6 +103,10 @@ inline MockMisfit misfit(SchemaItem body, std::string_view name, const Evaluated
     return {joined({"The attribute ", name, " of ", body.name(),
                     " is not computed. Set it in the configuration instead."}),
             true};
+  if (!is_strict && item.is_block() && value.type().is_sequence())
+    return {
+        joined({"In a test file, the value of ", name, " must be one object for all its blocks."}),
+        true};
   for (const EvaluatedValue& one :
        value.type().is_sequence() ? value.elements() : std::vector{value}) {
     if (!one.has_content() || !grammar::has_keys(one.kind()))

@@ -60,7 +60,9 @@ class ObjectShape {
   [[nodiscard]] EvaluatedValue unset(SchemaItem item) const {
     const EvaluatedType& type = types_.exact(item.type());
     const bool is_block = item.is_block();
-    if (may_have_defaults_ || item.is_computed() || item.is_write_only() ||
+    // The plugin SDK itself adds this block, so no provider fills it in.
+    const bool is_timeouts = is_block && item.name() == "timeouts" && !type.is_collection();
+    if ((may_have_defaults_ && !is_timeouts) || item.is_computed() || item.is_write_only() ||
         (is_block &&
          (item.nesting() == NestingMode::group || (type.is_collection() && type.has_dynamic()))))
       return marked(EvaluatedValue::unknown(type), item);

@@ -50,7 +50,7 @@ class PlanConditions {
     std::vector<std::string> messages;
     for_each_block_in(owner, [&](const BlockView& nested) {
       if (nested.get("condition") && &nested.row() != &grammar::scoped_data_block)
-        worst = std::max(worst.value_or(Status::pass), check_one(scope, nested, messages));
+        worst = (std::max)(worst.value_or(Status::pass), check_one(scope, nested, messages));
     });
     if (!worst || !scope.spend(steps_per_result)) return;
     constexpr std::string_view words[] = {"pass", "unknown", "fail", "error"};

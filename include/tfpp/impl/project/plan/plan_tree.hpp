@@ -95,7 +95,7 @@ class PlanTree final : public PlanContext {
   bool admits(std::size_t count, const Site& site) override {
     // What an instance takes in memory and in the plan, apart from its attributes.
     constexpr std::size_t steps = 100;
-    return spend(std::min(count, PlanReport::most_steps / steps) * steps, site);
+    return spend((std::min)(count, PlanReport::most_steps / steps) * steps, site);
   }
 
   bool enters(BlockInstances& call, std::size_t index) override {

@@ -77,8 +77,8 @@ using InstanceCounts = std::map<std::string, std::size_t>;
 inline void add_constant_counts(std::map<std::string, InstanceCounts>& out,
                                 const std::string& address, const ValueReader& module) {
   for (const ValueReader resource : module["resources"]) {
-    const std::size_t count = std::max(count_in(resource["count_expression"], "constant_value"),
-                                       resource["for_each_expression"]["constant_value"].size());
+    const std::size_t count = (std::max)(count_in(resource["count_expression"], "constant_value"),
+                                         resource["for_each_expression"]["constant_value"].size());
     if (count != 0 && string_in(resource, "mode") == "managed")
       out[address][joined({string_in(resource, "type"), ".", string_in(resource, "name")})] = count;
   }

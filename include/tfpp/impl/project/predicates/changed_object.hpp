@@ -211,8 +211,9 @@ class PlanSecrets {
     for (const grammar::Reading reading :
          {grammar::Reading::literal_data, grammar::Reading::expression}) {
       const std::string json = ValueReader(value.node(), {{}, {}, reading}).json();
-      starts_.insert(
-          json.size() < short_size ? json : json.substr(1, std::min(json.size() - 2, start_size)));
+      starts_.insert(json.size() < short_size
+                         ? json
+                         : json.substr(1, (std::min)(json.size() - 2, start_size)));
     }
   }
 

@@ -190,7 +190,7 @@ class BlockContents : private RootFolders, protected InstanceTree {
         at = source.find_first_of("\"$%\\", at + 1);
         if (at == std::string::npos || source[at] != '"') return;
       }
-      const std::size_t end = std::min(source.find_first_not_of(" \t\r\n", at), source.size());
+      const std::size_t end = (std::min)(source.find_first_not_of(" \t\r\n", at), source.size());
       if (end == at) continue;
       const bool parts_words = at != 0 && is_word(at - 1) && is_word(end);
       source.replace(at, end - at, end - at, spacing_mark);
@@ -332,8 +332,8 @@ class BlockContents : private RootFolders, protected InstanceTree {
   }
 
   static Traced with_flags(const EvaluatedValue& value, const BlockView& block) {
-    return {value.with_marks(is_flag_set(block, "sensitive") ? EvaluatedMarks::sensitive
-                                                             : EvaluatedMarks::none)};
+    return {value.with_marks(is_secret_variable(block) ? EvaluatedMarks::sensitive
+                                                       : EvaluatedMarks::none)};
   }
 
   bool admits(std::size_t count, const Site& /*site*/) override { return count <= most_instances; }

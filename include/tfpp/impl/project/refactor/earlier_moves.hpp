@@ -99,7 +99,7 @@ class EarlierMoves {
     std::size_t breaks_left = 32;
     for (std::size_t i = earlier_.size(); i-- != 0;) {
       std::size_t group = first_open;
-      const auto follow = [&](std::size_t other) { group = std::max(group, other + 1); };
+      const auto follow = [&](std::size_t other) { group = (std::max)(group, other + 1); };
       for (const InstanceAddress* end : {&earlier_[i].from, &earlier_[i].to}) {
         newer.for_each_around(*end, follow);
         newer.for_each_within(*end, follow);

@@ -218,7 +218,8 @@ class MoveRouter {
     const std::vector<InstanceAddress> ends = existing_.origins_of(*target);
     std::vector<InstanceAddress> starts{task_.state[object]};
     if (current != starts[0]) starts.push_back(current);
-    for (std::size_t rest = std::max(starts[0].steps.size(), current.steps.size()); rest-- != 0;) {
+    for (std::size_t rest = (std::max)(starts[0].steps.size(), current.steps.size());
+         rest-- != 0;) {
       for (const bool is_whole : {true, false}) {
         for (const InstanceAddress& end : ends) {
           for (const InstanceAddress& start : starts) {
@@ -235,7 +236,7 @@ class MoveRouter {
   /// Returns the route that leaves the last `rest` steps as they are, or an empty one.
   [[nodiscard]] Route route_between(const InstanceAddress& start, const InstanceAddress& end,
                                     std::size_t rest, bool is_whole) const {
-    if (start == end || rest >= std::min(start.steps.size(), end.steps.size()) ||
+    if (start == end || rest >= (std::min)(start.steps.size(), end.steps.size()) ||
         !std::equal(start.steps.rbegin(), start.steps.rbegin() + static_cast<std::ptrdiff_t>(rest),
                     end.steps.rbegin()))
       return {};

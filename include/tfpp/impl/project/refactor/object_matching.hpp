@@ -61,7 +61,7 @@ class ObjectMatching {
       for (std::size_t begin = 0;
            (begin = content.find(ValueSymbol::object_begin)) != std::string_view::npos;) {
         const std::size_t end =
-            std::min(content.find(ValueSymbol::object_end, begin), content.size() - 1);
+            (std::min)(content.find(ValueSymbol::object_end, begin), content.size() - 1);
         const std::size_t item = find(content.substr(begin + 1, end - begin - 1));
         on_text(content.substr(0, item == none ? end + 1 : begin));
         if (item != none) on_item(item);

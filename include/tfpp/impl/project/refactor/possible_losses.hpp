@@ -257,7 +257,7 @@ class PossibleLosses {
       if (const auto heir = declared.find(places[i]); heir != declared.end())
         risk = risk_between(item, *heir->second);
       Entry& entry = entries_.try_emplace(item.address, Entry{item}).first->second;
-      entry.risk = std::max(entry.risk, risk);
+      entry.risk = (std::max)(entry.risk, risk);
     }
     return before.variables();
   }

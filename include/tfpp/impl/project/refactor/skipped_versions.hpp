@@ -26,9 +26,6 @@ inline void report_removed_moves(const Inventory& before, std::vector<MoveStatem
                                  const Inventory& after, std::vector<MoveStatement> added,
                                  MoveSuggestions& report) {
   const std::vector<MoveStatement>& own = after.declarations().moves;
-  const std::set<MoveStatement> kept(own.begin(), own.end());
-  if (std::ranges::all_of(written, [&](const MoveStatement& one) { return kept.contains(one); }))
-    return;
   added.insert(added.end(), own.begin(), own.end());
   const MoveGraph then(before.declarations(), std::move(written));
   const MoveGraph now(after.declarations(), std::move(added));
@@ -42,7 +39,7 @@ inline void report_removed_moves(const Inventory& before, std::vector<MoveStatem
   for (std::size_t i = 0; i < state.size(); ++i) {
     if (!before.items()[i].is_object() || !after.declarations().may_declare(targets[i])) continue;
     const std::vector<InstanceAddress> origins = then.origins_of(state[i]);
-    older.resize(std::max(older.size(), origins.size()));
+    older.resize((std::max)(older.size(), origins.size()));
     objects.resize(older.size());
     for (std::size_t age = 1; age < origins.size(); ++age) {
       older[age].push_back(origins[age]);
@@ -62,19 +59,27 @@ inline void report_removed_moves(const Inventory& before, std::vector<MoveStatem
   }
 }
 
-/// Warns about each `removed` block that kept an object from being destroyed, and no longer does.
+/// Warns where a `removed` block no longer keeps an object from being destroyed: because the block
+/// is gone, a new move takes the object away from it, or the move that led there is gone.
 inline void report_removed_forgets(const DeclaredAddresses& before, const DeclaredAddresses& after,
+                                   const std::vector<MoveStatement>& news,
+                                   const std::vector<MoveStatement>& dropped,
                                    MoveSuggestions& report) {
-  std::set<std::string> said;
+  std::set<std::string> addresses;
+  AddressTree moved;
+  for (const MoveStatement& move : news) moved.add(move.from);
   for (const InstanceAddress& pattern : before.forgets) {
-    const std::string address = pattern.without_keys().text();
-    if (after.forgotten.has_around(pattern) || after.instances.has_within(pattern) ||
-        !said.insert(address).second)
-      continue;
-    report.unknown.push_back({address,
-                              "its removed block no longer keeps it, so a state that still has it "
-                              "destroys it; apply the previous version to every state first"});
+    if (!after.forgotten.has_around(pattern) || moved.has_around(pattern))
+      addresses.insert(pattern.without_keys().text());
   }
+  for (const MoveStatement& move : dropped) {
+    if (after.forgotten.has_around(move.to) || after.forgotten.has_within(move.to))
+      addresses.insert(move.from.without_keys().text());
+  }
+  for (const std::string& address : addresses)
+    report.unknown.push_back({address,
+                              "a removed block no longer keeps it, so a state that still has it "
+                              "destroys it; apply the previous version to every state first"});
 }
 
 /// Warns about each new move to an address at which an older state still has a deleted object.
@@ -88,10 +93,10 @@ inline void report_reused_addresses(const std::map<std::string, unsigned>& delet
       taken.add(*parsed);
   for (const MoveStatement& move : news) {
     if (!taken.has_around(move.to) && !taken.has_within(move.to)) continue;
-    report.unknown.push_back(
-        {move.from.text(), joined({"it moves to ", move.to.text(),
-                                   ", where a state that skips versions still has a deleted "
-                                   "object; apply the previous version to every state first"})});
+    report.unknown.push_back({move.from.without_keys().text(),
+                              joined({"it moves to ", MoveStatement::text_of_end(move.to),
+                                      ", where a state that skips versions still has a deleted "
+                                      "object; apply the previous version to every state first"})});
   }
 }
 

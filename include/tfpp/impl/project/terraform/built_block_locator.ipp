@@ -50,8 +50,8 @@ class BuiltBlockLocator {
     const std::string_view text = places_.source().text();
     std::size_t at = 0;
     for (std::size_t line = 1; line < position.line && at < text.size(); ++line)
-      at = std::min(text.find('\n', at), text.size() - 1) + 1;
-    return std::min(text.find_first_not_of(" \t", at), text.size());
+      at = (std::min)(text.find('\n', at), text.size() - 1) + 1;
+    return (std::min)(text.find_first_not_of(" \t", at), text.size());
   }
 
   Loaded loaded_;

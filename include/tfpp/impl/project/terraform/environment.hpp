@@ -106,7 +106,7 @@ inline std::optional<std::string> first_effective_flag(std::string_view words) {
   bool is_value = false;
   while (!words.empty()) {
     std::string_view word = words.substr(0, words.find_first_of(" \t\r\n"));
-    words.remove_prefix(std::min(word.size() + 1, words.size()));
+    words.remove_prefix((std::min)(word.size() + 1, words.size()));
     if (word.empty() || std::exchange(is_value, false)) continue;
     if (word.starts_with("--")) word.remove_prefix(1);
     const std::string_view name = word.substr(0, word.find('='));

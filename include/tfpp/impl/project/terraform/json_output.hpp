@@ -103,7 +103,7 @@ inline Diagnostic diagnostic_from(const ValueReader& json) {
   if (snippet.is_object() && range.is_object()) {
     out.snippet = string_in(snippet, "code");
     const std::size_t start = out.range.start.offset;
-    out.snippet_offset = start - std::min(start, count_in(snippet, "highlight_start_offset"));
+    out.snippet_offset = start - (std::min)(start, count_in(snippet, "highlight_start_offset"));
   }
   return out;
 }

@@ -37,10 +37,10 @@ TFPP_INLINE std::filesystem::path find_on_path(std::string_view name) {
   const char* variable = std::getenv("PATH");  // NOLINT(concurrency-mt-unsafe)
   std::string_view directories = variable == nullptr ? "" : variable;
   while (!directories.empty()) {
-    const std::size_t end = std::min(directories.find(':'), directories.size());
+    const std::size_t end = (std::min)(directories.find(':'), directories.size());
     const std::filesystem::path file = std::filesystem::path(directories.substr(0, end)) / name;
     if (is_executable(file)) return std::filesystem::absolute(file);
-    directories.remove_prefix(std::min(end + 1, directories.size()));
+    directories.remove_prefix((std::min)(end + 1, directories.size()));
   }
   return {};
 }

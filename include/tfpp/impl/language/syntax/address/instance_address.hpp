@@ -89,7 +89,14 @@ struct InstanceAddress {
     return out;
   }
 
-  friend auto operator<=>(const InstanceAddress&, const InstanceAddress&) = default;
+  friend bool operator==(const InstanceAddress&, const InstanceAddress&) = default;
+  // The vectors of libc++ 16 have no `<=>`.
+  friend std::strong_ordering operator<=>(const InstanceAddress& a, const InstanceAddress& b) {
+    for (std::size_t i = 0; i < a.steps.size() && i < b.steps.size(); ++i)
+      if (const std::strong_ordering order = a.steps[i] <=> b.steps[i]; std::is_neq(order))
+        return order;
+    return a.steps.size() <=> b.steps.size();
+  }
 
  private:
   static std::string name_of(const ObjectSteps& object, const AddressRoot* root) {
@@ -111,7 +118,7 @@ struct InstanceAddress {
     const std::size_t point = digits.find('.');
     if (point != std::string_view::npos && digits.find_last_not_of('0') == point)
       digits = digits.substr(0, point);
-    digits.remove_prefix(std::min(digits.find_first_not_of('0'), digits.size() - 1));
+    digits.remove_prefix((std::min)(digits.find_first_not_of('0'), digits.size() - 1));
     return (std::string("[") += digits) += ']';
   }
 };

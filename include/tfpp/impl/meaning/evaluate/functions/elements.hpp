@@ -49,7 +49,7 @@ inline CallResult length(const FunctionCall& call) {
 /// Compares two values. The answer is unknown once the budget is exhausted.
 inline std::optional<bool> is_same(const FunctionCall& call, const EvaluatedValue& a,
                                    const EvaluatedValue& b) {
-  if (!call.budget().spend(std::min(a.weight(), b.weight()))) return std::nullopt;
+  if (!call.budget().spend((std::min)(a.weight(), b.weight()))) return std::nullopt;
   return equal(a, b);
 }
 

@@ -198,7 +198,7 @@ inline std::vector<std::string> without_braces(const std::string& pattern,
     while (begin != 0 && all[begin - 1] == '\\') begin = all.rfind('{', begin - 1);
     for (std::size_t at = begin + 1; at <= end;) {
       if (!budget.spend(1 + all.size() / 16)) return done;
-      const std::string_view option = all.substr(at, std::min(all.find(',', at), end) - at);
+      const std::string_view option = all.substr(at, (std::min)(all.find(',', at), end) - at);
       open.push_back(joined({all.substr(0, begin), option, all.substr(end + 1)}));
       at += option.size() + 1;
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
+
 #include <cstdint>
 #include <initializer_list>
 #include <limits>
@@ -30,11 +32,11 @@ inline double polynomial(double x, std::initializer_list<double> coefficients) {
 
 /// Returns the natural logarithm by the method and coefficients of fdlibm.
 inline double logarithm(double x) {
-  if (x <= 0 || x == endless) return __builtin_log(x);
+  if (x <= 0 || x == endless) return TFPP_MATH(log)(x);
   // Go reads a subnormal number as if it had a leading 1.
-  constexpr double least_normal = std::numeric_limits<double>::min();
+  constexpr double least_normal = (std::numeric_limits<double>::min)();
   int twos = 0;
-  double scaled = __builtin_frexp(x < least_normal ? x + least_normal : x, &twos);
+  double scaled = TFPP_MATH(frexp)(x < least_normal ? x + least_normal : x, &twos);
   if (x < least_normal) --twos;
   if (scaled <= 0x1.6a09e667f3bcdp-1) {  // the square root of 1/2
     scaled *= 2;
@@ -58,17 +60,17 @@ inline double logarithm(double x) {
 /// Returns `e^x` by the method of Naoki Shibata, with fused multiply-add.
 /// @pre The result is far from the limits of a double.
 inline double exponential(double x) {
-  const double twos = __builtin_nearbyint(times(x, 0x1.71547652b82fep0));
+  const double twos = TFPP_MATH(nearbyint)(times(x, 0x1.71547652b82fep0));
   // The two constants add up to the logarithm of 2.
-  const double reduced = __builtin_fma(-twos, 0x1.62e42fefa3p-1, x);
-  const double sixteenth = __builtin_fma(-twos, 0.28235290563031577122588e-12, reduced) / 16;
+  const double reduced = TFPP_MATH(fma)(-twos, 0x1.62e42fefa3p-1, x);
+  const double sixteenth = TFPP_MATH(fma)(-twos, 0.28235290563031577122588e-12, reduced) / 16;
   double series = 0;
   for (const double factorial : {40320.0, 5040.0, 720.0, 120.0, 24.0, 6.0, 2.0, 1.0})
-    series = __builtin_fma(series, sixteenth, 1 / factorial);
+    series = TFPP_MATH(fma)(series, sixteenth, 1 / factorial);
   // Square four times, while keeping the leading 1 apart.
   double excess = times(series, sixteenth);
   for (int i = 0; i < 3; ++i) excess = times(excess, excess + 2);
-  return __builtin_ldexp(__builtin_fma(excess, excess + 2, 1), static_cast<int>(twos));
+  return TFPP_MATH(ldexp)(TFPP_MATH(fma)(excess, excess + 2, 1), static_cast<int>(twos));
 }
 
 /// Returns `(factor * x^count)`, or its reciprocal. Powers of two are kept apart, so that only the
@@ -76,29 +78,29 @@ inline double exponential(double x) {
 inline double repeated_product(double factor, double x, std::uint64_t count, bool is_reciprocal) {
   int twos = 0;
   int square_twos = 0;
-  double square = __builtin_frexp(x, &square_twos);
+  double square = TFPP_MATH(frexp)(x, &square_twos);
   for (; count != 0; count /= 2) {
     const bool is_out_of_range = square_twos < -4096 || square_twos > 4096;
     if (is_out_of_range || count % 2 != 0) twos += square_twos;
     if (is_out_of_range) break;
     if (count % 2 != 0) factor = times(factor, square);
     int carried = 0;
-    square = __builtin_frexp(times(square, square), &carried);
+    square = TFPP_MATH(frexp)(times(square, square), &carried);
     square_twos = 2 * square_twos + carried;
   }
-  return is_reciprocal ? __builtin_ldexp(1 / factor, -twos) : __builtin_ldexp(factor, twos);
+  return is_reciprocal ? TFPP_MATH(ldexp)(1 / factor, -twos) : TFPP_MATH(ldexp)(factor, twos);
 }
 
 inline double power(double x, double y) {
   if (y == 1) return x;
-  const double size = __builtin_fabs(y);
-  double count = __builtin_floor(size);
+  const double size = TFPP_MATH(fabs)(y);
+  double count = TFPP_MATH(floor)(size);
   double fraction = size - count;
   // These give 0, 1, an infinity or NaN, on which Go and C agree.
-  if (x == 0 || x == 1 || __builtin_fabs(x) == endless || size >= 0x1p63 ||
+  if (x == 0 || x == 1 || TFPP_MATH(fabs)(x) == endless || size >= 0x1p63 ||
       (x < 0 && fraction != 0))
-    return __builtin_pow(x, y);
-  if (size == 0.5) return y > 0 ? __builtin_sqrt(x) : 1 / __builtin_sqrt(x);
+    return TFPP_MATH(pow)(x, y);
+  if (size == 0.5) return y > 0 ? TFPP_MATH(sqrt)(x) : 1 / TFPP_MATH(sqrt)(x);
   if (fraction > 0.5) {
     fraction -= 1;
     count += 1;

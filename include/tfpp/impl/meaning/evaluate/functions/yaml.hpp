@@ -201,7 +201,7 @@ inline CallResult yamlencode(const FunctionCall& call) {
   std::vector<YamlEvent> events;
   append_yaml_events(events, call[0]);
   const std::size_t limit = coding::byte_limit(call);
-  const std::optional<std::string> yaml = linked<YamlLibrary>->emit(events, limit);
+  const std::optional<std::string> yaml = linked<YamlLibrary>->send(events, limit);
   if (!yaml || !coding::pay_for(call, *yaml) || yaml->size() > limit) return {};
   return known_string(*yaml);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/decimal_digits.hpp>
 
 #include <compare>
@@ -25,7 +26,8 @@ struct BigNumber {
 
   /// Returns the number of bits in `words`.
   [[nodiscard]] int width() const noexcept {
-    return words.empty() ? 0 : 64 * static_cast<int>(words.size()) - __builtin_clzll(words.back());
+    return words.empty() ? 0
+                         : 64 * static_cast<int>(words.size() - 1) + TFPP_BIT_WIDTH(words.back());
   }
   /// Returns the bit of `words * 2^twos` that counts `2^place`.
   [[nodiscard]] bool bit(int place) const noexcept {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
+
 /// The connection to the optional target `tfpp::functions`.
 ///
 /// Each header of this folder declares what the evaluator needs from one outside library, as an
@@ -13,11 +15,8 @@ namespace detail {
 /// The implementation of `Library`, or null if the program does not link it. A function marked
 /// `TFPP_AT_START` sets it.
 template <class Library>
-inline const Library* linked = nullptr;
+TFPP_VISIBLE inline const Library* linked = nullptr;
 
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp
-
-/// Runs a function before the constructors of the program's global variables.
-#define TFPP_AT_START [[gnu::constructor(101)]]

@@ -64,7 +64,7 @@ class PatternTranslator {
   }
   /// Returns the offset after a run of `characters`.
   [[nodiscard]] std::size_t after(std::string_view characters, std::size_t from) const {
-    return std::min(rest_.find_first_not_of(characters, from), rest_.size());
+    return (std::min)(rest_.find_first_not_of(characters, from), rest_.size());
   }
   [[nodiscard]] bool is_escape_of(std::string_view letters) const {
     return rest_.size() > 1 && rest_[0] == '\\' && letters.find(rest_[1]) != npos;
@@ -123,7 +123,7 @@ class PatternTranslator {
   }
 
   void read_quotation() {
-    const std::size_t end = std::min(rest_.find("\\E", 2), rest_.size());
+    const std::size_t end = (std::min)(rest_.find("\\E", 2), rest_.size());
     copy(2);
     for (const std::size_t left = rest_.size() + 2 - end; rest_.size() > left;) {
       loops_.add_character();
@@ -202,7 +202,7 @@ class PatternTranslator {
         rest_.substr(end).starts_with('}') && !low.empty() && !is_padded(low) && !is_padded(high);
     if (!is_repetition) return read_atom();
     // RE2 reads a repetition as plain text if its count overflows.
-    if (std::max(low.size(), high.size()) > 4)
+    if ((std::max)(low.size(), high.size()) > 4)
       return fail("a repetition count above 1000", end + 1);
     read_operator(end + 1, low == "0", has_comma && high.empty());
   }

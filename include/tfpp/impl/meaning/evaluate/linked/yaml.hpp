@@ -49,7 +49,7 @@ class YamlLibrary {
 
   /// Writes one node that has no tags or anchors. Returns nothing if the text might differ from
   /// Terraform's. A result longer than `max_size` may be incomplete.
-  [[nodiscard]] virtual std::optional<std::string> emit(const std::vector<YamlEvent>& events,
+  [[nodiscard]] virtual std::optional<std::string> send(const std::vector<YamlEvent>& events,
                                                         std::size_t max_size) const = 0;
 
  protected:

@@ -3,7 +3,7 @@
 """Builds the documentation site with MkDocs and Doxygen. Fails if a link is broken, if a page names
 code that does not exist or is missing from the README's table, or if the reference is incomplete.
 
-Usage: tools/build_site.py OUTPUT
+Usage: tools/site/build_site.py OUTPUT
 
 The pages also link to source files and directories, which a code host can show but MkDocs cannot.
 This script copies the pages and adds one for each such target.
@@ -17,9 +17,10 @@ import sys
 from pathlib import Path
 
 sys.dont_write_bytecode = True  # keeps __pycache__ out of the source tree
-from check_layers import reachable, read_includes, without_definitions
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "checks"))
+from check_layers import reachable, read_includes, without_definitions  # noqa: E402
 
-ROOT = Path(__file__).resolve().parents[1]
+ROOT = Path(__file__).resolve().parents[2]
 # Code comes first, so that brackets in it are not taken for links.
 CODE_OR_LINK = re.compile(r"^```.*?^```|^ {4}[^\n]*|`[^`\n]*`|\]\((?!\w+:)([^)#\s]*)(#[^)\s]*)?\)", re.M | re.S)
 
@@ -132,9 +133,9 @@ def main():
     settings.write_text(json.dumps({"INHERIT": str(ROOT / "docs/mkdocs.yml"), "nav": navigation()}), encoding="utf-8")
     shutil.copy(ROOT / "docs/site.css", pages.folder)
     environment = {**os.environ, "TFPP_PAGES": str(pages.folder)}
-    for command in (["tools/check_names.py"],
+    for command in (["tools/checks/check_names.py"],
                     ["doxygen", "docs/Doxyfile"],
-                    ["tools/check_reference.py", output / "xml"],
+                    ["tools/checks/check_reference.py", output / "xml"],
                     ["mkdocs", "build", "--strict", "--config-file", settings, "--site-dir", output / "site"]):
         if subprocess.run(command, cwd=ROOT, env=environment, check=False).returncode != 0:
             sys.exit(f"{command[0]} failed")

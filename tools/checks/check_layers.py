@@ -2,17 +2,19 @@
 # SPDX-License-Identifier: BSL-1.0
 """Checks every #include in include/tfpp against the order of the layers.
 
-Usage: tools/check_layers.py [ROOT]
+Usage: tools/checks/check_layers.py [ROOT]
 
-- tools/layers.txt lists the parts and their layers, lowest first. The layer L of the part P is the
+- tools/checks/layers.txt lists the parts and their layers, lowest first. The layer L of the part P is the
   folders tfpp/L and tfpp/impl/P/L, or tfpp/impl/P if L is named like P.
 - A header includes only its own layer and lower ones, directly or through a public header.
 - Includes form no cycle. The one exception is a header that ends with its own NAME.ipp.
 - Each .ipp is compiled by exactly one file in src/, and, unless it runs Terraform, by tfpp/src.hpp.
 - Headers that docs/headers.md assigns to tfpp::core reach neither Boost nor a standard header that
   is expensive to compile.
-- Only the files in tools/raw_tape_files.txt, at most 35, name the byte format of a tape.
+- Only the files in tools/checks/raw_tape_files.txt, at most 35, name the byte format of a tape.
 - No file in impl/ defines a public type.
+- Only impl/base/compiler.hpp uses the extensions of a compiler.
+- No header uses a name that Qt or <windows.h> defines as a macro.
 - Plans, moves, projects and running Terraform do not reach the layer testing.
 - compat/ and the headers that forward a path of release 0.1 are in no layer. Any header may include
   compat/, and none may include a forwarding header.
@@ -33,6 +35,10 @@ RAW_ACCESS = re.compile(
     r"\b(?:(?:read|write)_(?:node\w*|static_node|head)|after_(?:item|value)|value_of_argument|type_of_block|text_bytes"
     r"|(?:set_)?next_of_block|first_byte|bytes_at)\(|\.bytes\(\)"
     r"|\b(?:NodeBytes|BlockHead|(?:Value|Boolean|Expression|Name|Argument|Block|Comment)Flag)\b|\bNode\{Tag\b")
+EXTENSION = re.compile(
+    r"\b(?:gnu|clang|msvc)::|#\s*pragma (?!once)|\b_Pragma\b|\b_MSC_VER\b"
+    r"|\b__(?!(?:cplusplus|cpp_\w+|has_include|VA_ARGS__|VA_OPT__|linux__|APPLE__|GLIBC__)\b)\w+")
+FOREIGN_MACRO = re.compile(r"\b(?:(?:min|max)\(|(?:emit|signals|slots|foreach|forever|interface|near|far|small)\b)")
 FORWARDS = "// Forwards a path of release 0.1."
 
 
@@ -113,7 +119,7 @@ def layer_problems(headers, layers):
         own = layer_of(header, layers)
         if own is None:
             if not is_at_root(header):
-                yield f"include/{header}: its folder is not listed in tools/layers.txt"
+                yield f"include/{header}: its folder is not listed in tools/checks/layers.txt"
             continue
         for included, line in includes.items():
             reached = reachable(headers, [included], lambda name: layer_of(name, layers) is None)
@@ -155,10 +161,10 @@ def definition_problems(root, headers):
 
 
 def raw_access_problems(root):
-    lines = (root / "tools/raw_tape_files.txt").read_text(encoding="utf-8").splitlines()
+    lines = (root / "tools/checks/raw_tape_files.txt").read_text(encoding="utf-8").splitlines()
     allowed = {f"include/tfpp/{line}" for line in lines if line and not line.startswith("#")}
     if len(allowed) > MOST_RAW_FILES:
-        yield f"tools/raw_tape_files.txt: at most {MOST_RAW_FILES} files may be listed"
+        yield f"tools/checks/raw_tape_files.txt: at most {MOST_RAW_FILES} files may be listed"
     for path in sorted(path for folder in ("include", "src", "tools") for path in root.glob(f"{folder}/**/*.[chi]pp")):
         name = path.relative_to(root).as_posix()
         code = enumerate((line.split("//")[0] for line in path.read_text(encoding="utf-8").splitlines()), 1)
@@ -168,7 +174,7 @@ def raw_access_problems(root):
         elif uses:
             yield f"{name}:{uses[0][0]}: {uses[0][1]} is private to the tape; use a cursor or TapeBuilder"
     for name in sorted(allowed):
-        yield f"tools/raw_tape_files.txt: remove {name}, which has no raw access"
+        yield f"tools/checks/raw_tape_files.txt: remove {name}, which has no raw access"
 
 
 def public_type_problems(root):
@@ -183,6 +189,19 @@ def public_type_problems(root):
                 yield f"{path.relative_to(root).as_posix()}:{number}: a public type belongs in a public header"
 
 
+def portability_problems(root):
+    for path in sorted(path for folder in ("include", "src") for path in root.glob(f"{folder}/**/*.[chi]pp")):
+        name = path.relative_to(root).as_posix()
+        is_guarded = False
+        for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1):
+            code = re.sub(r'"(?:\\.|[^"\\])*"', '""', line).split("//")[0]
+            if (match := EXTENSION.search(code)) and not name.endswith("base/compiler.hpp"):
+                yield f"{name}:{number}: {match[0]} is an extension; give it a macro in impl/base/compiler.hpp"
+            is_guarded = (is_guarded or code.startswith("#ifndef")) and not code.startswith("#endif")
+            if (match := FOREIGN_MACRO.search(code)) and name.startswith("include") and not is_guarded:
+                yield f"{name}:{number}: {match[0].rstrip('(')} may be a macro; rename it, or write (std::min)(a, b)"
+
+
 def testing_problems(headers, layers):
     def name_of_layer(header):
         return (layer_of(header, layers) or (0, ""))[1]
@@ -195,8 +214,8 @@ def testing_problems(headers, layers):
 
 
 def main():
-    root = Path(sys.argv[1]) if len(sys.argv) > 1 else Path(__file__).resolve().parent.parent
-    layers = read_layers((root / "tools/layers.txt").read_text())
+    root = Path(sys.argv[1]) if len(sys.argv) > 1 else Path(__file__).resolve().parents[2]
+    layers = read_layers((root / "tools/checks/layers.txt").read_text())
     headers = read_includes(root)
     forwarding = forwarding_headers(root, headers)
     declarations = without_definitions(without_compat(headers, forwarding))
@@ -207,6 +226,7 @@ def main():
         *cycle_problems(declarations),
         *raw_access_problems(root),
         *public_type_problems(root),
+        *portability_problems(root),
         *definition_problems(root, headers),
         *core_problems(headers, (root / "docs/headers.md").read_text(encoding="utf-8")),
     ]

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: BSL-1.0
 """Records the verdict of Terraform or OpenTofu on every configuration in a directory.
 
-    tools/record_cases.py SOURCE TARGET [-j N]
-    tools/record_cases.py --verify TARGET [--every N] [-j N]
+    tools/generate/record_cases.py SOURCE TARGET [-j N]
+    tools/generate/record_cases.py --verify TARGET [--every N] [-j N]
 
 TFPP_TERRAFORM names the program; the default is the `terraform` on PATH.
 
@@ -36,7 +36,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 TERRAFORM = shutil.which(os.environ.get("TFPP_TERRAFORM") or "terraform")
-STUB = Path(__file__).resolve().parent.parent / "tests/cases/stub-provider.js"
+STUB = Path(__file__).resolve().parents[2] / "tests/cases/stub-provider.js"
 SKIPPED = 77
 CRASH = {"severity": "error", "summary": "(the program crashes)"}
 

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: BSL-1.0
 """Checks that the doc comments cover the public API.
 
-Usage: tools/check_reference.py XML [ROOT]
+Usage: tools/checks/check_reference.py XML [ROOT]
 
 XML is the folder of Doxygen's XML output. `./dev docs` creates it and runs this check.
 
@@ -17,7 +17,7 @@ XML is the folder of Doxygen's XML output. `./dev docs` creates it and runs this
 - A function has an example, which is an indented block. Its class or header may have it instead.
 - The comment of a @name group counts for its functions, except as their description.
 
-Only what the reference shows is checked. That excludes `detail` (but see tools/doxygen_filter.pl), the
+Only what the reference shows is checked. That excludes `detail` (but see tools/site/doxygen_filter.pl), the
 generated classes in built_in/, compat/, private members, @cond sections, and members whose comment starts
 with "Internal". These functions need no comment: protected members, overrides, destructors, default, copy
 and move constructors, copy and move assignments, deleted and defaulted functions, comparisons, `begin`,
@@ -149,7 +149,7 @@ class Reference:
 def main():
     if len(sys.argv) not in (2, 3):
         sys.exit(__doc__)
-    root = Path(sys.argv[2]) if len(sys.argv) > 2 else Path(__file__).resolve().parents[1]
+    root = Path(sys.argv[2]) if len(sys.argv) > 2 else Path(__file__).resolve().parents[2]
     entries = list(Reference(Path(sys.argv[1]), root).entries())
     problems = sorted((file_of(element), int(element.find("location").get("line", 1)), name, gaps)
                       for element, name, gaps in entries if gaps)

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: BSL-1.0
 """Lints every file that was added after a commit, including files that are not committed yet.
 
-    tools/lint.py [--since COMMIT] [--only PROGRAM]
+    tools/checks/lint.py [--since COMMIT] [--only PROGRAM]
 
 C++ goes through clang-tidy, shell scripts through shellcheck, and Python through flake8 and, outside tests/, mypy.
 Files that are older or were only moved are left alone. Run it in the top folder of the repository.

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: BSL-1.0
 # Installs a newer Terraform, OpenTofu and five providers from conda-forge, for tests/judges.sh.
 #
-#     tools/judges.sh [DIRECTORY]
+#     tools/setup/judges.sh [DIRECTORY]
 #
 # DIRECTORY is build/judges by default. It gets:
 #
@@ -12,7 +12,7 @@
 #
 # Nothing is downloaded if the packages are already there.
 set -euo pipefail
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 judges=${1:-$root/build/judges}
 [[ $judges == /* ]] || judges=$PWD/$judges
 packages=(terraform=1.15 opentofu=1.11 terraform-provider-{random,local,tls,time,null})

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: BSL-1.0
 """Checks that the C++ names in the prose of the top pages and docs/ exist in the sources.
 
-Usage: tools/check_names.py [ROOT]
+Usage: tools/checks/check_names.py [ROOT]
 
 The check reads the spans in `backticks` outside code blocks. It ignores comments in the sources.
 
@@ -50,7 +50,7 @@ class Sources:
 
 
 def main():
-    root = Path(sys.argv[1]) if len(sys.argv) > 1 else Path(__file__).resolve().parents[1]
+    root = Path(sys.argv[1]) if len(sys.argv) > 1 else Path(__file__).resolve().parents[2]
     sources, problems = Sources(root), []
     pages = [*root.glob("README.md"), *root.glob("ARCHITECTURE.md"), *root.glob("CONTRIBUTING.md"),
              *sorted(root.glob("docs/**/*.md"))]

@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+// Every builtin, attribute and extension of a compiler stands here, beside its form in standard
+// C++. Other compilers get that form, and TFPP_STANDARD_ONLY forces it.
+
+#if (__cplusplus < 202002L && (!defined(_MSVC_LANG) || _MSVC_LANG < 202002L)) ||          \
+    (defined(__clang__) && __clang_major__ < 15) ||                                       \
+    (defined(__clang__) && __clang_major__ == 15 && !defined(__apple_build_version__)) || \
+    (defined(__GNUC__) && !defined(__clang__) && __GNUC__ < 12)
+#error "tfpp needs C++20: compile with -std=c++20, and with g++ 12, clang 16 or newer"
+// A missing file stops the compiler, which would otherwise print hundreds of errors.
+#include <tfpp cannot be compiled; see the error above>
+#endif
+
+#include <cstdint>
+
+#if (defined(__GNUC__) || defined(__clang__)) && !defined(TFPP_STANDARD_ONLY)
+#define TFPP_HAS_EXTENSIONS
+#else
+#include <atomic>
+#include <bit>
+#include <cmath>
+#include <source_location>
+#include <type_traits>
+#endif
+
+// Warnings. They do not change the program, so TFPP_STANDARD_ONLY keeps them.
+
+#if defined(__GNUC__) || defined(__clang__)
+#define TFPP_PRAGMA(text) _Pragma(#text)
+#else
+#define TFPP_PRAGMA(text)
+#endif
+#define TFPP_SAVE_WARNINGS TFPP_PRAGMA(GCC diagnostic push)
+#define TFPP_RESTORE_WARNINGS TFPP_PRAGMA(GCC diagnostic pop)
+#define TFPP_IGNORE_WARNING(name) TFPP_PRAGMA(GCC diagnostic ignored name)
+#if defined(__GNUC__) && __GNUC__ >= 13
+#define TFPP_IGNORE_DANGLING_REFERENCES TFPP_IGNORE_WARNING("-Wdangling-reference")
+#else
+#define TFPP_IGNORE_DANGLING_REFERENCES
+#endif
+
+// Attributes.
+
+#ifdef TFPP_HAS_EXTENSIONS
+#define TFPP_NOINLINE [[gnu::noinline]]
+#define TFPP_COLD [[gnu::cold]]
+#define TFPP_FLATTEN [[gnu::flatten]]
+#define TFPP_USED [[gnu::used]]
+/// Lets a program link a definition twice.
+#define TFPP_WEAK [[gnu::weak]]
+/// Gives an inline function a symbol of its own, and no code.
+#define TFPP_TWIN_SYMBOL [[gnu::abi_tag("twin"), gnu::always_inline]]
+#define TFPP_INLINE_EVEN_UNOPTIMIZED [[gnu::always_inline]]
+/// Declares a function whose call is an error with this message.
+#define TFPP_UNAVAILABLE(message, ...) __attribute__((unavailable(message))) __VA_ARGS__
+/// Starts the definition of a function that runs before `main`; with extensions, also before the
+/// constructors of global variables.
+#define TFPP_AT_START(name) [[gnu::constructor(101)]] static void name()
+/// The signature of the enclosing function, with its template arguments.
+#define TFPP_SIGNATURE __PRETTY_FUNCTION__
+/// Names a function of <cmath>, which is slow to compile.
+#define TFPP_MATH(name) __builtin_##name
+/// Tests a type without instantiating `std::is_same_v` or its like.
+#define TFPP_IS(trait, ...) __is_##trait(__VA_ARGS__)
+/// Keeps the optimizer from knowing the value of a variable.
+#define TFPP_HIDE_VALUE(variable) __asm__("" : "+r"(variable))
+#define TFPP_UNREACHABLE() __builtin_unreachable()
+#else
+#define TFPP_NOINLINE
+#define TFPP_COLD
+#define TFPP_FLATTEN
+#define TFPP_USED [[maybe_unused]]
+#define TFPP_WEAK
+#define TFPP_TWIN_SYMBOL
+#define TFPP_INLINE_EVEN_UNOPTIMIZED
+#define TFPP_UNAVAILABLE(message, ...) __VA_ARGS__ = delete
+#define TFPP_AT_START(name)                                       \
+  static void name();                                             \
+  [[maybe_unused]] static const bool name##_ran = (name(), true); \
+  static void name()
+#define TFPP_SIGNATURE std::source_location::current().function_name()
+#define TFPP_MATH(name) std::name
+#define TFPP_IS(trait, ...) std::is_##trait##_v<__VA_ARGS__>
+#define TFPP_HIDE_VALUE(variable) static_cast<void>(variable)
+#define TFPP_UNREACHABLE() static_cast<void>(0)
+#endif
+
+/// Marks a function of a hot path that the optimizer must inline. Without optimization, inlining
+/// would only slow down the compiler.
+#ifdef __OPTIMIZE__
+#define TFPP_ALWAYS_INLINE TFPP_INLINE_EVEN_UNOPTIMIZED
+#else
+#define TFPP_ALWAYS_INLINE
+#endif
+
+/// Marks what the shared libraries of a program should have once, whatever their visibility.
+#if defined(TFPP_HAS_EXTENSIONS) && !defined(_WIN32)
+#define TFPP_VISIBLE [[gnu::visibility("default")]]
+#else
+#define TFPP_VISIBLE
+#endif
+
+#if defined(TFPP_HAS_EXTENSIONS) && defined(__clang__)
+/// Marks a parameter, or `*this`, that the return value refers to. Clang warns if the result
+/// outlives it. Repeat it on a definition outside the class. Do not mark a result that can outlive
+/// the object, because the object is a handle or shares its data with its copies.
+#define TFPP_LIFETIMEBOUND [[clang::lifetimebound]]
+/// Declares a member that cannot be called, not even for a type trait, and puts `remedy` on the
+/// first line of the error. Clang prints nothing about a deleted function there, and the traits of
+/// g++ take an unavailable function for a valid one.
+#define TFPP_MISTAKE(remedy, ...) \
+  template <class = void>         \
+  TFPP_UNAVAILABLE(remedy, __VA_ARGS__)
+#else
+#define TFPP_LIFETIMEBOUND
+#define TFPP_MISTAKE(remedy, ...)                                    \
+  template <::tfpp::detail::Remedy = ::tfpp::detail::Remedy{remedy}> \
+  __VA_ARGS__ = delete
+#endif
+
+#if defined(TFPP_HAS_EXTENSIONS) && !defined(__clang__) && __GNUC__ < 14
+#define TFPP_DROPS_DESIGNATORS true
+#else
+#define TFPP_DROPS_DESIGNATORS false
+#endif
+
+/// Declares a function of Windows. Every compiler for that system has these words.
+#define TFPP_WIN32(Result) __declspec(dllimport) Result __stdcall
+
+// Code that uses vectors also has a loop over single bytes.
+#if defined(TFPP_HAS_EXTENSIONS) && defined(__SSE2__)
+#define TFPP_HAS_VECTORS
+#define TFPP_VECTOR16 [[gnu::vector_size(16)]]
+#define TFPP_TOP_BITS(chars) __builtin_ia32_pmovmskb128(chars)
+#endif
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// A sentence as a template argument, which g++ prints with the name of a function.
+struct Remedy {
+  char text[160];
+};
+
+// These spare the headers <atomic> and <bit>. In order, they:
+// - count a new owner; count one less, and return the count before; set bits; read; write;
+// - return the index of the lowest set bit, and the number of bits up to the highest;
+// - store a sum or a product unless it overflows, and return whether it does;
+// - return how far the stack has grown, even if a sanitizer keeps variables elsewhere.
+
+#ifdef TFPP_HAS_EXTENSIONS
+
+#define TFPP_ATOMIC_ADD(count, more) __atomic_add_fetch(&(count), more, __ATOMIC_RELAXED)
+#define TFPP_ATOMIC_TAKE(count, less) __atomic_fetch_sub(&(count), less, __ATOMIC_ACQ_REL)
+#define TFPP_ATOMIC_OR(flags, bits) __atomic_or_fetch(&(flags), bits, __ATOMIC_RELAXED)
+#define TFPP_ATOMIC_LOAD(variable) __atomic_load_n(&(variable), __ATOMIC_ACQUIRE)
+#define TFPP_ATOMIC_STORE(variable, value) __atomic_store_n(&(variable), value, __ATOMIC_RELAXED)
+#define TFPP_LOWEST_BIT(word) __builtin_ctzll(word)
+#define TFPP_BIT_WIDTH(word) (64 - __builtin_clzll(word))
+#define TFPP_ADD_OVERFLOWS(a, b, result) __builtin_add_overflow(a, b, &(result))
+#define TFPP_MULTIPLY_OVERFLOWS(a, b, result) __builtin_mul_overflow(a, b, &(result))
+
+inline std::uintptr_t stack_position() noexcept {
+  return reinterpret_cast<std::uintptr_t>(__builtin_frame_address(0));
+}
+
+#else
+
+template <class T>
+std::atomic_ref<T> atomic_of(const T& variable) noexcept {
+  return std::atomic_ref<T>(const_cast<T&>(variable));
+}
+constexpr bool add_overflows(std::int64_t a, std::int64_t b, std::int64_t& result) noexcept {
+  if (b < 0 ? a < INT64_MIN - b : a > INT64_MAX - b) return true;
+  result = a + b;
+  return false;
+}
+constexpr bool multiply_overflows(std::int64_t a, std::int64_t b, std::int64_t& result) noexcept {
+  if (a > 0 ? (b > 0 ? a > INT64_MAX / b : b < INT64_MIN / a)
+            : (b > 0 ? a < INT64_MIN / b : a != 0 && b < INT64_MAX / a))
+    return true;
+  result = a * b;
+  return false;
+}
+
+#define TFPP_ATOMIC_ADD(count, more) ::tfpp::detail::atomic_of(count).fetch_add(more)
+#define TFPP_ATOMIC_TAKE(count, less) ::tfpp::detail::atomic_of(count).fetch_sub(less)
+#define TFPP_ATOMIC_OR(flags, bits) ::tfpp::detail::atomic_of(flags).fetch_or(bits)
+#define TFPP_ATOMIC_LOAD(variable) ::tfpp::detail::atomic_of(variable).load()
+#define TFPP_ATOMIC_STORE(variable, value) ::tfpp::detail::atomic_of(variable).store(value)
+#define TFPP_LOWEST_BIT(word) std::countr_zero(word)
+#define TFPP_BIT_WIDTH(word) (64 - std::countl_zero(word))
+#define TFPP_ADD_OVERFLOWS(a, b, result) ::tfpp::detail::add_overflows(a, b, result)
+#define TFPP_MULTIPLY_OVERFLOWS(a, b, result) ::tfpp::detail::multiply_overflows(a, b, result)
+
+inline std::uintptr_t stack_position() noexcept {
+  const volatile char here = 0;
+  const volatile std::uintptr_t address = reinterpret_cast<std::uintptr_t>(&here);
+  return address;  // NOLINT(clang-analyzer-core.StackAddressEscape): only its value is used.
+}
+
+#endif
+
+/// Asks the processor to load `Lines` cache lines, starting `offset` bytes from `base`. The memory
+/// need not exist. A large document does not fit the cache, so waiting for memory is a major cost.
+///
+/// g++ drops calls to a function that does nothing but prefetch, so force its inlining.
+template <unsigned Lines = 1>
+TFPP_ALWAYS_INLINE inline void prefetch([[maybe_unused]] const void* base,
+                                        [[maybe_unused]] std::intptr_t offset = 0) noexcept {
+#ifdef TFPP_HAS_EXTENSIONS
+  const std::uintptr_t first =
+      reinterpret_cast<std::uintptr_t>(base) + static_cast<std::uintptr_t>(offset);
+#pragma GCC unroll 32
+  for (std::uintptr_t line = 0; line < Lines; ++line)
+    __builtin_prefetch(reinterpret_cast<const void*>(first + 64 * line));  // NOLINT(performance-*)
+#endif
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: BSL-1.0
+// Uses what another binary has built, and prints results that must not depend on that.
+#include "parts.hpp"
+#include <tfpp/access.hpp>
+#include <tfpp/edit.hpp>
+#include <tfpp/evaluate.hpp>
+#include <tfpp/write_hcl.hpp>
+
+#include <iostream>
+#include <string>
+
+using namespace tfpp;
+
+namespace {
+
+void print_document() {
+  Document doc = parts::network();
+  doc.add(parts::server().count(2).depends_on(resource("aws_vpc", "main")), Output("o").value(1));
+  doc.for_each<Resource>("*", [](Resource& one) { one.set("owner", "me"); });
+  try {
+    parts::extend(doc);
+  } catch (const Error&) {
+    std::cout << "a second output is refused\n";
+  }
+  std::cout << doc.resources().size() << " resources\n" << to_json(doc) << to_hcl(doc);
+}
+
+/// The names of the variables may differ, but the inner loop must not capture the outer one.
+void print_loops() {
+  const std::string text = to_native(for_list(var("xs"), parts::pairs_with));
+  const bool is_right = text == "[for v in var.xs : [for v2 in var.ys : [v, v2]]]" ||
+                        text == "[for v2 in var.xs : [for v in var.ys : [v2, v]]]";
+  std::cout << (is_right ? "the loops keep their variables" : text) << '\n';
+}
+
+void print_dynamic_blocks() {
+  try {
+    const Dynamic outer = Dynamic("rule").for_each(var("xs")).content(
+        [](Body& body, const Iterator& rule) { body.dynamic(parts::rules_with(rule.value)); });
+    const std::string text = to_json(Document().add(Resource("a_b", "c").dynamic(outer)));
+    std::cout << (text.find("rule2.value") != std::string::npos ? "renamed" : text) << '\n';
+  } catch (const Error& error) {
+    const bool has_remedy = std::string(error.what()).find("iterator()") != std::string::npos;
+    std::cout << (has_remedy ? "refused" : error.what()) << '\n';
+  }
+}
+
+}  // namespace
+
+int main() {
+  try {
+    print_document();
+    print_loops();
+    print_dynamic_blocks();
+  } catch (...) {
+    return 1;
+  }
+}

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "parts.hpp"
+
+#include <tfpp/access.hpp>
+
+namespace parts {
+
+using namespace tfpp;
+
+Document network() {
+  return Document().add(Variable("cidr").default_("10.0.0.0/16"),
+                        Resource("aws_vpc", "main").set("cidr_block", var("cidr")));
+}
+
+Resource server() { return Resource("aws_instance", "web").block("disk", {{"size", 8}}); }
+
+Expr pairs_with(const Expr& outer) {
+  return for_list(var("ys"), [&](const Expr& y) { return List{outer, y}; });
+}
+
+Dynamic rules_with(const Expr& outer) {
+  return Dynamic("rule").for_each(var("ys")).content(
+      [&](Body& body, const Iterator& rule) { body.set("outer", outer).set("inner", rule.value); });
+}
+
+void extend(Document& document) {
+  document.add(Output("resources").value(document.resources().size()));
+  // This throws.
+  document.add(Output("resources").value(0));
+}
+
+}  // namespace parts

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: BSL-1.0
+// What a shared library of components offers.
+#pragma once
+
+#include <tfpp/tfpp.hpp>
+
+#ifdef _WIN32
+#define PARTS_API
+#else
+#define PARTS_API __attribute__((visibility("default")))
+#endif
+
+namespace parts {
+
+PARTS_API tfpp::Document network();
+PARTS_API tfpp::Resource server();
+PARTS_API tfpp::Expr pairs_with(const tfpp::Expr& outer);
+PARTS_API tfpp::Dynamic rules_with(const tfpp::Expr& outer);
+PARTS_API void extend(tfpp::Document& document);
+
+}  // namespace parts
