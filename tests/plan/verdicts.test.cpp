@@ -332,15 +332,6 @@ BOOST_AUTO_TEST_CASE(an_override_file_may_compute_a_default) {
   BOOST_TEST(output_is(plan, "o", 0.25));
 }
 
-BOOST_AUTO_TEST_CASE(newer_versions_do_not_check_the_attribute_of_a_trigger) {
-  const std::string text =
-      "resource terraform_data a {}\nresource terraform_data b {\n"
-      "lifecycle { replace_triggered_by = [terraform_data.a.none] }\n}";
-  BOOST_TEST(!plan_of(text, {.target = target(terraform, "1.11")}).ok);
-  const Plan newer = plan_of(text, {.target = target(terraform, "1.15")});
-  BOOST_TEST((newer.ok && !newer.diagnostics.empty()), newer.diagnostics);
-}
-
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace plan_verdicts_tests

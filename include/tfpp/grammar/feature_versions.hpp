@@ -48,7 +48,8 @@ inline constexpr Since write_only_since{{1, 11}, {1, 11}};
 /// An ephemeral output may have a value that is not ephemeral.
 inline constexpr Since any_ephemeral_output_value_since{{1, 12}};
 
-/// A plan fails if `replace_triggered_by` names an attribute that does not exist.
+/// A plan of existing objects fails if `replace_triggered_by` names an attribute that does not
+/// exist.
 inline constexpr Since checked_triggers_since{{1, 15}, never};
 
 /// `terraform_data` has the block `store`.
@@ -70,8 +71,6 @@ inline constexpr Since required_version_ignored_since{never, {1, 12}};
 /// An `import` block in a child module is not an error. It has no effect before
 /// `nested_imports_since`.
 inline constexpr Since tolerated_nested_imports_since{{1, 15}, never};
-/// The attributes that `replace_triggered_by` names are not compared with the schema.
-inline constexpr Since unchecked_triggers_since{{1, 15}, never};
 /// Child modules may contain `import` blocks.
 inline constexpr Since nested_imports_since{{1, 16}, never};
 

@@ -198,8 +198,7 @@ constexpr bool multiply_overflows(std::int64_t a, std::int64_t b, std::int64_t& 
 
 inline std::uintptr_t stack_position() noexcept {
   const volatile char here = 0;
-  const volatile std::uintptr_t address = reinterpret_cast<std::uintptr_t>(&here);
-  return address;  // NOLINT(clang-analyzer-core.StackAddressEscape): only its value is used.
+  return std::bit_cast<std::uintptr_t>(&here);
 }
 
 #endif

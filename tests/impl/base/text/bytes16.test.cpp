@@ -3,7 +3,7 @@
 
 #include <boost/test/unit_test.hpp>
 
-#ifdef __SSE2__
+#ifdef TFPP_HAS_VECTORS
 
 #include <cstring>
 

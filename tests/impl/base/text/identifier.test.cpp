@@ -114,7 +114,7 @@ BOOST_AUTO_TEST_CASE(the_fast_paths_look_at_every_byte) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-#ifdef __SSE2__
+#ifdef TFPP_HAS_VECTORS
 BOOST_AUTO_TEST_CASE(recognizes_short_dotted_names) {
   check_all(dotted_name, true,
             {"a", "a.b", "_.x-1", "aws_vpc.main.id", "a234567890123456", "a234567890123456.b",

@@ -44,11 +44,11 @@ BOOST_AUTO_TEST_CASE(checks_self_and_ignore_changes) {
              "(Redundant ignore_changes element)");
 }
 
-BOOST_AUTO_TEST_CASE(a_wrong_trigger_is_an_error_only_where_terraform_rejects_it) {
+BOOST_AUTO_TEST_CASE(a_wrong_trigger_is_a_warning_because_the_first_plan_accepts_it) {
   const std::string text = server(R"("lifecycle":{"replace_triggered_by":["terraform_data.t.no"]})",
                                   R"("resource":{"terraform_data":{"t":{}}})");
-  BOOST_TEST(summaries(text) == "Unsupported attribute");
-  BOOST_TEST(summaries(text, for_terraform(11)) == "(Unsupported attribute)");
+  BOOST_TEST(summaries(text) == "(Unsupported attribute)");
+  BOOST_TEST(summaries(text, for_terraform(15)) == "(Unsupported attribute)");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

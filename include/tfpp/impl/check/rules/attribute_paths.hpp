@@ -52,12 +52,11 @@ class AttributePathCheck : public RuleCheck {
     if (!has_schemas_) return;
     const bool is_trigger = !is_live(expression.reading());
     if (is_trigger && expression.argument_role() != grammar::Role::replace_triggers) return;
-    const bool is_rejected = !is_trigger || module_.has(grammar::checked_triggers_since);
     for_each_reference(expression.tree, expression.position.local_names,
                        [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
                          check_reference(expression,
                                          {expression.position.value, ReferenceSteps(node),
-                                          is_rejected ? Severity::error : Severity::warning});
+                                          is_trigger ? Severity::warning : Severity::error});
                        });
   }
 

@@ -291,7 +291,7 @@ class EvaluationCheck : public RuleCheck {
     for (const ValueProblem& problem : problems) problems_.add(to_check_problem(problem));
   }
   void report(const ValueReader& value, const std::optional<Finding>& problem) {
-    if (problem) problems_.add(*problem, part_of(value));
+    if (problem) problems_.add(*problem, part_of(value), problem->severity);
   }
   const Overrides& overrides_;
   ModuleScope& scope_;

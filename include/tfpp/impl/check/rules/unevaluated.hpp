@@ -79,8 +79,6 @@ class UnevaluatedParts : public RuleCheck {
     if (&block.row() == &grammar::import_block && needs_evaluation(problem) &&
         is_in_id_without_elements(block, part))
       return " This is an error as soon as for_each has an element.";
-    if (problem.violates(rules::attribute_path) && is_in_unchecked_trigger(block, part))
-      return " This version of Terraform does not check it while the object is new.";
     if (needs_evaluation(problem) && is_in_latent_content(block, part))
       return " This is an error as soon as the dynamic block generates a block.";
     return {};
@@ -104,13 +102,6 @@ class UnevaluatedParts : public RuleCheck {
       return false;
     const EvaluatedValue all = scope_.evaluate(import.get("for_each")).value;
     return all.has_content() && !all.type().is_primitive() && all.size() == 0;
-  }
-
-  [[nodiscard]] bool is_in_unchecked_trigger(const BlockView& resource,
-                                             const DocumentPart& part) const {
-    const BlockView lifecycle = resource.block(grammar::resource_lifecycle_block.name);
-    return lifecycle && module_.target() && module_.has(grammar::unchecked_triggers_since) &&
-           argument_around(lifecycle, part) == "replace_triggered_by";
   }
 
   bool is_in_latent_content(const BlockView& block, const DocumentPart& part) {

@@ -46,8 +46,8 @@ TFPP_NOINLINE inline const grammar::BlockType& other_top_level_row(FileKind kind
 }
 
 TFPP_INLINE const grammar::BlockType& top_level_row(FileKind kind, const BodyStore& block) {
-  if (kind == FileKind::configuration && &block.row() == &grammar::resource_block) [[likely]]
-    return block.row();
+  if (kind == FileKind::configuration && &block.any_row() == &grammar::resource_block) [[likely]]
+    return grammar::resource_block;
   for (const grammar::NestedBlock& place : file_row(kind).row->blocks) {
     if (place.type == &block.row()) return block.row();
   }
@@ -59,7 +59,7 @@ TFPP_INLINE void append_top_level(Tape& tape, const BodyStore& block,
   const std::size_t at = tape.size();
   tape.append(block.tape().items());
   finish_block(tape, at);
-  if (&row == &block.row()) return;
+  if (&row == &block.any_row() || &row == &block.row()) return;
   try {
     adopt_row(tape, tape.cursor<BlockRef>(at), row);
   } catch (const Error& error) {

@@ -162,7 +162,7 @@ inline void extend_list(BodyStorage& body, const Name& name,
 
 /// Wraps in `toset` the lists that a standalone body could not know to be `for_each` arguments.
 inline void make_sets_of_instances(BodyStorage& body) {
-  for (const grammar::Argument& listed : body.row().arguments) {
+  for (const grammar::Argument& listed : body.any_row().arguments) {
     if (listed.role != grammar::Role::for_each) continue;
     const Name name(listed.name);
     const ArgumentRef argument = body.argument(name.key());

@@ -70,9 +70,11 @@ inline void finish_nested(BodyStorage& parent, std::size_t at, const grammar::Bl
   finish_block(tape, at);
   const auto block = tape.cursor<BlockRef>(at);
   if (!validated) adopt_row(tape, block, row);
-  if (&row != &grammar::provider_nested_block && parent.first_block()) {
+  // No row lists these two.
+  if (&row != &grammar::provider_nested_block && &row != &grammar::dynamic_block &&
+      parent.first_block()) {
     const bool may_repeat = parent.index().may_be_block(type.key());
-    check_siblings(parent.row(), parent.items().before(block),
+    check_siblings(parent.any_row(), parent.items().before(block),
                    may_repeat ? parent.first_block() : BlockRef(), block);
   }
   parent.note_depth(static_cast<std::uint16_t>(depth + 1));
@@ -185,13 +187,13 @@ inline void nest_block(BodyStorage& parent, const BodyStorage& nested) {
     if (!block) throw Error("cannot add a moved-from block");
     const LabelTexts labels(block);
     const Name name(type);
-    const grammar::BlockType& row = is_listed_row(parent.row(), nested.row())
-                                        ? nested.row()
-                                        : nested_row(parent.row(), name, labels);
-    const bool keeps_row = &row == &nested.row();
+    const grammar::BlockType& own = nested.row();
+    const grammar::BlockType& outer = parent.row();
+    const grammar::BlockType& row =
+        is_listed_row(outer, own) ? own : nested_row(outer, name, labels);
+    const bool keeps_row = &row == &own;
     // A built-in block type is allowed only where the grammar lists it.
-    if (!keeps_row && &row == grammar::unlisted_block(parent.row()))
-      fail_unknown(parent.row(), "block", type);
+    if (!keeps_row && &row == grammar::unlisted_block(outer)) fail_unknown(outer, "block", type);
     if (!keeps_row) check_labels(row, type, labels);
     if (extend_argument(parent, name, labels, nested.items())) [[unlikely]]
       return;

@@ -31,7 +31,7 @@ class BodyStorage {
   void start_block(BlockRef model);
 
   [[nodiscard]] const grammar::BlockType& row() const noexcept { return grammar::own_row(*row_); }
-  /// Returns the row for reading its members. Its address means nothing.
+  /// Returns the row as it is stored, which may be another binary's copy.
   [[nodiscard]] const grammar::BlockType& any_row() const noexcept { return *row_; }
   [[nodiscard]] const Tape& tape() const noexcept { return tape_; }
   /// Returns the block, or a null cursor for a plain body.

@@ -65,6 +65,8 @@ class BodyStore : public ExpressionOperators {
   [[nodiscard]] BodyStore with_items(Items items) const { return copy_of(row(), node(), items); }
 
   [[nodiscard]] const grammar::BlockType& row() const noexcept { return storage_.row(); }
+  /// See `BodyStorage::any_row`.
+  [[nodiscard]] const grammar::BlockType& any_row() const noexcept { return storage_.any_row(); }
   [[nodiscard]] const Tape& tape() const noexcept { return storage_.tape(); }
   [[nodiscard]] bool is_block() const noexcept { return storage_.items_offset() != 0; }
   /// Returns the block, or a null cursor for a plain body.

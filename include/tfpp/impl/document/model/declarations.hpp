@@ -46,7 +46,7 @@ class Declarations {
   template <class Report>
   void enter(BlockTree& tree, TapeOrigin base, BlockRef block, std::uint32_t origin,
              const Report& report) {
-    const grammar::BlockType& row = block.row();
+    const grammar::BlockType& row = block.any_row();
     const bool unique = row.uniqueness == grammar::Uniqueness::labels && !row.ordered;
     Tape declares;
     if (!unique || row.content == grammar::Content::closed || nested_labels_)

@@ -72,10 +72,9 @@ inline void check_labels(const grammar::BlockType& row, std::string_view type, L
   if (labels.size() > max_labels) {
     fail({"a block cannot have more than ", std::to_string(max_labels), " labels"});
   }
-  const bool free =
-      &row == &grammar::provider_nested_block || &row == &grammar::encryption_nested_block;
-  if (free) return;
   if (labels.size() != row.labels.size()) {
+    const grammar::BlockType* const own = &grammar::own_row(row);
+    if (own == &grammar::provider_nested_block || own == &grammar::encryption_nested_block) return;
     fail({"a \"", type, "\" block takes ", std::to_string(row.labels.size()), " labels, not ",
           std::to_string(labels.size())});
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/tables/files.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/text/short_text.hpp>
 #include <tfpp/impl/base/text/text_scan.hpp>
@@ -290,10 +291,12 @@ class BlockRef : public ItemRef {
     return text_of(word);
   }
   [[nodiscard]] const grammar::BlockType& row() const noexcept {
-    return grammar::own_row(*read_head(at_).row);
+    return grammar::own_row(any_row());
   }
+  /// Returns the row as it is stored, which may be another binary's copy.
+  [[nodiscard]] const grammar::BlockType& any_row() const noexcept { return *read_head(at_).row; }
   /// Returns whether a binary with its own copy of tfpp has made the block.
-  [[nodiscard]] bool is_foreign() const noexcept { return read_head(at_).row != &row(); }
+  [[nodiscard]] bool is_foreign() const noexcept { return &any_row() != &row(); }
   /// Returns the C++ location that created the block.
   [[nodiscard]] std::source_location where() const noexcept { return read_head(at_).where; }
   [[nodiscard]] Items items() const noexcept;

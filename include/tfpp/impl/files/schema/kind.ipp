@@ -28,9 +28,10 @@ TFPP_INLINE const SchemaKindRow& row_of(SchemaKind kind) noexcept {
 }
 
 TFPP_INLINE std::optional<SchemaKind> schema_kind_of(const grammar::BlockType& row) noexcept {
-  if (&row == &grammar::scoped_data_block) return SchemaKind::data_source;
+  const grammar::BlockType* const own = &grammar::own_row(row);
+  if (own == &grammar::scoped_data_block) return SchemaKind::data_source;
   for (const SchemaKind kind : schema_kinds)
-    if (row_of(kind).block == &row) return kind;
+    if (row_of(kind).block == own) return kind;
   return std::nullopt;
 }
 
