@@ -147,7 +147,8 @@ TFPP_INLINE void BodyStorage::link(std::size_t at, std::uint32_t hash_of_type) {
   }
   last_block_ = at;
   arguments_.note_block(hash_of_type);
-  if (&tape_.cursor<BlockRef>(at).row() != &grammar::dynamic_block) return;
+  const auto block = tape_.cursor<BlockRef>(at);
+  if (block.label_count() == 0 || &block.row() != &grammar::dynamic_block) return;
   generates_ = true;
   if (items_ != 0) mark_generating(0);
 }

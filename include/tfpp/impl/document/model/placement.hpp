@@ -69,9 +69,12 @@ inline void check_excludes(std::string_view excludes, Items items) {
 /// @param first_similar Where to start looking for a block of the same type. May be null.
 inline void check_siblings(const grammar::BlockType& parent, Items earlier, BlockRef first_similar,
                            BlockRef block) {
-  const grammar::NestedBlock* place = grammar::find_nested_block(parent, block.type());
+  // Comparing rows is faster than comparing names.
+  const grammar::NestedBlock* place = parent.blocks.begin();
+  while (place != parent.blocks.end() && place->type != &block.any_row()) ++place;
+  if (place == parent.blocks.end()) place = grammar::find_nested_block(parent, block.type());
   if (place == nullptr) return;
-  if (is_single(*place)) check_occurrence(earlier.from(first_similar), block);
+  if (first_similar && is_single(*place)) check_occurrence(earlier.from(first_similar), block);
   check_excludes(place->excludes, earlier);
 }
 

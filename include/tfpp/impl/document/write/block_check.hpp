@@ -49,7 +49,7 @@ namespace detail {
 inline void check_complete(BlockRef block, BlockRef outer, BlockRef around) {
   if (block.where().line() == 0) return;
   // Terraform merges a provisioner's connection block into that of its resource.
-  if (&block.row() == &grammar::connection_block && around &&
+  if (around && &block.row() == &grammar::connection_block &&
       outer.type() == grammar::provisioner_block.name &&
       around.items().block(grammar::connection_block.name))
     return;
@@ -62,7 +62,7 @@ inline void check_complete(BlockRef block, BlockRef outer, BlockRef around) {
           " if this is an override file"});
   };
   for_each_missing(
-      block.row(), block.items(),
+      block.any_row(), block.items(),
       [&](const grammar::Argument& argument) {
         fail_missing("argument", argument.name, argument.excludes);
       },
