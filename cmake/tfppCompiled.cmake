@@ -70,6 +70,10 @@ function(tfpp_add_compiled folder)
   target_link_libraries(tfpp_compiled PUBLIC tfpp::tfpp)
   tfpp_sources(cold ${folder} cold cold_parts)
   tfpp_optimize_less(-O1 ${cold})
+  # Unoptimized, the names of its sections overflow the string table of the Windows format.
+  if(MINGW)
+    set_property(SOURCE ${folder}/project.cpp APPEND PROPERTY COMPILE_OPTIONS -O1)
+  endif()
   tfpp_sources(hot ${folder} hot)
   tfpp_optimize_less(-O2 ${hot})
   # With its default inlining limits, g++ leaves parts of Boost.JSON's parser out of line, which

@@ -144,6 +144,19 @@ BOOST_AUTO_TEST_SUITE(grammar)
 
 // Invariants of all tables.
 
+BOOST_AUTO_TEST_CASE(a_row_of_another_binary_is_mapped_to_its_own_copy) {
+  const auto& listed = tfpp::grammar::all_rows;
+  for (const BlockType* row : all_rows()) {
+    const auto* const at = std::find(std::begin(listed), std::end(listed), row);
+    BOOST_TEST_REQUIRE((at != std::end(listed)), row->name << " is not in all_rows");
+    std::vector<const BlockType*> table(std::size(listed));
+    BlockType foreign = *row;
+    foreign.table = table.data();
+    table[static_cast<std::size_t>(at - std::begin(listed))] = &foreign;
+    BOOST_TEST(&own_row(foreign) == row);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(names_within_a_row_are_unique) {
   for (const BlockType* row : all_rows()) {
     const auto names = names_of(*row);

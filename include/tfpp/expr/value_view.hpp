@@ -467,8 +467,8 @@ using MemberView = BasicMember<true>;
 using LiteralMember = BasicMember<false>;
 
 namespace detail {
-inline void emit_view(ValueSink& sink, const ValueView& value) { value.send(sink); }
-inline void emit_view(ValueSink& sink, const LiteralView& value) { value.send(sink); }
+TFPP_NOINLINE inline void emit_view(ValueSink& sink, const ValueView& value) { value.send(sink); }
+TFPP_NOINLINE inline void emit_view(ValueSink& sink, const LiteralView& value) { value.send(sink); }
 }  // namespace detail
 
 inline void ValueSink::value(const ValueView& value) { value.send(*this); }
