@@ -22,6 +22,10 @@ boost::unit_test::precondition run_if(bool available, bool required, std::string
       });
 }
 
+boost::unit_test::precondition needs_posix(const std::string& what) {
+  return run_if(std::filesystem::path::preferred_separator == '/', false, "Windows lacks " + what);
+}
+
 std::filesystem::path collected_configurations(const char* folder) {
   return std::filesystem::path(environment_variable("TFPP_SHARED")) / folder;
 }

@@ -16,6 +16,9 @@ namespace tfpp_test {
 [[nodiscard]] boost::unit_test::precondition run_if(bool available, bool required,
                                                     std::string message);
 
+/// Skips a test on Windows, which lacks `what`.
+[[nodiscard]] boost::unit_test::precondition needs_posix(const std::string& what);
+
 /// Skips a test unless TFPP_SHARED points to a directory with third-party configurations in
 /// `corpus/tfjson` and `spec/cases`.
 [[nodiscard]] boost::unit_test::precondition needs_collected_configurations();

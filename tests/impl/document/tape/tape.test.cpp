@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/preconditions.hpp"
 #include <tfpp/impl/document/tape/tape.hpp>
 
 #include <boost/test/unit_test.hpp>
@@ -128,7 +129,8 @@ BOOST_AUTO_TEST_CASE(rejects_sizes_that_overflow_the_header) {
   BOOST_CHECK_THROW(static_cast<void>(node_size(std::size_t{0x100000000U})), Error);
 }
 
-BOOST_AUTO_TEST_CASE(a_tape_that_outlives_the_cache_of_its_thread_is_freed) {
+BOOST_AUTO_TEST_CASE(a_tape_that_outlives_the_cache_of_its_thread_is_freed,
+                     *tfpp_test::needs_posix("the cache of buffers")) {
   bool is_cached_in_time = false;
   bool is_cached_late = true;
   std::thread([&] {

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/preconditions.hpp"
 #include "support/scratch_directory.hpp"
 #include <tfpp/impl/files/load/file_selection.hpp>
 #include <tfpp/load_directory.hpp>
@@ -42,7 +43,8 @@ BOOST_AUTO_TEST_CASE(warns_about_each_file_that_only_opentofu_reads) {
   BOOST_TEST(!load_directory(folder.path().string()).diagnostics().has_errors());
 }
 
-BOOST_AUTO_TEST_CASE(refuses_a_device_without_reading_it) {
+BOOST_AUTO_TEST_CASE(refuses_a_device_without_reading_it,
+                     *tfpp_test::needs_posix("links to devices")) {
   const tfpp_test::ScratchDirectory folder;
   folder.write({{"main.tf", ""}, {"directory.tf/x", ""}, {"tests/x", ""}});
   for (const char* name : {"a.tf", "b.auto.tfvars", "tests/c.tftest.hcl", "unrelated"})

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/offline_plans.hpp"
+#include "support/preconditions.hpp"
 #include "support/processor_time.hpp"
 #include <tfpp/tfpp.hpp>
 
@@ -63,7 +64,8 @@ BOOST_AUTO_TEST_CASE(is_linear_in_the_length_of_a_chain) {
       30);
 }
 
-BOOST_AUTO_TEST_CASE(the_working_directory_is_that_of_the_root_module) {
+BOOST_AUTO_TEST_CASE(the_working_directory_is_that_of_the_root_module,
+                     *tfpp_test::needs_posix("an offline basename")) {
   const tfpp_test::ScratchDirectory folder;
   const std::string resource = R"(resource "terraform_data" "a" { input = basename(path.cwd) })";
   folder.write({{"prod/main.tf", R"(module "m" { source = "../m" })"}, {"m/main.tf", resource}});

@@ -33,7 +33,7 @@ class SpareBuffers {
     /// Makes room at the first use, and returns whether it did. The stack has no destructor,
     /// because static documents are destroyed after the thread's objects. It is closed instead.
     TFPP_NOINLINE bool open() noexcept {
-      if (room_ != 0 || of_thread().is_closed_) return false;
+      if (!is_enabled || room_ != 0 || of_thread().is_closed_) return false;
       static thread_local const struct Closer {
         ~Closer() {
           of_thread().is_closed_ = true;
@@ -55,6 +55,12 @@ class SpareBuffers {
     std::size_t room_ = 0;
   };
 
+#ifdef _WIN32
+  /// mingw frees the variables of a thread before it runs their destructors.
+  static constexpr bool is_enabled = false;
+#else
+  static constexpr bool is_enabled = true;
+#endif
   static constexpr std::size_t smallest_value = 256;
   static constexpr std::size_t smallest_block = 1024;
   static constexpr std::size_t largest = 16384;

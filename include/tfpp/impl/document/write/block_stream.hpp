@@ -45,7 +45,7 @@ class NameHashes {
     return hash == 0 ? 1 : hash;
   }
   bool put(std::uint64_t hash) noexcept {
-    std::size_t at = hash & (slots_.size() - 1);
+    std::size_t at = static_cast<std::size_t>(hash) & (slots_.size() - 1);
     for (; slots_[at] != 0; at = (at + 1) & (slots_.size() - 1)) {
       if (slots_[at] == hash) return false;
     }
