@@ -24,7 +24,7 @@ echo 'after the headers of Qt: passed'
 
 for compiler in g++-11 clang++-14; do
   ! $compiler -std=c++20 -Iinclude -fsyntax-only examples/loops.cpp 2>"$work/errors" || exit 1
-  grep -m 1 error "$work/errors" | grep -q 'tfpp needs C++20'
+  grep -m 1 error: "$work/errors" | grep -q 'tfpp needs C++20'
   echo "$compiler is told that it is too old: passed"
 done
 

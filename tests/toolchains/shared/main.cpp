@@ -25,6 +25,15 @@ void print_document() {
   std::cout << doc.resources().size() << " resources\n" << to_json(doc) << to_hcl(doc);
 }
 
+void print_stray_mark() {
+  const Document doc = parts::with_stray_mark();
+  try {
+    std::cout << to_json(doc);
+  } catch (const Error&) {
+    std::cout << "a name outside its scope is refused\n";
+  }
+}
+
 /// The names of the variables may differ, but the inner loop must not capture the outer one.
 void print_loops() {
   const std::string text = to_native(for_list(var("xs"), parts::pairs_with));
@@ -50,6 +59,7 @@ void print_dynamic_blocks() {
 int main() {
   try {
     print_document();
+    print_stray_mark();
     print_loops();
     print_dynamic_blocks();
   } catch (...) {

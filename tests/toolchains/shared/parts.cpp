@@ -2,6 +2,7 @@
 #include "parts.hpp"
 
 #include <tfpp/access.hpp>
+#include <tfpp/scope.hpp>
 
 namespace parts {
 
@@ -21,6 +22,13 @@ Expr pairs_with(const Expr& outer) {
 Dynamic rules_with(const Expr& outer) {
   return Dynamic("rule").for_each(var("ys")).content(
       [&](Body& body, const Iterator& rule) { body.set("outer", outer).set("inner", rule.value); });
+}
+
+Document with_stray_mark() {
+  Document doc;
+  const Scope scope(doc, "blue");
+  doc.add(Output("o").value(scope.inner(var("name"))));
+  return doc;
 }
 
 void extend(Document& document) {

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: BSL-1.0
 cmake_minimum_required(VERSION 3.24)
 project(parts LANGUAGES CXX)
+set(CMAKE_MAP_IMPORTED_CONFIG_DEBUG Release)
+add_subdirectory(earlier)
 find_package(tfpp REQUIRED COMPONENTS compiled terraform OPTIONAL_COMPONENTS functions)
 
 include(CheckCXXSourceCompiles)

@@ -195,7 +195,8 @@ inline void nest_block(BodyStorage& parent, const BodyStorage& nested) {
     // A built-in block type is allowed only where the grammar lists it.
     if (!keeps_row && &row == grammar::unlisted_block(outer)) fail_unknown(outer, "block", type);
     if (!keeps_row) check_labels(row, type, labels);
-    if (extend_argument(parent, name, labels, nested.items())) [[unlikely]]
+    if (parent.index().may_hold(name.key()) &&
+        extend_argument(parent, name, labels, nested.items())) [[unlikely]]
       return;
     const std::size_t at = parent.tape().size();
     parent.open_tape().append(nested.tape().items());

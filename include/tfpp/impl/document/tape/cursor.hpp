@@ -296,7 +296,7 @@ class BlockRef : public ItemRef {
   /// Returns the row as it is stored, which may be another binary's copy.
   [[nodiscard]] const grammar::BlockType& any_row() const noexcept { return *read_head(at_).row; }
   /// Returns whether a binary with its own copy of tfpp has made the block.
-  [[nodiscard]] bool is_foreign() const noexcept { return &any_row() != &row(); }
+  [[nodiscard]] bool is_foreign() const noexcept { return any_row().table != grammar::all_rows; }
   /// Returns the C++ location that created the block.
   [[nodiscard]] std::source_location where() const noexcept { return read_head(at_).where; }
   [[nodiscard]] Items items() const noexcept;

@@ -86,7 +86,7 @@ inline void check_default(BlockRef block) {
 
 /// Throws if Terraform would reject a built block as incomplete or inconsistent.
 inline void check_finished(BlockRef block, BlockRef outer, BlockRef around) {
-  if (block.row().has_required_items) check_complete(block, outer, around);
+  if (block.any_row().has_required_items) check_complete(block, outer, around);
   if (&block.row() == &grammar::variable_block) check_default(block);
 }
 
