@@ -127,7 +127,7 @@
 #endif
 
 /// Declares a function of Windows. Every compiler for that system has these words.
-#define TFPP_WIN32(Result) __declspec(dllimport) Result __stdcall
+#define TFPP_WIN32(...) __declspec(dllimport) __VA_ARGS__ __stdcall
 
 // Code that uses vectors also has a loop over single bytes.
 #if defined(TFPP_HAS_EXTENSIONS) && defined(__SSE2__)
