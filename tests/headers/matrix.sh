@@ -13,7 +13,7 @@ ln -s "${BOOST_ROOT:-/usr}/include/boost" "$work"
 flags=(-Iinclude -isystem "$work" -Wall -Wextra -Wpedantic -Wconversion -Wshadow -Werror)
 {
   printf '#ifdef _WIN32\n#include <windows.h>\n#else\n#include <tfpp/terraform.hpp>\n#endif\n'
-  (cd include && printf '#include <%s>\n' tfpp/*.hpp | grep -v terraform.hpp)
+  (cd include && printf '#include <%s>\n' tfpp/*.hpp | grep -v "terraform.hpp\|src.hpp")
   cat examples/emitter/emitter.cpp
 } >"$work/everything.cpp"
 

@@ -3,6 +3,7 @@
 
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/base/text/encoding.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/view/value_path.hpp>
@@ -96,8 +97,8 @@ class DataText final : public DataFile {
     if (problems_.empty()) return;
     const bool has_more = is_full();
     if (has_more) problems_.pop_back();
-    std::stable_sort(problems_.begin(), problems_.end(),
-                     [](const Problem& a, const Problem& b) { return a.offset < b.offset; });
+    sort_stably(problems_.begin(), problems_.end(),
+                [](const Problem& a, const Problem& b) { return a.offset < b.offset; });
     std::string lines;
     for (const Problem& problem : problems_) {
       const std::string path = has_value_ ? path_of(problem.node) : std::string();
