@@ -22,6 +22,7 @@ Usage: tools/checks/check_layers.py [ROOT]
 import graphlib
 import re
 import sys
+from collections.abc import Iterator
 from pathlib import Path, PurePosixPath
 
 INCLUDE = re.compile(r'\s*#\s*include\s*[<"]([^>"]+)[>"]')
@@ -189,7 +190,7 @@ def public_type_problems(root):
                 yield f"{path.relative_to(root).as_posix()}:{number}: a public type belongs in a public header"
 
 
-def portability_problems(root):
+def portability_problems(root: Path) -> Iterator[str]:
     for path in sorted(path for folder in ("include", "src") for path in root.glob(f"{folder}/**/*.[chi]pp")):
         name = path.relative_to(root).as_posix()
         is_guarded = False

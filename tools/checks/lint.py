@@ -39,6 +39,10 @@ def git(*arguments: str) -> list[str]:
 
 def new_files(commit: str) -> list[Path]:
     names = git("diff", "-z", "--name-only", "--find-renames", "-l0", "--diff-filter=A", commit, "--")
+    # git misses a move if the file has also changed much. The scripts in tools/ kept their names.
+    gone = git("diff", "-z", "--name-only", "--find-renames", "-l0", "--diff-filter=D", commit, "--")
+    moved = {Path(name).name for name in gone if Path(name).parent == Path("tools")}
+    names = [name for name in names if not (name.startswith("tools/") and Path(name).name in moved)]
     names += git("ls-files", "-z", "--others", "--exclude-standard")
     return sorted(Path(name) for name in names if not FROZEN.match(name) and Path(name).is_file())
 
