@@ -100,7 +100,7 @@ class Matcher {
 
   /// Internal: adds the mismatches at `place` to `record`.
   void match(const detail::Place& place, detail::MatchRecord& record) const;
-  /// Internal: returns the implementation, or null if there is none.
+  /// Internal: returns the implementation. It is null in a matcher made by `invalid`.
   [[nodiscard]] const detail::MatcherRule* rule() const noexcept;
   /// Internal: returns the kind of value that it asks about.
   [[nodiscard]] detail::Wanted wanted() const;
