@@ -75,6 +75,12 @@ struct FileName {
     return suffixes != nullptr && kind == FileKind::configuration;
   }
 
+  /// Returns whether Terraform merges it into the other files. The name may be a path.
+  [[nodiscard]] constexpr bool is_override() const noexcept {
+    const std::string_view own = stem.substr(stem.find_last_of("/\\") + 1);
+    return is_configuration() && (own == "override" || own.ends_with("_override"));
+  }
+
   /// The name without its suffix.
   std::string_view stem;
   /// Null if the suffix is unknown.

@@ -24,11 +24,14 @@ using namespace tfpp;
 using tfpp_test::Files;
 using tfpp_test::Random;
 
+constexpr std::size_t parts_per_round = 50;
+
 /// Ways to get a list of keys. `@` stands for the prefix of the part.
 constexpr const char* sources[] = {
     "local.@keys",
     "var.@keys",
     "var.@given",
+    "var.@inherited",
     "[for k, v in var.@given : tostring(k)]",
     R"(jsondecode(templatefile("@t.tftpl", { env = var.env })))",
     R"((var.env == "prod" ? var.@keys : []))",
@@ -63,6 +66,8 @@ struct Part {
   std::string input = "1";
   std::string type = "list";
   bool exists = true;
+  /// Whether `terraform.tfvars` hides the value that the environment gives.
+  bool is_pinned = false;
   /// Whether its address and what decides its instances are as before.
   bool is_unchanged = true;
 
@@ -73,6 +78,7 @@ struct Part {
     if (kind == 2) name = "b";
     if (kind == 3) exists = false;
     if (kind == 4) repetition = (repetition + random.between<std::size_t>(1, 3)) % 4;
+    is_pinned = kind >= 5 && kind <= 8;
     if (kind == 5 || kind == 6) keys = R"(["x"])";
     if (kind == 7) keys = R"(["x", "y", "z"])";
     if (kind == 8) env = "production";
@@ -90,6 +96,8 @@ struct Part {
             "locals {\n@keys = ~\n@is_on = var.env == \"" +
             env + "\"\n}\n");
     add(app, "prod.tfvars", "@given = ~\n");
+    add(app, "@main.tf", "variable @inherited {\ntype = list(string)\ndefault = []\n}\n");
+    add(app, "terraform.tfvars", is_pinned ? "@inherited = []\n" : "");
     add(app, "@prod.json", "~");
     add(app, "@t.tftpl", R"(${file("@${env}.json")})");
     for (const char* file : {"@dev.json", "@default.json"}) add(app, file, "[]");
@@ -131,6 +139,8 @@ RunOptions deployment(int number) {
   RunOptions run = tfpp_test::without_settings();
   if (number == 0) return run;
   run.environment.push_back({"TF_WORKSPACE", number == 1 ? "prod" : "dev"});
+  for (std::size_t i = 0; i < parts_per_round; ++i)
+    run.environment.push_back({"TF_VAR_r" + std::to_string(i) + "_inherited", R"(["x", "y"])"});
   run.arguments = {number == 1 ? "-var-file=prod.tfvars" : "-var=env=prod"};
   return run;
 }
@@ -162,8 +172,8 @@ struct Tally {
 
 void try_refactorings(Random& random, const std::string& new_path, Tally& tally) {
   std::vector<Part> parts;
-  parts.reserve(50);
-  for (std::size_t i = 0; i < 50; ++i)
+  parts.reserve(parts_per_round);
+  for (std::size_t i = 0; i < parts_per_round; ++i)
     parts.push_back({"r" + std::to_string(i) + '_', i % std::size(sources),
                      random.between<std::size_t>(0, 6) % 4, random.flip()});
   const tfpp_test::ScratchDirectory out;
@@ -219,6 +229,50 @@ BOOST_AUTO_TEST_CASE(no_deployment_loses_an_object_without_notice, *tfpp_test::r
                                    << tally.doubted << " of " << tally.harmless << " others");
   BOOST_TEST(tally.harmful >= 5 * tfpp_test::test_rounds());
   BOOST_TEST(tally.doubted < tally.harmless);
+}
+
+BOOST_AUTO_TEST_CASE(a_state_that_skips_a_version_loses_no_object_without_notice) {
+  const std::string variable = "variable n { default = 1 }\n";
+  for (const std::string block : {"resource terraform_data @ {\ncount = var.n\ninput = 1\n}\n",
+                                  "module @ {\nsource = \"./m\"\ncount = var.n\n}\n"}) {
+    const tfpp_test::ScratchDirectory out;
+    const auto save = [&](const std::string& text) {
+      const Root root = Root("app")
+                            .file("main.tf", variable + text)
+                            .file("m/main.tf", "resource terraform_data r {}");
+      return Project().add(root).save(out.path(), {.moves = MoveHistory{}}).moves["app"];
+    };
+    save(with_text(block, '@', "a"));
+    const std::string renamed = with_text(block, '@', "b");
+    BOOST_TEST(save(renamed).unknown.empty());
+    // Only the first instance keeps its move, because the old name is in use again.
+    std::string reused = with_text(block, '@', "a");
+    reused.replace(reused.find("count = var.n"), 13, R"(for_each = toset(["z"]))");
+    const MoveSuggestions report = save(renamed + reused);
+    BOOST_TEST(has(addresses_in(report.unknown), ".a[*]"), report);
+    BOOST_TEST(save(renamed + reused).text() == "");
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_move_that_other_values_would_break_is_listed) {
+  const auto version = [](const std::string& each) {
+    return *load("variable s { default = " + each +
+                     " }\nresource terraform_data a { for_each = toset(var.s) }",
+                 {.name = "main.tf"});
+  };
+  const MoveSuggestions found = suggest_moves(version(R"(["x"])"), version(R"(["y"])"));
+  BOOST_TEST(found.moves.size() == 1U);
+  BOOST_TEST(has(found.text(), "rejects its move"), found);
+}
+
+BOOST_AUTO_TEST_CASE(moves_are_found_in_the_default_workspace) {
+  const auto version = [](const std::string& rest) {
+    return *load("resource terraform_data " + rest + "\ninput = 1\n}", {.name = "main.tf"});
+  };
+  const MoveSuggestions found = suggest_moves(
+      version("a {"), version("b {\ncount = terraform.workspace == \"default\" ? 1 : 0"));
+  BOOST_TEST(has(found.text(), "terraform_data.a -> terraform_data.b[0]"), found);
+  BOOST_TEST(!found.unknown.empty(), found);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -109,6 +109,7 @@ enum class Slip : std::uint8_t {
   dot_for_index,
   and_for_or,
   or_for_and,
+  bool_for_word,
 };
 
 inline constexpr std::string_view slip_names[] = {"misspelled type",
@@ -124,7 +125,8 @@ inline constexpr std::string_view slip_names[] = {"misspelled type",
                                                   "path into JSON text",
                                                   ".0 for [0]",
                                                   "and for or",
-                                                  "or for and"};
+                                                  "or for and",
+                                                  "bool for a word"};
 
 /// Misspells a key of a map or of JSON text whose value `test` compares. Returns false if there is
 /// no such key. No schema shows this slip.
@@ -201,6 +203,10 @@ class RandomSlip {
       if (guard.name.empty()) guard.name = "*";
       return guard;
     }
+    // If another selected object has "true" there, a bool is right.
+    if (slip == Slip::bool_for_word &&
+        (guard.name.empty() || guard.name.ends_with('*') || guard.type.ends_with('*')))
+      return std::nullopt;
     Test& expectation = guard.expectations.back();
     if (!change(slip, expectation, true)) return std::nullopt;
     if (slip >= Slip::and_for_or) return guard;
@@ -264,12 +270,24 @@ class RandomSlip {
     if (slip == Slip::regex_for_number && shape.kind == Shape::Kind::number &&
         test.value.is_number())
       return leaf(Kind::regex, json::string('^' + json::serialize(test.value)));
+    if (slip == Slip::bool_for_word) return with_bool(test, is_in_path);
     if (slip >= Slip::and_for_or && test.kind == Kind::equal && shape.is_scalar() &&
         (test.value.is_number() || test.value.is_string()))
       return mixed_up(test.value, slip == Slip::and_for_or);
     if (slip == Slip::path_into_json && test.kind == Kind::json_text)
       return is_in_path ? test.part().part() : test.part();
     return std::nullopt;
+  }
+
+  /// Compares an argument with `false` instead of with a word.
+  static std::optional<Test> with_bool(const Test& test, bool is_in_path) {
+    if (!is_in_path || test.kind != Kind::member || test.shape->kind != Shape::Kind::object ||
+        test.part().kind != Kind::equal || !test.part().value.is_string() ||
+        test.part().shape->kind != Shape::Kind::string)
+      return std::nullopt;
+    const json::string& word = test.part().value.get_string();
+    if (word.size() < 2 || word == "true" || word == "false") return std::nullopt;
+    return at_member(test.name, leaf(Kind::equal, false));
   }
 
   /// Returns a test for "this value or another" that joins with "and", or the negation of that.

@@ -192,7 +192,7 @@ class RandomConfiguration {
     const bool was_literal = std::exchange(is_literal_, is_literal_ || is_hidden);
     Written out;
     if (shape.holds_json()) {
-      out = policy(is_hidden);
+      out = policy(is_literal_);
     } else if (shape.is_scalar()) {
       out = scalar(shape);
     } else {

@@ -87,7 +87,8 @@ class RandomGuard {
   }
   json::value expected(const Shape& shape, const json::value& value) {
     const json::value out = near(shape, value);
-    return chance(5) ? other_spelling(random_, out) : out;
+    // A bool for an argument that holds a word is a slip.
+    return chance(5) && (out != "true" || out == value) ? other_spelling(random_, out) : out;
   }
 
   Test scalar(const Shape& shape, const json::value& value) {

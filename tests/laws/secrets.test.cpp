@@ -52,6 +52,8 @@ constexpr std::pair<const char*, const char*> places[] = {
     {"a.tf", "module g {\n  source = \"git::https://#@h.test/x.git\"\n}\n"},
     {"a.tf",
      "variable v {\n  type = object({ p = optional(string, \"#\") })\n  sensitive = true\n}\n"},
+    {"a.tf", "locals {\n  c = { secret_key = \"#\", x = var.none }\n}\n"},
+    {"a.tf", "resource t r {\n  for_each = toset([\"https://u:#@h.test\"])\n}\n"},
     {"override.tf", "variable pw {\n  default = \"#\"\n}\n"},
     {"a.tf.bak", "variable v {\n  default = \"#\"\n  sensitive = true\n}\n"},
     {".env", "TF_VAR_pw=\"#\"\n"},
@@ -129,6 +131,7 @@ BOOST_AUTO_TEST_CASE(a_literal_that_is_passed_on_to_a_secret_is_one) {
   for (const char* receiver :
        {"module m {\n source = \"./m\"\n pin = local.b\n}\n",
         "resource t r { c = sensitive(upper(local.b)) }", "provider p { api_key = local.b }",
+        "resource t r { c = \"pg://u:${local.b}@h\" }",
         "module m {\n source = \"./m\"\n for_each = local.b\n pin = each.value\n}\n",
         "output o {\n value = local.b\n sensitive = true\n}\n"}) {
     for (const char* source : {"locals {\n a = \"#${var.none}\"\n b = [local.a]\n}\n",
@@ -145,6 +148,20 @@ BOOST_AUTO_TEST_CASE(a_literal_that_is_passed_on_to_a_secret_is_one) {
         BOOST_TEST((has(all, "out of date") && !has(all, mark)), text << receiver << '\n' << all);
       }
     }
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_file_that_is_passed_on_to_a_secret_is_one) {
+  for (const char* reader : {R"(provider p { token = file("${path.module}/t.txt") })",
+                             "locals { t = trimspace(file(\"t.txt\")) }\nmodule m {\n source = "
+                             "\"./m\"\n pin = local.t\n}\n"}) {
+    const auto files = [&](const std::string& text) {
+      Files out = module_with("t.txt", text);
+      out["b.tf"] = reader;
+      return out;
+    };
+    const std::string all = messages_about(files("hunter1"), files("hunter2"));
+    BOOST_TEST((has(all, "out of date") && !has(all, mark)), reader << '\n' << all);
   }
 }
 

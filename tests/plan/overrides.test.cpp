@@ -153,6 +153,89 @@ BOOST_AUTO_TEST_CASE(a_list_for_nested_blocks_gets_a_warning) {
   BOOST_TEST(says(plan.diagnostics.text(), {"warning", "one object for all its blocks"}));
 }
 
+BOOST_AUTO_TEST_CASE(instances_from_a_resource_need_override_during) {
+  const auto plan = [](const std::string& timing, const std::string& each) {
+    return tested(
+        "override_resource {\ntarget = terraform_data.a\nvalues = { id = \"x\" }\n" + timing +
+            "\n}",
+        "resource terraform_data a {}\nresource terraform_data b { for_each = " + each + " }");
+  };
+  const Plan early = plan("", "toset([terraform_data.a.id])");
+  BOOST_TEST(creates(early, "terraform_data.b[\"x\"]"));
+  BOOST_TEST(says(early.diagnostics.text(), {"warning", "terraform_data.b", "override_during"}));
+  BOOST_TEST(plan("override_during = plan", "toset([terraform_data.a.id])").diagnostics.empty());
+  BOOST_TEST(plan("", "{ key = terraform_data.a.id }").diagnostics.empty());
+}
+
+BOOST_AUTO_TEST_CASE(an_unknown_member_has_only_its_own_cause) {
+  const std::string start = R"(data a_zones z {}
+    resource terraform_data a {}
+    locals {
+      both  = { inner = { id = terraform_data.a.id, names = data.a_zones.z.names } }
+      alias = local.both.inner
+    }
+    resource terraform_data b {
+      for_each = toset()";
+  for (const char* id : {"[local.both.inner.id]", "[local.alias[\"id\"]]"})
+    BOOST_TEST(has_diagnostic(tested("", start + id + ")\n}"), "invalid-for-each-argument"), id);
+  const std::string text = tested("", start + "local.alias.names)\n}").diagnostics.text();
+  BOOST_TEST(says(text, {"warning", "data.a_zones.z.names is not mocked"}));
+  BOOST_TEST(text.find("terraform_data.a") == std::string::npos, text);
+}
+
+BOOST_AUTO_TEST_CASE(instances_cannot_depend_on_an_override_for_the_apply) {
+  const std::string test =
+      "override_resource {\ntarget = terraform_data.a\nvalues = { id = \"x\" }\noverride_during = "
+      "apply\n}";
+  const std::string root =
+      "resource terraform_data a {}\noutput id { value = terraform_data.a.id }\n";
+  BOOST_TEST(has_diagnostic(
+      tested(test, root + "resource terraform_data b { count = length(terraform_data.a.id) }"),
+      "invalid-count-argument"));
+  BOOST_TEST(
+      says(creates(tested(test, root + "resource terraform_data b { input = terraform_data.a.id }"),
+                   "terraform_data.b", with("input", "x"))
+               .message(),
+           {"override_during"}));
+}
+
+BOOST_AUTO_TEST_CASE(the_source_of_a_mock_provider_gets_a_warning_until_a_mock_file_is_added) {
+  const std::string test = "mock_provider a { source = \"./mocks\" }";
+  BOOST_TEST(says(tested(test).diagnostics.text(), {"warning", "is not read"}));
+  const Mocks whole = mocks_in(test).add(*load("", {.name = "a.tfmock.hcl"}));
+  BOOST_TEST(
+      plan_of_files({{"main.tf", zones}}, {.schemas = tfpp_test::plan_schemas(), .mocks = whole})
+          .diagnostics.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_version_that_drops_the_mark_of_an_output_only_gets_a_warning) {
+  const auto plan = [](const char* version, const std::string& use, const std::string& test) {
+    return plan_of_files({{"main.tf", "module m { source = \"./m\" }\n" + use},
+                          {"m/main.tf", "output a {\nvalue = [\"hunter\"]\nsensitive = true\n}"}},
+                         {.target = target(terraform, version), .mocks = mocks_in(test)});
+  };
+  const std::string keys = "resource terraform_data a { for_each = toset(module.m.a) }";
+  const std::string output = "output o { value = module.m.a }";
+  const std::string mock = "override_module {\ntarget = module.m\noutputs = { a = [] }\n}";
+  for (const Plan& old : {plan("1.11", keys, ""), plan("1.11", output, mock)}) {
+    BOOST_TEST(old.ok, old.diagnostics);
+    BOOST_TEST(says(old.diagnostics.text(), {"warning", "may show"}));
+    BOOST_TEST(old.json.json().find("[\\\"hunter") == std::string::npos);
+  }
+  BOOST_TEST(!plan("1.15", keys, "").ok);
+}
+
+BOOST_AUTO_TEST_CASE(an_ephemeral_value_cannot_generate_blocks) {
+  const auto plan = [](const std::string& blocks) {
+    return tested("",
+                  "variable on {\ndefault = true\nephemeral = true\n}\n"
+                  "resource a_vm v {\ndynamic disk {\nfor_each = var.on ? " +
+                      blocks + " : []\ncontent { size = 1 }\n}\n}");
+  };
+  BOOST_TEST(has_diagnostic(plan("[1]"), "stored-ephemeral-value"));
+  BOOST_TEST(!has_diagnostic(plan("[]"), "stored-ephemeral-value"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace plan_overrides_tests

@@ -208,6 +208,82 @@ BOOST_AUTO_TEST_CASE(a_dynamic_block_over_an_unknown_collection_may_generate_not
   }
 }
 
+BOOST_AUTO_TEST_CASE(the_variables_of_a_local_module_check_a_guard_on_its_calls) {
+  LocalModule module("modules/db");
+  module.add(Variable("public").default_(false));
+  Root root("prod");
+  root.add(root.call("db", module));
+  const Project project = Project().add(root, module);
+  BOOST_TEST(!warns(none(project, modules(), with("public", true)), "variable"));
+  BOOST_TEST(none(project, modules(), with("public", true), with("version")));
+  for (const char* slip : {"publc", "sorce"}) {
+    const Verdict verdict = none(project, modules(), with(slip, true));
+    BOOST_TEST(verdict.undecided(), verdict);
+    BOOST_TEST(says(verdict.message(), {"did you mean"}));
+  }
+  BOOST_TEST(has_module(project, "db", without("publc")).undecided());
+  BOOST_TEST(warns(none(project, modules(), with("password")), "no selected module has"));
+  // A remote module may have any variable.
+  root.add(Module("vpc").source("acme/vpc/aws"));
+  BOOST_TEST(none(Project().add(root, module), modules(), with("publc", true)));
+}
+
+BOOST_AUTO_TEST_CASE(a_selector_that_stays_in_the_root_names_the_calls_that_it_skips) {
+  LocalModule module("modules/db");
+  module.add(Output("db_password").value("x"));
+  Root root("prod");
+  root.add(root.call("db", module));
+  const Project project = Project().add(root, module);
+  for (const Selector& selector : {outputs("*_password"), providers(), locals()})
+    BOOST_TEST(says(none(project, selector).message(), {"not searched", "module.db"}));
+  BOOST_TEST(none(project, resources()).message().find("not searched") == std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(a_guard_on_updates_says_that_it_does_not_test_old_values) {
+  BOOST_TEST(warns(none(real_plan(), updates("t_key"), with("public", false)), "new values"));
+}
+
+BOOST_AUTO_TEST_CASE(a_pattern_that_just_misses_a_present_type_is_named) {
+  const Loaded doc = native("resource a_vm v {}\nresource t_security_group g {}");
+  const Plan typed = plan_offline(*doc, {.schemas = tfpp_test::plan_schemas()});
+  for (const char* type : {"*_security_grup", "*_security_groups", "security_*", "*t_security"}) {
+    BOOST_TEST(warns(none(doc, resources(type)), "t_security_group?"), type);
+    BOOST_TEST(none(typed, creates(type)).undecided(), type);
+  }
+  BOOST_TEST(warns(none(doc, resources("t_security_groups")), "t_security_group?"));
+  BOOST_TEST(!warns(none(doc, resources("t_bucket")), ""));
+  BOOST_TEST(warns(none(typed, creates("*_bucket")), "no known type"));
+}
+
+BOOST_AUTO_TEST_CASE(a_skipped_step_is_noticed_in_any_nested_block) {
+  const Loaded doc = native(R"(resource t_vm v {
+      data_disk { encrypted = true }
+      root_disk { encrypted = false }
+      interface {
+        access {}
+      }
+    })");
+  BOOST_TEST(warns(none(doc, resources(), with("access")), "the one in interface"));
+  BOOST_TEST(warns(none(doc, resources(), with("encrypted", false)), "the one in"));
+}
+
+BOOST_AUTO_TEST_CASE(a_dynamic_block_over_nothing_is_unset_even_without_schemas) {
+  const Plan plan = plan_offline(*native(R"(resource t_vm v {
+      dynamic disk {
+        for_each = []
+        content {}
+      }
+      interface {
+        dynamic access {
+          for_each = {}
+          content {}
+        }
+      }
+    })"));
+  BOOST_TEST(all(plan, creates("t_vm"), without("disk"), without("interface.access")));
+  BOOST_TEST(all(plan, creates("t_vm"), with("disk", List{})));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace testing_guard_slips_tests

@@ -44,8 +44,9 @@ Derived& FluentBody<Derived>::erase_blocks(std::string_view type) {
 ///     r.edit_blocks("ebs_block_device", [](Body& disk) { disk.set("encrypted", true); });
 ///
 /// @throws Error if an edited block is invalid, if `edit` also changes or erases it through the
-///   enclosing block, or if an expression supplies the blocks. Exceptions from `edit` propagate.
-///   The enclosing block is then unchanged.
+///   enclosing block, if an expression supplies the blocks, or if it adds a `dynamic` block from
+///   another shared library that shadows an iterator. Exceptions from `edit` propagate. The
+///   enclosing block is then unchanged.
 template <class Derived>
 template <detail::BodyFunction F, detail::Included>
 Derived& FluentBody<Derived>::edit_blocks(std::string_view type, const F& edit) {

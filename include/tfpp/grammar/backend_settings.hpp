@@ -39,6 +39,9 @@ inline constexpr BackendRow backend_rows[] = {
     {"s3", "bucket key", "access_key secret_key sse_customer_key token web_identity_token"},
 };
 
+/// Internal. The settings of backends that may have a secret among their entries.
+inline constexpr std::string_view credential_holders = "exec headers";
+
 /// Internal. The backends that exist only before `removed_backends_since`.
 inline constexpr std::string_view removed_backends =
     "artifactory atlas azure etcd etcdv3 manta swift";
@@ -77,6 +80,8 @@ struct LocationSetting {
   /// The environment variable that supplies the setting.
   std::string_view variable{};
 };
+/// Internal. The setting before which the S3 backend puts the name of another workspace.
+inline constexpr LocationSetting s3_key{"s3", "key"};
 inline constexpr LocationSetting location_settings[] = {
     {"azurerm", "storage_account_name"},
     {"azurerm", "container_name"},
@@ -111,7 +116,7 @@ inline constexpr LocationSetting location_settings[] = {
     {"remote", "organization", Unset::ambient, "", "TF_CLOUD_ORGANIZATION"},
     {"remote", "workspaces.name workspaces.prefix"},
     {"s3", "bucket"},
-    {"s3", "key"},
+    s3_key,
     {"s3", "endpoints.s3 endpoint", Unset::fallback, "", "AWS_ENDPOINT_URL_S3"},
     {"s3", "region", Unset::ambient, "", "AWS_REGION"},
 };

@@ -31,6 +31,8 @@ struct Mock {
   Origin origin = Origin::call;
   /// False for a resource with `override_during = apply`.
   bool applies_to_plan = true;
+  /// Whether it has an `override_during`.
+  bool is_timed = false;
 };
 
 /// The other things that test files and their runs set, in order.
@@ -47,6 +49,9 @@ struct TestSettings {
   std::vector<Entry> configurations{};
   /// The `source` of a run's module, and its `plan_options` that select objects.
   std::vector<Entry> choices{};
+  /// The mock providers that have a `source`, and whether the user has added such a file.
+  std::vector<std::string> unread_sources{};
+  bool has_mock_file = false;
 };
 
 }  // namespace detail
@@ -115,8 +120,9 @@ class Mocks {
 
   /// Adds a `MockProvider`, `MockResource`, `MockData`, `OverrideResource`, `OverrideData` or
   /// `OverrideModule` block, or the overrides, variables and providers of a `Run`. The values are
-  /// known in the plan, except those of resources with `override_during = apply`. The `source` of a
-  /// provider is not read.
+  /// known in the plan, except those of resources with `override_during = apply`. If instances
+  /// depend on such a value without `override_during`, the plan warns, because Terraform's test
+  /// command refuses that. The `source` of a provider is not read.
   ///
   ///     .add(OverrideResource(web).values({{"id", "i-1"}}))
   ///

@@ -48,8 +48,8 @@ class Expectation {
 
   /// Internal: adds the mismatches in `block` to `record`.
   void match(const detail::Place& block, detail::MatchRecord& record) const;
-  /// Internal: returns why it cannot apply to a block of this shape, or an empty string.
-  [[nodiscard]] std::string misfit(detail::Shape block) const;
+  /// Internal: returns why it cannot apply to a block of this shape.
+  [[nodiscard]] detail::Unfit misfit(detail::Shape block) const;
 
  private:
   friend struct detail::GuardCheck;

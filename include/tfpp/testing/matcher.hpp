@@ -28,6 +28,7 @@ class MatchRecord;
 class MatcherRule;
 class Place;
 struct Shape;
+struct Unfit;
 enum class Wanted : std::uint8_t;
 
 }  // namespace detail
@@ -105,7 +106,7 @@ class Matcher {
   /// Internal: returns the kind of value that it asks about.
   [[nodiscard]] detail::Wanted wanted() const;
   /// Internal: returns why no value of this shape can be tested with it, or an empty string.
-  [[nodiscard]] std::string misfit(const detail::Shape& shape) const;
+  [[nodiscard]] detail::Unfit misfit(const detail::Shape& shape) const;
   /// Internal: marks this matcher as invalid if `part` is invalid.
   Matcher& inherit_error(const Matcher& part) TFPP_LIFETIMEBOUND;
 

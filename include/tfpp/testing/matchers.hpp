@@ -134,7 +134,8 @@ template <std::convertible_to<Matcher>... More>
 ///     with("policy", json_text(superset({{"Statement", is_or_contains(allows_all)}})))
 [[nodiscard]] Matcher is_or_contains(const Matcher& element);
 
-/// Matches if `first` or any of `more` does.
+/// Matches if `first` or any of `more` does. It is invalid if that holds for every value, as for
+/// `one_of(not_("a"), not_("b"))`.
 ///
 ///     with("acl", one_of("public-read", "public-read-write"))
 template <std::convertible_to<Matcher>... More>
@@ -142,7 +143,8 @@ template <std::convertible_to<Matcher>... More>
   return detail::any_alternative({first, Matcher(more)...});
 }
 
-/// Matches if `first` and each of `more` do.
+/// Matches if `first` and each of `more` do. It is invalid if no value can, as for
+/// `all_of("a", "b")`.
 ///
 ///     with("port", all_of(at_least(1024), not_(8080)))
 template <std::convertible_to<Matcher>... More>

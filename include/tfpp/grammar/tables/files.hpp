@@ -144,8 +144,9 @@ inline constexpr const BlockType* all_rows[] = {&moved_block,
 /// Internal. Returns this binary's copy of a row that another one has stored.
 TFPP_COLD inline const BlockType& copy_of_row(const BlockType& row) noexcept {
   std::size_t index = 0;
-  while (row.table[index] != &row) ++index;
-  return *all_rows[index];
+  for (const BlockType* own : all_rows)
+    if (row.table[index++] == &row) return *own;
+  return row;
 }
 
 /// Internal. A shared library may have its own copy of the grammar. Whatever stores a row passes it

@@ -5,6 +5,7 @@
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/impl/check/module/module.hpp>
+#include <tfpp/impl/language/diagnostic/versioned_summaries.hpp>
 #include <tfpp/impl/language/hcl/secret_defaults.hpp>
 
 #include <optional>
@@ -16,34 +17,6 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-/// A summary of Terraform 1.11 that other versions word differently.
-struct OtherSummary {
-  std::string_view original{};
-  grammar::Since since{};
-  std::string_view summary{};
-};
-
-inline constexpr grammar::Since only_opentofu{grammar::never, {}};
-
-inline constexpr OtherSummary other_summaries[] = {
-    {"Both a backend and cloud configuration are present",
-     {{1, 15}, grammar::never},
-     "Conflicting 'cloud' and 'backend' configuration blocks are present"},
-    {"Both a backend and cloud configuration are present", only_opentofu,
-     "Both a backend and a cloud configuration are present"},
-    {"Duplicate backend configuration",
-     {{1, 15}, grammar::never},
-     "Duplicate 'backend' configuration block"},
-    {"Duplicate HCP Terraform configurations", only_opentofu, "Duplicate cloud configurations"},
-    {rules::ephemeral_root_output.summary, only_opentofu, "Invalid output configuration"},
-    {"Invalid ephemeral resource lifecycle argument", only_opentofu,
-     "Invalid lifecycle configuration for ephemeral resource"},
-    {rules::invalid_for_each_set.summary, only_opentofu, rules::invalid_for_each_argument.summary},
-    {rules::invalid_reference_expression.summary, only_opentofu, "Expected string expression"},
-    {rules::stored_ephemeral_value.summary, only_opentofu,
-     "Ephemeral value used in non-ephemeral context"},
-};
 
 /// Gives diagnostics the summaries of the target. If `module` has a secret variable, also removes
 /// the source lines that may hold its value: those of test files, and of its declaration.

@@ -30,7 +30,8 @@ class SecretSearch {
   void add_file(const std::string& path, const Document& file) {
     names_.add(file);
     std::vector<BlockView> calls = file.blocks(grammar::module_block.name);
-    for (const BlockView& run : file.blocks("run")) calls.push_back(run.block("module"));
+    for (const BlockView& run : file.blocks(grammar::run_block.name))
+      calls.push_back(run.block(grammar::module_block.name));
     for (const BlockView& call : calls) {
       if (const std::string_view source = text_in(call.get("source"));
           ModuleFolders::is_local(source))
@@ -83,7 +84,7 @@ inline bool may_hold_secret(const FileName& name, std::string_view text, bool is
   const bool has_values = name.suffixes != nullptr && name.kind == FileKind::variables;
   return (has_values && (!secrets.empty() || secrets.are_in(text))) ||
          secrets.have_default_in(text) ||
-         (name.stem.ends_with("override") && (!secrets.empty() || secrets.are_in(text))) ||
+         (name.is_override() && (!secrets.empty() || secrets.are_in(text))) ||
          secrets.are_set_in(text) || SecretDefaults(text, is_native).overlap(0, text.size());
 }
 

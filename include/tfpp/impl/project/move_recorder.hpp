@@ -259,6 +259,14 @@ class MoveRecorder {
     std::vector<MoveStatement> added = statements_of(moves);
     const std::vector<MoveStatement> dropped = without(written, own);
     if (!dropped.empty()) report_removed_moves(before, written, after, added, news);
+    // Narrower moves cover only the keys that the files give.
+    if (!dropped.empty() || !without(earlier, added).empty()) {
+      const Deployment any;
+      std::vector<MoveStatement> all = written;
+      all.insert(all.end(), earlier.begin(), earlier.end());
+      report_removed_moves(Inventory(last, &any), std::move(all), Inventory(next, &any), added,
+                           news);
+    }
     added.insert(added.end(), own.begin(), own.end());
     added = without(without(std::move(added), known), written);
     report_removed_forgets(before.declarations(), after.declarations(), added, dropped, news);

@@ -141,7 +141,10 @@ class StateLocation {
     if (last.name == grammar::workspace_prefix_setting && last.text.ends_with('*'))
       return Workspaces{parts_.size() - 1, last.text.substr(0, last.text.size() - 1)};
     if (workspaces_.empty()) return std::nullopt;
-    if (backend_->type() == "s3") return Workspaces{1, workspaces_ + '/', '/' + parts_[1].text};
+    for (std::size_t i = 0; i < parts_.size(); ++i) {
+      if (parts_[i].name == grammar::s3_key.names)
+        return Workspaces{i, workspaces_ + '/', '/' + parts_[i].text};
+    }
     return Workspaces{0, workspaces_.substr(0, workspaces_.size() - 1),
                       joined({"/", grammar::default_state_file})};
   }

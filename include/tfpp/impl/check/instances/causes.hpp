@@ -5,8 +5,13 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -97,9 +102,47 @@ class CauseNotes {
 struct Traced {
   EvaluatedValue value{};
   Causes causes{};
+  /// The members of an object that are not wholly known, if their own causes are on record.
+  using Members = std::map<std::string, Traced, std::less<>>;
+  std::shared_ptr<const Members> members{};
+
+  /// Returns a member with only its own causes, if they are on record.
+  [[nodiscard]] std::optional<Traced> member(std::string_view name) const;
 
   /// Returns the result of an evaluation whose error has been reported.
   static Traced failed() { return {{}, {Causes::error}}; }
+};
+
+inline std::optional<Traced> Traced::member(std::string_view name) const {
+  if (members == nullptr || !members->contains(name)) return std::nullopt;
+  Traced out = members->find(name)->second;
+  out.causes.flags |= causes.flags & (Causes::partial | Causes::secret);
+  return out;
+}
+
+/// Collects the members of an object, and the causes of each.
+class TracedObject {
+ public:
+  void add(std::string name, Traced member) {
+    causes_.add(member.causes);
+    members_.push_back({name, member.value});
+    if (!member.value.is_wholly_known())
+      unknown_.insert_or_assign(std::move(name), std::move(member));
+  }
+
+  [[nodiscard]] std::size_t size() const noexcept { return members_.size(); }
+
+  [[nodiscard]] Traced finish() {
+    Traced out{EvaluatedValue::object(std::move(members_)), std::move(causes_)};
+    if (out.value.is_known() && !unknown_.empty())
+      out.members = std::make_shared<const Traced::Members>(std::move(unknown_));
+    return out;
+  }
+
+ private:
+  std::vector<EvaluatedValue::Member> members_{};
+  Causes causes_{};
+  Traced::Members unknown_{};
 };
 
 }  // namespace detail

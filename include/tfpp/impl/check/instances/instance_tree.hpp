@@ -101,6 +101,12 @@ class InstanceTree {
     report(site, {std::move(finding), place_of_value(site), {}, {}, is_secret});
   }
 
+  /// Notes that `module` declares an output sensitive. Some versions lose that mark when they plan.
+  void note_secret_output(const CheckedModule& module) {
+    may_drop_marks_ = module.has(grammar::dropped_output_marks_since) &&
+                      !module.has(grammar::restored_output_marks_since);
+  }
+
   /// Runs `compute` once. Returns false in a cycle.
   template <class Compute>
   bool ensure(OnDemand::State& state, const Site& site, const Compute& compute) {
@@ -184,7 +190,7 @@ class InstanceTree {
       reject(site, ephemeral_argument(site.module->facts.module, call->block, site.block.label(0)),
              value);
     } else {
-      return {result.value, std::move(given.causes)};
+      return {result.value, std::move(given.causes), std::move(given.members)};
     }
     return Traced::failed();
   }
@@ -209,9 +215,7 @@ class InstanceTree {
     if (!is_root && has_mark(value.marks(), EvaluatedMarks::sensitive) &&
         !has_mark(given.value.marks(), EvaluatedMarks::sensitive)) {
       given.causes.flags |= Causes::secret;
-      const CheckedModule& module = site.module->facts.module;
-      may_drop_marks_ = module.has(grammar::dropped_output_marks_since) &&
-                        !module.has(grammar::restored_output_marks_since);
+      note_secret_output(site.module->facts.module);
     }
     if (problem && may_drop_marks_ && problem->violates(rules::sensitive_output)) {
       problem->severity = Severity::warning;
@@ -219,7 +223,7 @@ class InstanceTree {
     }
     if (problem) report(site, *problem);
     if (problem && !problem->violates(rules::sensitive_output)) return Traced::failed();
-    return {result.value, std::move(given.causes)};
+    return {result.value, std::move(given.causes), std::move(given.members)};
   }
 
  private:
@@ -275,6 +279,15 @@ class InstanceTree {
     if (source)
       problem =
           InstanceList::problem_of(block.module.facts.module, source.place().role(), all.value);
+    if (problem && may_drop_marks_ && has_mark(all.value.marks(), EvaluatedMarks::sensitive) &&
+        !has_mark(all.value.marks(), EvaluatedMarks::ephemeral) &&
+        !InstanceList::problem_of(block.module.facts.module, source.place().role(),
+                                  all.value.unmarked())) {
+      problem->severity = Severity::warning;
+      problem->detail += " This version of Terraform may show it instead of failing.";
+      // Instances would show the secret in their addresses.
+      all = {{}, {Causes::error}};
+    }
     if (problem && problem->severity == Severity::warning)
       report(site, {*std::exchange(problem, std::nullopt), part_of(source), {}, {}, is_secret});
     block.list = InstanceList::of(source, problem ? EvaluatedValue() : all.value,
@@ -282,6 +295,7 @@ class InstanceTree {
     if (!problem && !block.list.is_known && all.causes.bind_terraform())
       problem = needed_early(rule_for(block.list.kind), source, all.causes);
     block.causes = problem ? Causes{Causes::error} : std::move(all.causes);
+    block.members = std::move(all.members);
     if (problem) report(site, {*std::move(problem), part_of(source), {}, {}, is_secret});
   }
 

@@ -14,6 +14,8 @@ namespace detail {
 struct ExpressionShape {
   /// Whether an input decides which parts are evaluated, and so which errors occur.
   bool has_branch = false;
+  /// The same, apart from conditionals. Those drop the errors of a branch that may not be taken.
+  bool has_open_branch = false;
   /// Whether it calls a function that may return only a part of its arguments. An unknown result
   /// then has marks that the real one may lack.
   bool has_selection = false;
@@ -39,14 +41,15 @@ struct ExpressionShape {
 
   void add(const SyntaxNode& node) {
     using enum SyntaxKind;
-    for (const SyntaxKind kind :
-         {conditional, template_if, for_tuple, for_object, template_for, splat})
-      has_branch = has_branch || node.kind() == kind;
+    for (const SyntaxKind kind : {template_if, for_tuple, for_object, template_for, splat})
+      has_open_branch = has_open_branch || node.kind() == kind;
     if (node.op() == SyntaxOperator::logical_and || node.op() == SyntaxOperator::logical_or)
-      has_branch = true;
+      has_open_branch = true;
+    const BuiltInFunction* function =
+        node.kind() == call ? find_function(without_core(node.text())) : nullptr;
+    if (function != nullptr && function->traits.catches_errors) has_open_branch = true;
+    has_branch = has_branch || has_open_branch || node.kind() == conditional;
     if (node.kind() != call) return;
-    const BuiltInFunction* function = find_function(without_core(node.text()));
-    if (function != nullptr && function->traits.catches_errors) has_branch = true;
     if (function == nullptr || function->result != "string") has_selection = true;
   }
 };

@@ -66,8 +66,7 @@ class CertainValues : public InstanceTree {
     for (const ValueProblem& problem : result.problems) {
       if (problem.severity != Severity::error) continue;
       // The two syntaxes treat wrong keys differently.
-      if (!problem.is_key && !problem.is_whole &&
-          (scope.is_exact() || !shape_of(problem.at).has_branch))
+      if (!problem.is_key && !problem.is_whole && (scope.is_exact() || is_certain(problem)))
         report(site, to_check_problem(problem));
       return {};
     }
@@ -169,6 +168,12 @@ class CertainValues : public InstanceTree {
         value.deep_marks() != value.marks() && type != type.without_optional();
     return {may_lose_marks ? EvaluatedValue::unknown(value.type()).with_marks(value.marks())
                            : value};
+  }
+
+  /// Returns whether a plan has the problem even if it knows more of the inputs.
+  bool is_certain(const ValueProblem& problem) {
+    const ExpressionShape& shape = shape_of(problem.at);
+    return !(problem.violates(rules::invalid_index) ? shape.has_open_branch : shape.has_branch);
   }
 
   const ExpressionShape& shape_of(const ValueReader& value) {

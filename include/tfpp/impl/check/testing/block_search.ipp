@@ -72,8 +72,9 @@ TFPP_INLINE testing::Verdict BlockSearch::reread(const testing::Verdict& passed,
       return testing::Verdict::cannot_tell(
           joined({"cannot tell, because ", name_of(candidate),
                   " seems to pass only through a slip in the guard:", reading_.advice(),
-                  "\n  if the guard is right, require the key: add with(path), or write "
-                  "all_of(anything(), ...)"}));
+                  reading_.has_taken_key() ? "\n  if the guard is right, require the key: add "
+                                             "with(path), or write all_of(anything(), ...)"
+                                           : ""}));
     }
   }
   return passed;

@@ -79,7 +79,7 @@ TFPP_INLINE void Expectation::follow_any_element(const detail::Place& set, std::
   record.doubt(matcher_.description(), "a set whose order only Terraform knows; use contains");
 }
 
-TFPP_INLINE std::string Expectation::misfit(detail::Shape block) const {
+TFPP_INLINE detail::Unfit Expectation::misfit(detail::Shape block) const {
   for (const detail::PathStep& step : steps_) block = block.at(step);
   return matcher_.misfit(block);
 }

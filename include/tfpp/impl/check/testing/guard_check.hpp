@@ -15,10 +15,13 @@
 #include <tfpp/testing/expectation.hpp>
 
 #include <algorithm>
+#include <initializer_list>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace tfpp {
@@ -46,17 +49,37 @@ struct GuardCheck {
     for (const Candidate& candidate : candidates)
       selected.emplace(candidate.type, candidate.place.type());
     for (const testing::Expectation& expectation : expected) {
-      const std::optional<std::string> own = misfit(expectation, selected);
+      const std::optional<Unfit> own = misfit(expectation, selected);
       if (!own) continue;
       Types others = selectable();
       // Without schemas, a wildcard can select types that allow anything.
       if (others.empty() && (selected.empty() || has_wildcards(type)))
         others.emplace("", SchemaType());
-      const std::optional<std::string> other = misfit(expectation, others);
+      const std::optional<Unfit> other = misfit(expectation, others);
       if (!other) continue;
-      const bool is_own_better = !own->empty() && (own->ends_with('?') || !other->ends_with('?'));
-      return joined(
-          {"cannot tell, because an expectation can never apply: ", is_own_better ? *own : *other});
+      return "cannot tell, because an expectation can never apply: " +
+             (!*own || is_better(*other, *own) ? other : own)->text();
+    }
+    return {};
+  }
+
+  /// Returns why an expectation fits none of the selected module calls.
+  /// @param called the modules that they call
+  static Unfit unknown_input(std::initializer_list<testing::Expectation> expected,
+                             const std::set<const Document*>& called) {
+    const grammar::BlockType& row = grammar::module_block;
+    for (const testing::Expectation& expectation : expected) {
+      if (expectation.steps_.empty()) continue;
+      const std::string_view name = expectation.steps_.front().name;
+      if (grammar::find_argument(row, name) != nullptr || grammar::find_block(row, name) != nullptr)
+        continue;
+      SimilarNames similar(name);
+      for (const Document* module : called)
+        for (const BlockView& variable : module->variables()) similar.consider(variable.label(0));
+      if (similar.best() == name) continue;
+      return {
+          joined({"no selected module has the variable \"", name, "\""}),
+          std::string(similar.best().empty() ? grammar::nearest_name(row, name) : similar.best())};
     }
     return {};
   }
@@ -83,8 +106,11 @@ struct GuardCheck {
     for (const std::string_view other : types) {
       if ((presumes_object || skips_star) && kind == SchemaKind::resource &&
           is_plural_of(std::string_view(type).substr(skips_star ? 1 : 0), other))
-        return doubt(type, "the type looks misspelled", other);
+        return doubt(type, "the type looks misspelled", other, schemas == nullptr);
     }
+    if (kind == SchemaKind::resource && schemas != nullptr &&
+        schemas->find(SchemaKind::data_source, type))
+      return doubt(type, "that is a data source; in a configuration, use data_sources", {});
     // A block's name can look like a type, as `random_suffix` does.
     const std::string provider = type.substr(0, type.find('_')) + '_';
     const bool may_be_name = presumes_object && !type.starts_with('*') && name == "*" &&
@@ -101,6 +127,21 @@ struct GuardCheck {
         return doubt(type, "that is a name, not a type", joined({named->first, ".", type}));
     }
     return doubt_about_type(types, presumes_object);
+  }
+
+  /// Names a present type that a guard which selects nothing may mean, although it may be right.
+  [[nodiscard]] std::string warning_about_type(const std::vector<const NameIndex*>& present) const {
+    if (!kind || type == "*" || !selectable().empty()) return {};
+    std::string_view meant;
+    for (const NameIndex* index : present) {
+      for (const std::string_view other : index->types()) {
+        if (matches_glob(type, other) || other == plain_type()) return {};
+        if (is_plural_of(type, other) || is_incomplete(other)) meant = other;
+      }
+    }
+    if (meant.empty() && schemas == nullptr) return {};
+    const Unfit unknown{joined({"no known type matches \"", type, "\""}), std::string(meant)};
+    return "\nwarning: " + text::printable(unknown.text());
   }
 
   /// Returns a doubt if `name` is not among `present`, but a name is that it may mean.
@@ -152,6 +193,15 @@ struct GuardCheck {
     return std::string_view(type).substr(type.starts_with('*') ? 1 : 0);
   }
 
+  /// Returns whether the pattern would match `other` if it had a provider's name or a `*` more.
+  [[nodiscard]] bool is_incomplete(std::string_view other) const {
+    const std::string_view rest = other.substr(other.find('_') + 1);
+    if (!type.starts_with('*')) return matches_glob(type, rest);
+    const std::string_view own = plain_type().substr(plain_type().starts_with('_') ? 1 : 0);
+    return other.starts_with(joined({own, "_"})) || is_slip_of(own, rest) ||
+           is_plural_of(own, rest);
+  }
+
   static bool can_be_type(std::string_view pattern) noexcept {
     return pattern.find_first_of(" ^$:|,/()+") == std::string_view::npos;
   }
@@ -168,17 +218,21 @@ struct GuardCheck {
     return out;
   }
 
-  /// Returns nothing if one of `types` fits. Prefers a problem that ends in a suggestion.
-  [[nodiscard]] std::optional<std::string> misfit(const testing::Expectation& expectation,
-                                                  const Types& types) const {
-    std::string best;
+  static bool is_better(const Unfit& problem, const Unfit& than) noexcept {
+    return !than || (than.meant.empty() && !problem.meant.empty());
+  }
+
+  /// Returns nothing if one of `types` fits.
+  [[nodiscard]] std::optional<Unfit> misfit(const testing::Expectation& expectation,
+                                            const Types& types) const {
+    Unfit best;
     for (const auto& [one, schema] : types) {
       Shape shape = body;
       shape.type = schema;
-      const std::string problem = expectation.misfit(shape);
-      if (problem.empty()) return std::nullopt;
-      if (best.empty() || (problem.ends_with('?') && !best.ends_with('?')))
-        best = one.empty() ? problem : joined({"in ", one, ", ", problem});
+      Unfit problem = expectation.misfit(shape);
+      if (!problem) return std::nullopt;
+      if (!one.empty()) problem.cause.insert(0, joined({"in ", one, ", "}));
+      if (is_better(problem, best)) best = std::move(problem);
     }
     return best;
   }
@@ -213,8 +267,9 @@ struct GuardCheck {
       const std::string_view own = plain.substr(provider.size());
       const bool has_other_provider = !has_star && other[0] == plain[0] &&
                                       std::ranges::count(own, '_') > 1 && matches_glob(own, rest);
-      if (schemas != nullptr && (lacks_provider || has_other_provider || is_slip_of(plain, other)))
-        return doubt(type, no_such, other);
+      if (schemas != nullptr && (lacks_provider || has_other_provider || is_slip_of(plain, other) ||
+                                 is_incomplete(other)))
+        return doubt(type, no_such, other, /*may_be_right=*/has_other_provider);
     }
     if (schemas == nullptr || is_vouched_for) return {};
     SimilarNames similar(plain);
@@ -235,7 +290,9 @@ struct GuardCheck {
       return !provider.empty() && other.starts_with(provider) &&
              (other.ends_with(last) || plain.starts_with(other));
     });
-    return doubt(type, no_such, like != present.end() ? *like : similar.best());
+    const bool is_plural = std::ranges::any_of(
+        present, [&](std::string_view other) { return is_plural_of(plain, other); });
+    return doubt(type, no_such, like != present.end() ? *like : similar.best(), !is_plural);
   }
 
   static std::string doubt(std::string_view given, std::string_view cause, std::string_view meant,

@@ -59,10 +59,10 @@ class ListRule final : public MatcherRule {
     return shortened(joined({start, descriptions_of(expected_, ", ")}));
   }
 
-  [[nodiscard]] std::string misfit(const Shape& shape) const override {
+  [[nodiscard]] Unfit misfit(const Shape& shape) const override {
     const Shape element = shape.element();
     for (const testing::Matcher& expected : expected_)
-      if (std::string problem = expected.misfit(element); !problem.empty()) return problem;
+      if (Unfit problem = expected.misfit(element)) return problem;
     return {};
   }
 
@@ -244,9 +244,9 @@ class OneOrManyRule final : public MatcherRule {
   [[nodiscard]] std::string description() const override {
     return shortened(one_.description() + ", or a list containing it");
   }
-  [[nodiscard]] std::string misfit(const Shape& shape) const override {
+  [[nodiscard]] Unfit misfit(const Shape& shape) const override {
     if (shape.form(Wanted::anything) != Found::list) return one_.misfit(shape);
-    return one_.wanted() == Wanted::list && one_.misfit(shape).empty() ? "" : many_.misfit(shape);
+    return one_.wanted() == Wanted::list && !one_.misfit(shape) ? Unfit() : many_.misfit(shape);
   }
 
  private:

@@ -79,10 +79,9 @@ class NotRule final : public MatcherRule {
   bool name_values(std::vector<EvaluatedValue>& out) const override {
     return name_values_of({matcher_}, out);
   }
-  [[nodiscard]] std::string misfit(const Shape& shape) const override {
-    if (shape.problem.empty() && shape.form(Wanted::anything) == Found::list &&
-        is_for_one_element())
-      return joined({shape.name(), ": ", for_lists});
+  [[nodiscard]] Unfit misfit(const Shape& shape) const override {
+    if (!shape.problem && shape.form(Wanted::anything) == Found::list && is_for_one_element())
+      return {joined({shape.name(), ": ", for_lists})};
     return matcher_.misfit(shape);
   }
 
@@ -113,9 +112,9 @@ class EveryRule final : public MatcherRule {
   bool name_values(std::vector<EvaluatedValue>& out) const override {
     return name_values_of(parts_, out);
   }
-  [[nodiscard]] std::string misfit(const Shape& shape) const override {
+  [[nodiscard]] Unfit misfit(const Shape& shape) const override {
     for (const testing::Matcher& part : parts_)
-      if (std::string problem = part.misfit(shape); !problem.empty()) return problem;
+      if (Unfit problem = part.misfit(shape)) return problem;
     return {};
   }
 
@@ -146,9 +145,9 @@ class AnyRule final : public MatcherRule {
   bool name_values(std::vector<EvaluatedValue>& out) const override {
     return name_values_of(alternatives_, out);
   }
-  [[nodiscard]] std::string misfit(const Shape& shape) const override {
+  [[nodiscard]] Unfit misfit(const Shape& shape) const override {
     for (const testing::Matcher& alternative : alternatives_)
-      if (std::string problem = alternative.misfit(shape); !problem.empty()) return problem;
+      if (Unfit problem = alternative.misfit(shape)) return problem;
     return {};
   }
 

@@ -145,8 +145,8 @@ class MatcherRule {
   virtual void match(const Place& place, MatchRecord& record) const = 0;
   /// Describes the expected value for failure messages.
   [[nodiscard]] virtual std::string description() const = 0;
-  /// Returns why it cannot apply to a shape whose kind fits, or an empty string.
-  [[nodiscard]] virtual std::string misfit(const Shape& /*shape*/) const { return {}; }
+  /// Returns why it cannot apply to a shape whose kind fits.
+  [[nodiscard]] virtual Unfit misfit(const Shape& /*shape*/) const { return {}; }
   /// Adds the strings, numbers and bools at which its answer changes. Returns false if it depends
   /// on more than those.
   virtual bool name_values(std::vector<EvaluatedValue>& /*out*/) const { return false; }

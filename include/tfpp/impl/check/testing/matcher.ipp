@@ -58,9 +58,9 @@ TFPP_INLINE void Matcher::match(const detail::Place& place, detail::MatchRecord&
   record.take(std::move(own));
 }
 
-TFPP_INLINE std::string Matcher::misfit(const detail::Shape& shape) const {
-  std::string problem = shape.misfit(wanted());
-  return !problem.empty() || rule_ == nullptr ? problem : rule_->misfit(shape);
+TFPP_INLINE detail::Unfit Matcher::misfit(const detail::Shape& shape) const {
+  detail::Unfit problem = shape.misfit(wanted());
+  return problem || rule_ == nullptr ? problem : rule_->misfit(shape);
 }
 
 TFPP_INLINE Matcher& Matcher::inherit_error(const Matcher& part) TFPP_LIFETIMEBOUND {

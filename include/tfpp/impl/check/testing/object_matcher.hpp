@@ -78,18 +78,17 @@ class ObjectRule final : public MatcherRule {
     return shortened(out += '}');
   }
 
-  [[nodiscard]] std::string misfit(const Shape& shape) const override {
+  [[nodiscard]] Unfit misfit(const Shape& shape) const override {
     for (const Member& member : members_) {
       if (member.computed_key) return {};
-      if (std::string problem = member.matcher.misfit(shape.member(member.name)); !problem.empty())
-        return problem;
+      if (Unfit problem = member.matcher.misfit(shape.member(member.name))) return problem;
     }
     if (shape.allows_more) return {};
     for (const SchemaItem item : Shape::body_of(shape.type).attributes()) {
       const auto is_it = [&](const Member& member) { return member.name == item.name(); };
       if (shape.has_flags && item.is_required() &&
           std::none_of(members_.begin(), members_.end(), is_it))
-        return joined({shape.name(), " always has ", item.name(), "; add it, or use superset"});
+        return {joined({shape.name(), " always has ", item.name(), "; add it, or use superset"})};
     }
     return {};
   }
@@ -174,7 +173,7 @@ class ScopeRule final : public MatcherRule {
       out.replace(out.size() - 1, 1, out == "{}" ? "...}" : ", ...}");
     return out;
   }
-  [[nodiscard]] std::string misfit(const Shape& shape) const override {
+  [[nodiscard]] Unfit misfit(const Shape& shape) const override {
     Shape inner = shape;
     inner.allows_more = allows_more_;
     return matcher_.misfit(inner);

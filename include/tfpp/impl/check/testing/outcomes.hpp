@@ -59,7 +59,9 @@ constexpr std::string_view remedy_for(Wanted wanted, Found form) noexcept {
       return "an object; name a member in the path, or use superset";
     case Found::text:
       if (wanted == Wanted::list)
-        return "a string; use substring for a part of it, or is_or_contains for the whole";
+        return "a string; use substring for a part of it, is_or_contains for the whole, or "
+               "one_of(a, b) "
+               "for a choice";
       return wanted == Wanted::object ? "a string; use json_text to test JSON in it"
                                       : "a string; compare it with a string";
     case Found::number:

@@ -6,6 +6,7 @@
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/check/testing/place.hpp>
 #include <tfpp/impl/check/testing/slips.hpp>
+#include <tfpp/impl/language/grammar/provider_habits.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -37,7 +38,10 @@ class Rereading {
   void start(Slip assumed) {
     assumed_ = assumed;
     advice_.clear();
+    has_taken_key_ = false;
   }
+  /// Returns whether this reading has taken a key for another.
+  [[nodiscard]] bool has_taken_key() const noexcept { return has_taken_key_; }
   /// Says what to write instead of the slips that were assumed.
   [[nodiscard]] std::string advice() const {
     std::string out;
@@ -52,14 +56,17 @@ class Rereading {
     return slip <= assumed_;
   }
 
+  /// Notes that a selected object has a bool, or its text, in the argument `name`.
+  void note_switch(std::string_view name) { switches_.emplace(name); }
+  [[nodiscard]] bool is_switch(std::string_view name) const { return switches_.contains(name); }
+
   /// Returns the member of `parent` that this reading takes `name` for.
   /// @param found what has exactly that name
   Place::Member member(const Place& parent, std::string_view name, Place found) {
     const bool is_missing = found.form() == Found::unset && !found.value();
     if (is_missing && !parent.is_in_plan() && (!found.item() || found.item().is_computed())) {
-      // A provider may derive one map from another, as it does `tags_all` from `tags`.
-      const std::string_view stem = name.substr(0, name.rfind('_'));
-      if (Place base = name.ends_with("_all") ? parent.member(stem) : Place();
+      const std::string_view stem = derived_from(name);
+      if (Place base = stem.empty() ? Place() : parent.member(stem);
           base.value() &&
           assumes(Slip::likely, joined({"only a plan has ", name, "; did you mean ", stem, "?"})))
         return taken({stem, std::move(base)});
@@ -112,7 +119,8 @@ class Rereading {
   }
 
  private:
-  [[nodiscard]] Place::Member taken(Place::Member other) const {
+  [[nodiscard]] Place::Member taken(Place::Member other) {
+    has_taken_key_ = true;
     // A right guard may forbid one spelling of a key.
     if (assumed_ == Slip::likely) other.place.count_as_unset();
     return other;
@@ -139,9 +147,10 @@ class Rereading {
     if (SimilarNames(name).consider(other.name) || is_short_form)
       return joined({"did you mean [\"", other.name, "\"]?"});
     for (const Place& element : other.place.elements()) {
-      Place inner = element.member(name);
-      if (!inner.value()) continue;
-      other.place = std::move(inner);
+      const Place inner = element.member(name);
+      if (!inner.value() && inner.form() != Found::object && inner.form() != Found::list) continue;
+      // Any of the nested blocks may be meant.
+      other.place = inner.unknown("a nested argument");
       return joined({"did you mean the one in ", other.name, "?"});
     }
     return {};
@@ -149,9 +158,11 @@ class Rereading {
 
   Slip assumed_ = Slip::none;
   bool is_worthwhile_ = false;
+  bool has_taken_key_ = false;
   std::set<std::string> advice_{};
   /// The names that some selected object has. They are no slips in the others.
   std::set<std::string, std::less<>> spelled_{};
+  std::set<std::string, std::less<>> switches_{};
 };
 
 }  // namespace detail

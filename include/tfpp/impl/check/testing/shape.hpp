@@ -15,6 +15,18 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+/// Why an expectation can never apply. It converts to false if it can.
+struct Unfit {
+  std::string cause{};
+  /// What the guard may mean.
+  std::string meant{};
+
+  explicit operator bool() const noexcept { return !cause.empty(); }
+  [[nodiscard]] std::string text() const {
+    return meant.empty() ? cause : joined({cause, "; did you mean ", meant, "?"});
+  }
+};
+
 /// What the grammar and the schemas allow at a path. By default, it allows anything.
 struct Shape {
   using Kind = SchemaType::Kind;
@@ -30,8 +42,8 @@ struct Shape {
   /// Whether the schema says which members are required. The types of attributes do not.
   bool has_flags = true;
   std::string path{};
-  /// Why nothing can be at this path, or an empty string.
-  std::string problem{};
+  /// Why nothing can be at this path.
+  Unfit problem{};
 
   [[nodiscard]] static bool is_sequence(SchemaType type) noexcept {
     return type.kind() == Kind::list || type.kind() == Kind::set;
@@ -52,8 +64,7 @@ struct Shape {
   [[nodiscard]] Shape member(std::string_view name) const {
     Shape out{{}, {}, nullptr, is_in_plan, allows_more, false, path, problem};
     append_step(out.path, name);
-    if (!problem.empty() || (row != nullptr && grammar::find_argument(*row, name) != nullptr))
-      return out;
+    if (problem || (row != nullptr && grammar::find_argument(*row, name) != nullptr)) return out;
     if (const grammar::BlockType* block =
             row == nullptr ? nullptr : grammar::find_block(*row, name)) {
       if (block->labels.empty()) out.row = block;
@@ -61,13 +72,13 @@ struct Shape {
     }
     const SchemaType body = body_of(type);
     if (path == grammar::provisioner_block.name && !is_in_plan && lacks_hyphen(std::string(name))) {
-      out.problem = joined({"there is no provisioner ", name, "; write it with a hyphen"});
+      out.problem.cause = joined({"there is no provisioner ", name, "; write it with a hyphen"});
     } else if (path == grammar::provisioner_block.name && !is_in_plan) {
       out.row = &grammar::provisioner_block_of(name);
     } else if (is_in_plan && row == nullptr && path.empty() && !body[name] &&
                (grammar::find_argument(grammar::resource_block, name) != nullptr ||
                 grammar::find_block(grammar::resource_block, name) != nullptr)) {
-      out.problem = joined({"no plan has ", name, "; test the document"});
+      out.problem.cause = joined({"no plan has ", name, "; test the document"});
     } else if (body.kind() == Kind::map) {
       out.type = body.element();
     } else if (body.kind() == Kind::object ||
@@ -75,11 +86,11 @@ struct Shape {
       out.item = body[name];
       out.type = out.item.type();
       out.has_flags = out.item.is_block() || out.item.is_nested_attribute();
-      out.problem = out.item ? out.hidden() : missing(name);
+      out.problem = out.item ? Unfit{out.hidden()} : missing(name);
     } else if (body.kind() != Kind::any) {
       out.problem = misfit(Wanted::object);
       if (!item && body.kind() == Kind::string)
-        out.problem += ", or write a key with dots as [\"a.b\"]";
+        out.problem.cause += ", or write a key with dots as [\"a.b\"]";
     }
     return out;
   }
@@ -90,10 +101,10 @@ struct Shape {
     out.path += joined({"[", std::to_string(index), "]"});
     if (is_sequence(type)) out.type = type.element();
     if (type.kind() == Kind::tuple) out.type = {};
-    if (out.problem.empty() && !item.is_block()) out.problem = misfit(Wanted::list);
-    if (out.problem.empty() && index != 0 &&
+    if (!out.problem && !item.is_block()) out.problem = misfit(Wanted::list);
+    if (!out.problem && index != 0 &&
         (type.kind() == Kind::object || (item.max_items() != 0 && index >= item.max_items())))
-      out.problem = joined({path, " cannot have ", std::to_string(index + 1), " elements"});
+      out.problem.cause = joined({path, " cannot have ", std::to_string(index + 1), " elements"});
     return out;
   }
 
@@ -119,10 +130,10 @@ struct Shape {
     }
   }
 
-  /// Returns why a kind of matcher cannot apply here, or an empty string.
-  [[nodiscard]] std::string misfit(Wanted wanted) const {
-    if (!problem.empty() || outcome_of(wanted, form(wanted)) != Outcome::misfit) return problem;
-    return joined({this->name(), " is ", remedy_for(wanted, form(wanted))});
+  /// Returns why a kind of matcher cannot apply here.
+  [[nodiscard]] Unfit misfit(Wanted wanted) const {
+    if (problem || outcome_of(wanted, form(wanted)) != Outcome::misfit) return problem;
+    return {joined({this->name(), " is ", remedy_for(wanted, form(wanted))})};
   }
 
  private:
@@ -140,7 +151,7 @@ struct Shape {
     return {};
   }
 
-  [[nodiscard]] std::string missing(std::string_view name) const {
+  [[nodiscard]] Unfit missing(std::string_view name) const {
     SimilarNames similar(name);
     std::string below;
     for (const SchemaItem other : body_of(type).attributes()) {
@@ -151,8 +162,7 @@ struct Shape {
     if (meant.empty() && row != nullptr) meant = grammar::nearest_name(*row, name);
     if (is_sequence(type) && name.find_first_not_of("0123456789") == std::string_view::npos)
       meant = joined({path, "[", name, "]"});
-    return joined({this->name(), " has no \"", name, "\"", meant.empty() ? "" : "; did you mean ",
-                   meant, meant.empty() ? "" : "?"});
+    return {joined({this->name(), " has no \"", name, "\""}), std::move(meant)};
   }
 };
 

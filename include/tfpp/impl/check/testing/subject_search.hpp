@@ -13,6 +13,7 @@
 #include <deque>
 #include <initializer_list>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -46,11 +47,21 @@ class SubjectSearch {
                     "\"; use resources for a resource type, and a path for a nested block"})));
       }
       std::vector<const NameIndex*> present;
-      present.reserve(indexes_.size());
-      for (const auto& index : indexes_) present.push_back(&index->names(selector_.block_type()));
+      for (std::size_t i = 0; i < indexes_.size() && selector_.block_type() != "local"; ++i)
+        present.push_back(&indexes_[i]->names(selector_.block_type()));
       if (std::string doubt = check_.doubt_about_absence(present, expected.size() != 0);
           !doubt.empty())
         return testing::Verdict::cannot_tell(std::move(doubt));
+      verdict = {true, verdict.message() + check_.warning_about_type(present)};
+    }
+    if (!called_.empty() && !called_.contains(nullptr)) {
+      const Unfit unfit = GuardCheck::unknown_input(expected, called_);
+      // A test that a module has lost a variable is right.
+      if (unfit && unfit.meant.empty() && check_.schemas == nullptr)
+        verdict = {true, joined({verdict.message(), "\nwarning: ", text::printable(unfit.text())})};
+      else if (unfit)
+        return testing::Verdict::cannot_tell("cannot tell, because " +
+                                             text::printable(unfit.text()));
     }
     if (quantifier == Quantifier::some) return verdict;
     return {true, verdict.message() + unsearched_modules()};
@@ -58,12 +69,13 @@ class SubjectSearch {
 
  private:
   [[nodiscard]] std::string unsearched_modules() const {
-    if (subject_.held() != nullptr) return subject_.held()->uncalled_modules();
-    if (tree_ || !selector_.enters_modules()) return {};
-    const BlockIndex::Blocks& calls = indexes_.front()->starting_with(grammar::module_block.name);
-    if (calls.empty()) return {};
-    return joined({"\n  not searched, because the subject is one file: ", calls.front().address(),
-                   calls.size() == 1 ? "" : " and the other module calls"});
+    const bool is_one_file = subject_.held() == nullptr && subject_.directory() == nullptr;
+    const std::string uncalled =
+        subject_.held() == nullptr ? "" : subject_.held()->uncalled_modules();
+    if (calls_ == 0 || is_one_file != selector_.enters_modules()) return uncalled;
+    return joined({"\n  not searched, because the ",
+                   is_one_file ? "subject is one file: " : "selector does not enter modules: ",
+                   first_call_, calls_ == 1 ? "" : " and the other module calls", uncalled});
   }
 
   void choose_schemas() {
@@ -89,7 +101,8 @@ class SubjectSearch {
         left_out_ = joined({"data.terraform_remote_state.", name,
                             " was left out: add both roots to a Project, and test that"});
       }
-    } else if (subject_.directory() != nullptr && selector_.enters_modules()) {
+    } else if (subject_.directory() != nullptr &&
+               (selector_.enters_modules() || check_.body.row == &grammar::module_block)) {
       select_in(tree_.emplace(*subject_.directory()), {});
     } else {
       scope_.document = &subject_.document();
@@ -116,8 +129,11 @@ class SubjectSearch {
 
   void select_in(const TestedModule& module) {
     const Document& document = *module.document;
-    if (selector_.block_type() == "local") return select_locals(document);
     const BlockIndex& index = *indexes_.emplace_back(BlockIndex::of(document));
+    const BlockIndex::Blocks& calls = index.starting_with(grammar::module_block.name);
+    if (calls_ == 0 && !calls.empty()) first_call_ = calls.front().address();
+    calls_ += calls.size();
+    if (selector_.block_type() == "local") return select_locals(document);
     std::string key = selector_.block_type();
     const BlockIndex::Blocks& any = index.starting_with(key);
     const std::vector<std::string>& parts = selector_.parts();
@@ -131,6 +147,10 @@ class SubjectSearch {
       if (!selector_.selects(names)) continue;
       Candidate& found = found_.emplace_back(
           Candidate{block.address(), {}, Place(block, schema_of(block, document), &module)});
+      if (&block.row() == &grammar::module_block) {
+        const auto child = module.called.find(block.label(0));
+        called_.insert(child == module.called.end() ? nullptr : child->second->document);
+      }
       if (check_.kind || &block.row() == &grammar::provider_block) found.type = block.label(0);
       if (block.where().line() != 0) found.origin = joined({" (", to_text(block.where()), ")"});
     }
@@ -199,6 +219,11 @@ class SubjectSearch {
   GuardCheck check_{};
   std::vector<Candidate> found_{};
   std::string left_out_{};
+  /// The modules of the selected calls. Null stands for those that were not read.
+  std::set<const Document*> called_{};
+  /// The module calls in the searched modules.
+  std::size_t calls_ = 0;
+  std::string first_call_{};
 
   // The candidates refer to these.
   std::shared_ptr<const HeldTrees> trees_{};

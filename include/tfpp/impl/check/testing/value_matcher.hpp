@@ -10,6 +10,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -64,22 +65,25 @@ class ValueRule final : public MatcherRule {
     if (expected_.form() == Found::unknown) return match_source(place, record);
     if (place.form() != Found::unknown) return match_primitive(place, record);
     if (may_result_from(place)) return record.doubt(description(), place.text());
-    record.fail(description(), place.text());
+    if (!is_taken_for_word(place, record.reading())) record.fail(description(), place.text());
   }
 
   [[nodiscard]] std::string description() const override { return expected_.text(); }
 
-  [[nodiscard]] std::string misfit(const Shape& shape) const override {
+  [[nodiscard]] Unfit misfit(const Shape& shape) const override {
     if (parts_ != nullptr) return parts_->misfit(shape);
     const Found form = shape.form(wanted());
     const bool is_primitive = form == Found::boolean || form == Found::number;
     if (!is_primitive || !expected_.primitive().has_content() ||
         converted_to(expected_.primitive(), shape.type))
       return {};
-    return joined({shape.path, " is ", remedy_for(wanted(), form)});
+    return {joined({shape.path, " is ", remedy_for(wanted(), form)})};
   }
 
  private:
+  static constexpr std::string_view other_kind =
+      "the string is of another kind; did you mean to compare with a string?";
+
   void match_null(const Place& place, MatchRecord& record) const {
     if (place.form() == Found::null) return;
     if (place.blank() == Place::Blank::nothing) return record.reject(description(), place);
@@ -104,6 +108,9 @@ class ValueRule final : public MatcherRule {
     const EvaluatedValue& found = place.primitive();
     const std::optional<EvaluatedValue> typed = converted_to(expected_.primitive(), place.type());
     const EvaluatedValue& expected = typed ? *typed : expected_.primitive();
+    if (place.item() && expected_.form() == Found::boolean &&
+        convert(found, EvaluatedType::boolean()).ok())
+      record.reading().note_switch(place.item().name());
     if (equal(expected, found) == true) return;
     const EvaluatedValue& given = expected_.primitive();
     const auto is_alike_as = [&](const EvaluatedType& type) {
@@ -120,12 +127,13 @@ class ValueRule final : public MatcherRule {
     if (!typed && given.kind() == EvaluatedKind::number && found.kind() == EvaluatedKind::string &&
         (found.as_string() == "true" || found.as_string() == "false"))
       return record.doubt(description(), place, "it may be a bool");
-    if (found.kind() != EvaluatedKind::string || !may_mean(found.as_string(), record.reading()))
+    if (found.kind() != EvaluatedKind::string || !may_mean(place, record.reading()))
       record.fail(description(), place.text());
   }
 
-  /// Returns whether `reading` takes the expected value for the different string `text`.
-  bool may_mean(const std::string& text, Rereading& reading) const {
+  /// Returns whether `reading` takes the expected value for the different string at `place`.
+  bool may_mean(const Place& place, Rereading& reading) const {
+    const std::string& text = place.primitive().as_string();
     const EvaluatedValue& given = expected_.primitive();
     if (given.kind() == EvaluatedKind::string)
       return reading.takes_for(given.as_string(), text, false);
@@ -133,9 +141,16 @@ class ValueRule final : public MatcherRule {
       return reading.assumes(
           Rereading::Slip::likely,
           "a bool equals only \"true\" or \"false\" in lower case; compare with a string");
-    return !convert(EvaluatedValue::string(text), given.type()).ok() &&
-           reading.assumes(Rereading::Slip::possible,
-                           "the string is of another kind; did you mean to compare with a string?");
+    if (convert(EvaluatedValue::string(text), given.type()).ok()) return false;
+    return (!text.empty() && is_taken_for_word(place, reading)) ||
+           reading.assumes(Rereading::Slip::possible, std::string(other_kind));
+  }
+
+  /// An argument that takes a word takes no bool. A map may hold both, and a port may be "all".
+  bool is_taken_for_word(const Place& place, Rereading& reading) const {
+    return expected_.form() == Found::boolean && place.item() &&
+           !reading.is_switch(place.item().name()) &&
+           reading.assumes(Rereading::Slip::likely, std::string(other_kind));
   }
 
   /// Returns whether an unknown value could turn out to be the expected one.

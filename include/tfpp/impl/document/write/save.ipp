@@ -15,8 +15,7 @@ inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE bool is_override_name(std::string_view path) noexcept {
-  const FileName name(path.substr(system::name_offset(path)));
-  return name.is_configuration() && (name.stem == "override" || name.stem.ends_with("_override"));
+  return FileName(path).is_override();
 }
 
 TFPP_INLINE void check_kind_of_name(const std::string& path, FileKind kind) {

@@ -5,6 +5,7 @@
 #include <tfpp/error.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/document/model/declarations.hpp>
+#include <tfpp/impl/language/diagnostic/versioned_summaries.hpp>
 
 #include <cstddef>
 #include <string>
@@ -122,8 +123,7 @@ inline std::string unknown_property_summary(const grammar::BlockType& row, std::
                                                : rules::unsupported_argument.summary);
   if (&row == &grammar::module_file) return "Invalid required_providers block";
   if (&row == &grammar::data_lifecycle_block) return "Invalid data resource lifecycle argument";
-  if (&row == &grammar::ephemeral_lifecycle_block)
-    return "Invalid ephemeral resource lifecycle argument";
+  if (&row == &grammar::ephemeral_lifecycle_block) return std::string(ephemeral_lifecycle_summary);
   if (&row == &grammar::scoped_data_block && name != grammar::locals_block.name)
     return name == grammar::data_lifecycle_block.name
                ? "Invalid lifecycle block"
@@ -147,8 +147,8 @@ inline std::string repeated_block_summary(const grammar::BlockType& parent, std:
   if (type == grammar::argument_escape_block.name) return "Duplicate escaping block";
   if (&parent == &grammar::dynamic_block) return "Extraneous dynamic content block";
   if (&parent == &grammar::check_block) return "Multiple data resource blocks";
-  if (type == grammar::backend_block.name) return "Duplicate backend configuration";
-  if (type == grammar::cloud_block.name) return "Duplicate HCP Terraform configurations";
+  if (type == grammar::backend_block.name) return std::string(second_backend_summary);
+  if (type == grammar::cloud_block.name) return std::string(second_cloud_summary);
   if (type == grammar::variables_block.name) return "Multiple \"variables\" blocks";
   return joined({"Duplicate ", type, " block"});
 }
@@ -196,7 +196,7 @@ inline std::string collision_summary(BlockRef block, const Collision& collision)
 /// Describes a conflict between the top-level `block` and an earlier declaration.
 inline Finding collision_finding(BlockRef block, const Collision& collision, FileKind kind) {
   if (!collision.conflicts_with.empty()) {
-    return {rules::excluded_block, "Both a backend and cloud configuration are present",
+    return {rules::excluded_block, backend_with_cloud_summary,
             joined({collision.what, " cannot be combined with ", collision.conflicts_with,
                     "; use only one of them."})};
   }

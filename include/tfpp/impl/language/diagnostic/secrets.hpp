@@ -7,8 +7,10 @@
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
+#include <tfpp/impl/language/grammar/provider_habits.hpp>
 
 #include <cstddef>
+#include <string>
 #include <string_view>
 
 /// Recognizes secrets in source text, for excerpts and for comparisons.
@@ -55,28 +57,39 @@ inline constexpr auto names_credential = [](std::string_view name) noexcept {
       at += word.size() + 1;
     }
   }
-  for (const std::string_view end : {"_password", "_token", "_secret", "api_key", "apikey"})
-    if (name.ends_with(end)) return true;
-  return name == "headers" || name == "exec";
+  return ends_like_credential(name) || grammar::has_word(grammar::credential_holders, name);
 };
 
-/// Each provider has its own names for credentials, and few other settings that end like this.
 inline constexpr auto names_provider_credential = [](std::string_view name) noexcept {
-  for (const std::string_view end : {"key", "secret", "token", "auth", "pass", "credentials"})
-    if (name.ends_with(end)) return true;
-  return names_credential(name);
+  return ends_like_provider_credential(name) || names_credential(name);
 };
 
-/// Returns whether `source` has a URL with a password. Over HTTP, the user may be a token.
-inline bool has_password_in_url(std::string_view source) noexcept {
+/// Returns the user and password of the first URL in `source` that has a password, or an empty
+/// view. Over HTTP, the user may be a token.
+inline std::string_view password_in_url(std::string_view source) noexcept {
   for (std::size_t at = 0; (at = source.find("://", at)) != std::string_view::npos;) {
     const bool is_http = source.substr(0, at).ends_with("https");
     at += 3;
     const std::string_view host = source.substr(at, source.find_first_of("/\" \n", at) - at);
     if (host.find('@') != std::string_view::npos && (is_http || host.find(':') < host.rfind('@')))
-      return true;
+      return host.substr(0, host.rfind('@') + 1);
   }
-  return false;
+  return {};
+}
+
+inline bool has_password_in_url(std::string_view source) noexcept {
+  return !password_in_url(source).empty();
+}
+
+/// Returns a message without the passwords of URLs, which instance keys may have.
+inline std::string without_passwords(std::string_view message) {
+  std::string out;
+  for (std::string_view found; !(found = password_in_url(message)).empty();) {
+    const auto start = static_cast<std::size_t>(found.data() - message.data());
+    out.append(message.substr(0, start)).append(hidden_text) += '@';
+    message.remove_prefix(start + found.size());
+  }
+  return out.append(message);
 }
 
 /// Returns whether the source of a value, in either syntax, may hold more than references.

@@ -4,6 +4,7 @@
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 
+#include <initializer_list>
 #include <string_view>
 
 /// How providers usually name their arguments and nested blocks, for use without their schemas.
@@ -21,9 +22,31 @@ constexpr bool usually_names_map(std::string_view name) {
       "annotations data keepers labels parameters tags triggers variables vars", name);
 }
 
+/// The plugin SDK itself adds this block, so no provider fills it in.
+inline constexpr std::string_view timeouts_block_name = "timeouts";
+
+/// Returns the map that a provider extends to give `name`, as `tags` for `tags_all`; or nothing.
+constexpr std::string_view derived_from(std::string_view name) noexcept {
+  return name.ends_with("_all") ? name.substr(0, name.rfind('_')) : std::string_view();
+}
+
 /// Returns whether `name` is usually a block, although it is empty or holds only strings.
 constexpr bool usually_names_block(std::string_view name) {
-  return grammar::has_word("features timeouts", name);
+  return name == "features" || name == timeouts_block_name;
+}
+
+/// Returns whether an argument of this name holds a credential, in any block.
+constexpr bool ends_like_credential(std::string_view name) noexcept {
+  for (const std::string_view end : {"_password", "_token", "_secret", "api_key", "apikey"})
+    if (name.ends_with(end)) return true;
+  return false;
+}
+
+/// Each provider has its own names for credentials, and few other settings that end like this.
+constexpr bool ends_like_provider_credential(std::string_view name) noexcept {
+  for (const std::string_view end : {"key", "secret", "token", "auth", "pass", "credentials"})
+    if (name.ends_with(end)) return true;
+  return false;
 }
 
 }  // namespace detail

@@ -46,7 +46,7 @@ class NativeSecrets {
     if (type > line_comment || !fits_body(type, ends_line)) return false;
     if (last_.type == equals && !open_.empty() && open_.back().value == 0)
       open_.back().value = token.begin;
-    if (ends_line || nesting_change(type) < 0) close_values();
+    if (ends_line || type == comma || nesting_change(type) < 0) close_values();
     const std::string_view before = text_.substr(last_.begin, last_.end - last_.begin);
     if (block_.empty() && last_.type == identifier) block_ = before;
     if (type == equals && open_.size() < most_open)

@@ -93,7 +93,7 @@ TFPP_INLINE void screen_excerpt(Diagnostic& diagnostic, const KnownSecrets& know
                           rules::redefined_argument, rules::reference_in_test_variables) &&
       known.in_file != nullptr && known.in_file->may_be_input(diagnostic.range.start.offset);
   // Another file says whether the variable is secret.
-  const bool is_new_default = FileName(diagnostic.range.file).stem.ends_with("override") &&
+  const bool is_new_default = FileName(diagnostic.range.file).is_override() &&
                               diagnostic.snippet.find("default") != std::string::npos;
   const bool is_secret =
       is_malformed_input || is_new_default || has_password_in_url(diagnostic.snippet) ||

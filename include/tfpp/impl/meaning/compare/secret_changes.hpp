@@ -40,7 +40,10 @@ class SecretNames {
       add_credentials(provider);
     const std::string& source = DocumentAccess::source(document).text;
     add_marked(source);
-    reads_secret_file_ = reads_secret_file_ || source.find("sensitive(file") != std::string::npos;
+    for (std::string_view rest = source, found; !(found = password_in_url(rest)).empty();) {
+      add_sources({}, found.substr(found.find(':') + 1));
+      rest.remove_prefix(static_cast<std::size_t>(found.data() - rest.data()));
+    }
     return *this;
   }
 
@@ -85,7 +88,7 @@ class SecretNames {
 
   /// Returns whether a line of a file that is not Terraform's own may be a secret.
   [[nodiscard]] bool may_be_in_data(std::string_view line) const {
-    return reads_secret_file_ || are_in(line) || has_password_in_url(line);
+    return addresses_.contains(any_file) || are_in(line) || has_password_in_url(line);
   }
 
   /// Hides the secrets in `changes`. The changes within one secret become a single change, because
@@ -122,6 +125,9 @@ class SecretNames {
   }
 
  private:
+  /// Stands for the data files among the sources of a secret.
+  static constexpr const char* any_file = "file(";
+
   [[nodiscard]] bool has_variable(std::string_view name) const {
     return addresses_.contains(joined({"var.", name})) ||
            addresses_.contains(joined({"local.", name}));
@@ -181,9 +187,10 @@ class SecretNames {
     }
   }
 
-  /// Adds the variables and local values that `value` refers to.
+  /// Adds the variables, local values and files that `value` refers to.
   void add_sources(const std::string& receiver, std::string_view value) {
     if (!receiver.empty()) add_marked(value);
+    if (value.find(any_file) != std::string_view::npos) add_source(receiver, any_file);
     for (const std::string_view root : {"var.", "local."}) {
       for (std::size_t at = 0; (at = value.find(root, at)) != std::string_view::npos;) {
         const std::size_t end = text::identifier_end(value, at + root.size());
@@ -212,7 +219,8 @@ class SecretNames {
         (has_variable(name) || misspells_variable(name)))
       return true;
     if (block == grammar::provider_block.name) return names_provider_credential(name);
-    return (address.empty() || grammar::has_word("terraform data module run variables", block)) &&
+    return (address.empty() ||
+            grammar::has_word("terraform data local module run var variables", block)) &&
            names_credential(name);
   }
 
@@ -220,7 +228,6 @@ class SecretNames {
   std::set<std::string> others_{};
   /// What is passed to the addresses that are not secret so far.
   std::map<std::string, std::vector<std::string>> sources_{};
-  bool reads_secret_file_ = false;
 };
 
 }  // namespace detail

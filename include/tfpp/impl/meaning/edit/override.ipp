@@ -4,6 +4,7 @@
 #include <tfpp/edit/override.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
+#include <tfpp/impl/language/diagnostic/versioned_summaries.hpp>
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
 #include <tfpp/impl/meaning/edit/filter.hpp>
 #include <tfpp/impl/meaning/edit/override_body.hpp>
@@ -141,8 +142,7 @@ class Overrider {
     if (found.empty()) return;
     if (found.size() > 1) {
       const bool is_cloud = &row == &grammar::cloud_block;
-      const std::string_view summary =
-          is_cloud ? "Duplicate HCP Terraform configurations" : "Duplicate backend configuration";
+      const std::string_view summary = is_cloud ? second_cloud_summary : second_backend_summary;
       problems_.push_back(
           {{rules::override, summary,
             joined({"An override file can contain only one ", row.name, " block."})},

@@ -47,7 +47,8 @@ class MockTable {
   using Misfit = FunctionRef<MockMisfit(const Mock&, std::string_view, const EvaluatedValue&)>;
 
   /// @param mocks must outlive this object
-  explicit MockTable(const Mocks& mocks) {
+  /// @param defers whether the values of each mock that `is_early` wait for the apply
+  explicit MockTable(const Mocks& mocks, bool defers = false) : defers_(defers) {
     std::unordered_map<std::string, std::size_t> counts;
     for (const Mock& mock : mocks.all())
       for (const std::string& word : entries_.emplace_back(mock, entries_.size()).words())
@@ -67,6 +68,11 @@ class MockTable {
       providers_[passed.name] = passed.value.node().text();
     for (const TestSettings::Entry& one : mocks.settings().configurations)
       is_mocked_[one.name] = ValueReader(one.value.node(), {}).as_bool();
+  }
+
+  /// Returns whether Terraform's test command knows its values later than an offline plan does.
+  static bool is_early(const Mock& mock) noexcept {
+    return mock.origin != Mock::Origin::call && mock.kind == Mock::Kind::resource && !mock.is_timed;
   }
 
   [[nodiscard]] bool empty() const noexcept { return entries_.empty(); }
@@ -113,8 +119,8 @@ class MockTable {
             (entry->is_block() && entry != strongest))
           continue;
         // A value for the apply still hides those of weaker mocks.
-        members.push_back(
-            {member.name, entry->mock.applies_to_plan ? member.value : EvaluatedValue()});
+        const bool waits = !entry->mock.applies_to_plan || (defers_ && is_early(entry->mock));
+        members.push_back({member.name, waits ? EvaluatedValue() : member.value});
       }
     }
     return EvaluatedValue::object(std::move(members));
@@ -409,6 +415,7 @@ class MockTable {
     return diagnostic;
   }
 
+  bool defers_;
   std::deque<Entry> entries_{};
   std::set<Mock::Kind> kinds_{};
   bool has_keys_ = false;

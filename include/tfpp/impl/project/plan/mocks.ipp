@@ -28,12 +28,15 @@ inline bool read_mocks(std::vector<Mock>& out, TestSettings& settings, const Blo
                        Mock mock = {.origin = Mock::Origin::file}) {
   using namespace grammar;
   const std::string_view type = block.type();
-  if (const ValueReader during = block.get("override_during"))
+  if (const ValueReader during = block.get("override_during")) {
     mock.applies_to_plan = text_in(during) != "apply";
+    mock.is_timed = true;
+  }
   if (type == mock_provider_block.name) {
     mock.origin = Mock::Origin::provider;
     mock.provider = configuration_name(block);
     settings.configurations.push_back({mock.provider, true});
+    if (block.get("source")) settings.unread_sources.push_back(mock.provider);
   } else if (type == run_block.name) {
     mock.origin = Mock::Origin::run;
     for (const ObjectMember& passed : block.get("providers").members())
@@ -117,6 +120,7 @@ TFPP_INLINE Mocks& Mocks::add(const BlockView& block) TFPP_LIFETIMEBOUND {
 TFPP_INLINE Mocks& Mocks::add(const Document& file) TFPP_LIFETIMEBOUND {
   if (file.kind() != FileKind::test && file.kind() != FileKind::mock)
     throw Error("cannot take mocks from this document; it must be a test file or a mock file");
+  settings_.has_mock_file = settings_.has_mock_file || file.kind() == FileKind::mock;
   detail::Mock outer;
   outer.origin =
       file.kind() == FileKind::mock ? detail::Mock::Origin::provider : detail::Mock::Origin::file;

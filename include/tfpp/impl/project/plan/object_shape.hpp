@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/language/grammar/provider_habits.hpp>
 #include <tfpp/impl/project/plan/plan_state.hpp>
 
 #include <algorithm>
@@ -60,8 +61,8 @@ class ObjectShape {
   [[nodiscard]] EvaluatedValue unset(SchemaItem item) const {
     const EvaluatedType& type = types_.exact(item.type());
     const bool is_block = item.is_block();
-    // The plugin SDK itself adds this block, so no provider fills it in.
-    const bool is_timeouts = is_block && item.name() == "timeouts" && !type.is_collection();
+    const bool is_timeouts =
+        is_block && item.name() == timeouts_block_name && !type.is_collection();
     if ((may_have_defaults_ && !is_timeouts) || item.is_computed() || item.is_write_only() ||
         (is_block &&
          (item.nesting() == NestingMode::group || (type.is_collection() && type.has_dynamic()))))
@@ -113,12 +114,12 @@ class ObjectShape {
   static EvaluatedValue unset_mask(SchemaItem schema, const std::vector<PlannedAttribute>& given,
                                    bool is_top_level) {
     std::vector<EvaluatedValue::Member> members;
+    for (const PlannedAttribute& one : given)
+      if (!one.unset.is_wholly_known()) members.push_back({std::string(one.name), one.unset});
     for (const SchemaItem item : schema.items()) {
-      const PlannedAttribute* const found = find_attribute(given, item.name());
-      if (found != nullptr ? !found->unset.is_wholly_known()
-                           : is_settable(item) && !(is_top_level && item.name() == "id"))
-        members.push_back(
-            {std::string(item.name()), found != nullptr ? found->unset : EvaluatedValue()});
+      if (is_settable(item) && !(is_top_level && item.name() == "id") &&
+          find_attribute(given, item.name()) == nullptr)
+        members.push_back({std::string(item.name()), EvaluatedValue()});
     }
     return EvaluatedValue::object(std::move(members));
   }

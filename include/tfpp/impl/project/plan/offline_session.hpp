@@ -7,6 +7,7 @@
 #include <tfpp/impl/project/plan/offline_planner.hpp>
 #include <tfpp/plan/offline.hpp>
 
+#include <algorithm>
 #include <functional>
 #include <optional>
 #include <set>
@@ -164,11 +165,32 @@ class OfflineSession {
     Plan result = planner.run();
     if (const Schemas* const schemas = schemas_for(*module)) result.schemas = *schemas;
     warn_of_choices(module, result);
+    if (result.ok) warn_of_early_values(module, states, result);
     // A plan that was refused has not come to all instances.
     has_seen_all_ = has_seen_all_ && result.json.exists();
     outputs_.reset();
     if (result.ok) outputs_.emplace(planner.outputs().begin(), planner.outputs().end());
     return result;
+  }
+
+  /// Plans again as Terraform's test command does, and names the instances that it cannot know.
+  void warn_of_early_values(const LoadedDirectory& module, const RemoteStates& states,
+                            Plan& plan) const {
+    const std::optional<Target> target = options_.target ? options_.target : loaded_target(module);
+    if ((target && !is_terraform(target)) ||
+        std::ranges::none_of(options_.mocks.all(), MockTable::is_early))
+      return;
+    PlanInputs inputs{inputs_.target,    inputs_.variables,
+                      inputs_.workspace, MockTable(options_.mocks, /*defers=*/true),
+                      inputs_.is_staged, inputs_.test};
+    const std::set<std::string_view> known(plan.left_out.begin(), plan.left_out.end());
+    const Plan later = OfflinePlanner(module, {}, inputs, states).run();
+    for (const std::string& address : later.left_out) {
+      if (known.contains(address)) continue;
+      warn(plan, joined({"terraform test cannot plan ", address,
+                         ", whose instances depend on the mock of a resource. Give that mock "
+                         "override_during = plan."}));
+    }
   }
 
   /// Says where the run of a test would plan something else.
@@ -182,14 +204,20 @@ class OfflineSession {
       const std::string_view source = is_source ? choice.value.node().text() : "";
       if (is_source && (last_name(source).empty() || last_name(source) == last_name(module.path())))
         continue;
-      Diagnostic warning =
-          to_diagnostic({rules::invalid_mock,
-                         is_source ? joined({"The run plans the module ", quoted_text(source),
-                                             ", not this one. Pass its directory to plan_offline."})
-                                   : "The run has a target, but an offline plan has all objects."});
-      warning.severity = Severity::warning;
-      plan.diagnostics.add(std::move(warning));
+      warn(plan, is_source ? joined({"The run plans the module ", quoted_text(source),
+                                     ", not this one. Pass its directory to plan_offline."})
+                           : "The run has a target, but an offline plan has all objects.");
     }
+    if (const TestSettings& test = options_.mocks.settings();
+        !test.unread_sources.empty() && !test.has_mock_file)
+      warn(plan, joined({"The source of the mock provider ", test.unread_sources.front(),
+                         " is not read. Load its files, and pass them to Mocks::add."}));
+  }
+
+  static void warn(Plan& plan, std::string_view detail) {
+    Diagnostic warning = to_diagnostic({rules::invalid_mock, text::printable(detail)});
+    warning.severity = Severity::warning;
+    plan.diagnostics.add(std::move(warning));
   }
 
   /// Returns the plan for a configuration with errors.

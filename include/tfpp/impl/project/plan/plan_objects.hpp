@@ -143,6 +143,9 @@ class PlanObject {
     const std::string what =
         joined({name.empty() ? "part of " : "", address_after(block_.module.prefix, block_.block),
                 name.empty() ? "" : ".", name});
+    if (const EvaluatedValue* const mocked = evaluated_member(object_.mock, name);
+        mocked != nullptr && !mocked->is_known() && block_.is_resource())
+      return notes.cause(Causes::late, what + " is mocked with override_during = apply");
     if (!block_.schema && (name.empty() || find_attribute(object_.attributes, name) != nullptr))
       return notes.offline(what + " needs the provider's schema (use OfflineOptions::schemas)");
     const SchemaItem item = block_.schema[name];
@@ -175,6 +178,8 @@ class PlanObject {
     if (mocked == nullptr) return unmocked(joined({site().address(), ".", name}));
     if (block_.called == nullptr) return {*mocked};
     const BlockView declared = block_.called->find(grammar::output_block.name, {name});
+    if (has_mark(declared_marks(declared), EvaluatedMarks::sensitive))
+      plan_.note_secret_output(*block_.called);
     return {block_.called->constraint(declared.get("type"))
                 .convert(*mocked)
                 .value.with_marks(declared_marks(declared))};

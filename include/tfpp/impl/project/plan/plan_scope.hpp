@@ -14,6 +14,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <filesystem>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -93,7 +94,7 @@ class PlanScope final : public InstanceScope {
     if (resolved.found.causes.has(Causes::partial)) complete_mock(resolved.found);
     const EvaluatedValue& value = resolved.found.value;
     has_secret_ = has_secret_ || value.deep_marks() != EvaluatedMarks::none;
-    if (!reads_known_part(value, reference, resolved.steps)) causes_.add(resolved.found.causes);
+    note_causes(resolved.found, reference, resolved.steps);
     return {std::move(resolved.found.value), resolved.steps};
   }
 
@@ -196,21 +197,24 @@ class PlanScope final : public InstanceScope {
   }
 
   Traced object(const ValueReader& value, std::size_t depth) {
-    Traced all;
-    std::vector<EvaluatedValue::Member> members;
+    Traced keys;
+    TracedObject members;
     EvaluatedMarks marks = EvaluatedMarks::none;
     bool is_known = true;
     bool is_valid = true;
     for (const ObjectMember& member : value.members()) {
-      const Converted key = convert(part(member.key, depth, all, true), EvaluatedType::string());
-      EvaluatedValue content = part(member.value, depth, all);
+      const Converted key = convert(part(member.key, depth, keys, true), EvaluatedType::string());
+      Traced content = evaluated(member.value, depth + 1);
+      if (content.value.is_wholly_known()) content.causes = {};
       is_valid = is_valid && key.ok() && !key.value.is_null();
       is_known = is_known && key.value.has_content();
       marks = marks | key.value.marks();
-      if (is_known) members.push_back({key.value.as_string(), std::move(content)});
+      if (content.causes.has(Causes::error)) keys.causes.flags |= Causes::error;
+      if (is_known) members.add(key.value.as_string(), std::move(content));
     }
     const std::size_t count = members.size();
-    if (is_known) all.value = EvaluatedValue::object(std::move(members)).with_marks(marks);
+    Traced all = is_known ? members.finish() : std::move(keys);
+    if (is_known) all.value = all.value.with_marks(marks);
     // The evaluator of documents has the rules for invalid and repeated keys.
     if (!is_valid || (all.value.is_known() && all.value.size() != count)) {
       for (const ValueProblem& problem : evaluate_value(value, *this, budget()).problems)
@@ -248,6 +252,8 @@ class PlanScope final : public InstanceScope {
     }
     const std::vector<std::string> lacking = std::exchange(lacking_, {});
     if (result.value.is_wholly_known()) return result;
+    if (source.parsed().tree().root().kind() == SyntaxKind::reference && result.value.is_known())
+      result.members = std::move(last_members_);
     const bool has_object = result.causes.has(Causes::whole);
     if (has_object && source.mentions(plan_.computed_names)) result.causes.flags |= Causes::other;
     if (has_object && source.mentions({"id"})) result.causes.flags |= Causes::new_id;
@@ -293,7 +299,7 @@ class PlanScope final : public InstanceScope {
     }
     if (kind == AddressKind::terraform && ReferenceSteps(reference)[1] == applying_attribute)
       causes_.add(plan_.inputs.notes.offline("terraform.applying differs between plan and apply"));
-    if (reference.text() == "terraform" && ReferenceSteps(reference)[1] == "workspace") {
+    if (is_workspace(reference)) {
       plan_.inputs.has_read_workspace = true;
       return {{EvaluatedValue::string(plan_.inputs.workspace)}, 1};
     }
@@ -351,19 +357,26 @@ class PlanScope final : public InstanceScope {
     return {found, steps};
   }
 
-  /// Returns whether the attributes after the first `steps` lead to a wholly known value.
-  static bool reads_known_part(const EvaluatedValue& value, const SyntaxNode& reference,
-                               std::size_t steps) {
-    const EvaluatedValue* at = &value;
+  /// Notes the causes of the part of `found` to which the steps after the first `taken` lead.
+  void note_causes(Traced found, const SyntaxNode& reference, std::size_t taken) {
+    const EvaluatedValue whole = found.value;
+    const EvaluatedValue* at = &whole;
+    bool is_traced = true;
     std::size_t count = 0;
     for (const SyntaxNode step : reference) {
-      if (count++ < steps) continue;
-      const EvaluatedValue* const next =
-          step.kind() == SyntaxKind::attribute ? evaluated_member(*at, step.text()) : nullptr;
+      if (count++ < taken) continue;
+      const SyntaxNode key = step.kind() == SyntaxKind::index ? *step.begin() : step;
+      const bool is_name = key.kind() == SyntaxKind::attribute || key.kind() == SyntaxKind::text;
+      const EvaluatedValue* const next = is_name ? evaluated_member(*at, key.text()) : nullptr;
+      std::optional<Traced> inner =
+          next != nullptr && is_traced ? found.member(key.text()) : std::nullopt;
+      is_traced = inner.has_value();
+      if (inner) found = *std::move(inner);
       if (next == nullptr) break;
       at = next;
     }
-    return at->is_wholly_known();
+    if (!at->is_wholly_known()) causes_.add(found.causes);
+    last_members_ = is_traced ? std::move(found.members) : nullptr;
   }
 
   PlanContext& plan_;
@@ -373,6 +386,8 @@ class PlanScope final : public InstanceScope {
   const PlanExpression* current_ = nullptr;
   ValueReader argument_{};
   Causes causes_{};
+  /// Those of the reference that was resolved last.
+  std::shared_ptr<const Traced::Members> last_members_{};
   std::vector<std::string> lacking_{};
   bool is_in_splat_ = false;
   bool is_partial_ = false;

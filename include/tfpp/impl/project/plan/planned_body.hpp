@@ -133,7 +133,7 @@ class PlannedBody {
     if (item.is_write_only()) return;
     const EvaluatedType& type = shape_.types().constraint(item.type());
     if (given.value.is_null()) {
-      if (is_refused(given.value, item, source)) return;
+      if (is_refused(given.value, item.name(), source)) return;
       // In an attribute of any type, a null keeps its type and its marks.
       const bool is_plain =
           given.value.type().is_dynamic() && given.value.marks() == EvaluatedMarks::none;
@@ -151,7 +151,7 @@ class PlannedBody {
     }
     EvaluatedValue unset = EvaluatedValue::null();
     if (item.is_nested_attribute()) given.value = with_computed(given.value, item, mock, unset);
-    if (is_refused(given.value, item, source)) given = Traced::failed();
+    if (is_refused(given.value, item.name(), source)) given = Traced::failed();
     const EvaluatedValue value = ObjectShape::marked(given.value, item);
     out.push_back({item.name(), value, value, std::move(given.causes), std::move(unset)});
   }
@@ -171,10 +171,10 @@ class PlannedBody {
   }
 
   /// Reports a value that is ephemeral although the state would keep it, and then returns true.
-  bool is_refused(const EvaluatedValue& value, SchemaItem item, const ValueReader& source) {
+  bool is_refused(const EvaluatedValue& value, std::string_view name, const ValueReader& source) {
     if (!is_stored() || !is_surely_marked(value, EvaluatedMarks::ephemeral)) return false;
     scope_.report({rules::stored_ephemeral_value,
-                   joined({"The argument \"", item.name(),
+                   joined({"The argument \"", name,
                            "\" is stored in the state, so its value cannot be ephemeral."})},
                   source, value);
     return true;
@@ -329,6 +329,9 @@ class PlannedBody {
     const EvaluatedValue& all = each.value;
     if (std::optional<Finding> problem = check_dynamic_for_each(all))
       scope_.report(std::move(*problem), source, all);
+    // The blocks take the marks of the collection.
+    if (all.size() != 0)
+      is_refused(EvaluatedValue::boolean(true).with_marks(all.marks()), dynamic.label(0), source);
     const bool is_set = all.kind() == EvaluatedKind::set;
     // The unknown elements of a set may turn out to be equal.
     const bool has_size = all.has_content() && (!is_set || all.is_wholly_known());
@@ -353,9 +356,12 @@ class PlannedBody {
   PlannedAttribute collected(std::string_view type, Blocks& found) {
     PlannedAttribute out{type, {}, {}, std::move(found.causes)};
     if (found.is_known) out.shown = collected(std::move(found.shown), found.item);
+    // Even without a schema, a `dynamic` block that generates nothing leaves its blocks unset.
+    if (out.shown.is_known())
+      out.unset =
+          found.count == 0 ? EvaluatedValue() : collected(std::move(found.unset), found.item);
     if (!found.is_known && !found.lacks_size) out.causes.flags |= Causes::offline;
     if (found.is_known && found.item) {
-      if (out.shown.is_known()) out.unset = collected(std::move(found.unset), found.item);
       const EvaluatedValue all = collected(std::move(found.referenced), found.item);
       if (scope_.spend(all.weight()))
         out.referenced = convert(all, shape_.types().exact(found.item.type())).value;

@@ -58,6 +58,7 @@ class ChangeSearch {
       std::string doubt = doubt_about_modules();
       if (doubt.empty() && verdict) doubt = doubt_about_names(check, expected.size() != 0);
       if (!doubt.empty()) return testing::Verdict::cannot_tell(std::move(doubt));
+      if (verdict) verdict = {true, verdict.message() + check.warning_about_type(present_names())};
     }
     if (verdict && quantifier == Quantifier::some) return verdict;
     return {static_cast<bool>(verdict),
@@ -132,6 +133,9 @@ class ChangeSearch {
       if (selector_.action == ChangeAction::create && tests_values_ && forbids_ &&
           !may_have_action(change) && (change.is_import || change.action == ChangeAction::update))
         unlikely_.push_back(present("it exists already, so creates does not select it"));
+      if (selector_.action == ChangeAction::update && has_action(change) && tests_values_ &&
+          forbids_)
+        unlikely_.push_back(present("only its new values are tested", true));
       if (change.action != ChangeAction::replace || change.forgets_old || !tests_values_) continue;
       if (selector_.action == ChangeAction::create)
         others_.push_back(present("it is created as a replacement, which only replaces selects"));
@@ -234,12 +238,17 @@ class ChangeSearch {
     return check;
   }
 
-  [[nodiscard]] std::string doubt_about_names(const GuardCheck& check,
-                                              bool has_expectations) const {
-    if (is_in_plan_) return {};
+  [[nodiscard]] std::vector<const NameIndex*> present_names() const {
     std::vector<const NameIndex*> present;
     present.reserve(indexes_.size());
     for (const auto& index : indexes_) present.push_back(&index->names());
+    return present;
+  }
+
+  [[nodiscard]] std::string doubt_about_names(const GuardCheck& check,
+                                              bool has_expectations) const {
+    if (is_in_plan_) return {};
+    const std::vector<const NameIndex*> present = present_names();
     // Only an object that exists can be changed.
     const bool presumes_object = has_expectations || selector_.action != ChangeAction::create;
     // A star in front stands for a module path, which does not excuse the rest.

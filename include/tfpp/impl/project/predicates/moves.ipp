@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/printable.hpp>
+#include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/impl/project/predicates/subject_versions.hpp>
 #include <tfpp/predicates/moves.hpp>
 
@@ -34,7 +35,8 @@ TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
       earlier, later, target, {selects, selector.block_type() == grammar::module_block.name});
   std::string message;
   for (const std::string& line : losses.lines)
-    message.append(message.empty() ? "" : "\n").append(detail::text::printable(line));
+    message.append(message.empty() ? "" : "\n")
+        .append(detail::text::printable(detail::without_passwords(line)));
   if (!message.empty())
     return losses.is_certain ? Verdict(false, message) : Verdict::cannot_tell(message);
   if (losses.selected == 0)

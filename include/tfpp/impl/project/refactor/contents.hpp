@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/project/refactor/root_version.hpp>
@@ -27,8 +28,13 @@ class BlockContents : private RootFolders, protected InstanceTree {
   /// Fetches the files that an expression reads.
   class Scope final : public InstanceScope {
    public:
-    Scope(BlockContents& tree, const Site& at) : InstanceScope(tree, at), version_(tree.version_) {}
+    Scope(BlockContents& tree, const Site& at)
+        : InstanceScope(tree, at), version_(tree.version_), is_open_(tree.is_open()) {}
 
+    ReferencedValue value_of(const SyntaxNode& reference) override {
+      if (is_open_ || !is_workspace(reference)) return InstanceScope::value_of(reference);
+      return {EvaluatedValue::string(grammar::default_workspace), 1};
+    }
     ReferencedFile file_at(std::string_view path) override {
       if (version_.fetch) version_.fetch(path);
       return InstanceScope::file_at(path);
@@ -40,6 +46,7 @@ class BlockContents : private RootFolders, protected InstanceTree {
 
    private:
     const RootVersion& version_;
+    bool is_open_;
   };
 
   explicit BlockContents(const RootVersion& root_version)
@@ -48,6 +55,8 @@ class BlockContents : private RootFolders, protected InstanceTree {
         version_(root_version) {}
 
   [[nodiscard]] const RootVersion& version() const noexcept { return version_; }
+  /// Returns whether the variables and the workspace may be others than the files give.
+  [[nodiscard]] virtual bool is_open() const noexcept = 0;
 
   /// Returns whether `block` calls a module that can be read, in all its instances.
   static bool is_entered(const BlockInstances& block) noexcept {

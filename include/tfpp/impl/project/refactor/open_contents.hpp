@@ -35,7 +35,7 @@ class OpenContents : protected BlockContents {
   OpenContents(const RootVersion& root_version, const Deployment* deployment)
       : BlockContents(root_version), deployment_(deployment) {}
 
-  [[nodiscard]] bool is_open() const noexcept { return deployment_ != nullptr; }
+  [[nodiscard]] bool is_open() const noexcept final { return deployment_ != nullptr; }
   /// Returns the root variables that have been read.
   [[nodiscard]] const std::set<std::string>& variables() const noexcept { return variables_; }
 

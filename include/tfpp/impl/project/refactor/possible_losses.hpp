@@ -10,6 +10,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -174,11 +175,30 @@ class PossibleLosses {
     for (const Entry* entry : missing_from(report))
       if (entry->risk != Risk::forgotten)
         report.unknown.push_back({entry->item.address, entry->reason()});
+    for (const SuggestedMove& move : report.moves) {
+      if (may_leave_declared_key(move))
+        report.unknown.push_back(
+            {move.from, joined({"other values of the variables may still declare it, and Terraform "
+                                "then rejects its move to ",
+                                move.to})});
+    }
   }
 
  private:
   using Deployments = std::pair<Deployment, Deployment>;
   static constexpr std::size_t most_deployments = 32;
+
+  [[nodiscard]] bool may_leave_declared_key(const SuggestedMove& move) const {
+    const std::optional<InstanceAddress> from = InstanceAddress::parse(move.from);
+    const std::optional<InstanceAddress> to = InstanceAddress::parse(move.to);
+    if (!from || !to || from->steps.back().key.empty() ||
+        !open_blocks_.contains(from->without_keys()))
+      return false;
+    const auto is_text = [](const InstanceAddress& one) {
+      return one.steps.back().key.starts_with("[\"");
+    };
+    return from->without_keys() != to->without_keys() || is_text(*from) == is_text(*to);
+  }
 
   /// Returns the file that a deployment which used `path` probably uses now: that file, a new one
   /// of the same name or with the same value, or else none.
@@ -211,12 +231,7 @@ class PossibleLosses {
       const std::size_t count = all.size();
       const VariableSources news = new_values.of(name);
       std::set<std::string> seen;
-      const VariableSources olds = old_values.of(name);
-      for (const auto& [path, old_value] : olds) {
-        const ValueReader value = news.at(successor_of(path, olds, news));
-        if (!old_value || !value || old_value.json() == value.json() ||
-            !seen.insert(old_value.json() + ' ' + value.json()).second)
-          continue;
+      const auto add = [&](const ValueReader& old_value, const ValueReader& value) {
         coarse.second.tags.emplace(name, " changed");
         for (std::size_t i = 0; i < count && all.size() <= most_deployments; ++i) {
           Deployments next = all[i];
@@ -224,6 +239,15 @@ class PossibleLosses {
           next.second.values.emplace(name, value);
           all.push_back(std::move(next));
         }
+      };
+      const VariableSources olds = old_values.of(name);
+      // A new automatic file outranks the environment, which a default does not.
+      if (after_.values.contains(name) && !before_.values.contains(name)) add({}, news.at(""));
+      for (const auto& [path, old_value] : olds) {
+        const ValueReader value = news.at(successor_of(path, olds, news));
+        if (old_value && value && old_value.json() != value.json() &&
+            seen.insert(old_value.json() + ' ' + value.json()).second)
+          add(old_value, value);
       }
     }
     if (all.size() > most_deployments) return {coarse};
@@ -244,6 +268,9 @@ class PossibleLosses {
     for (const InventoryItem& item : after.items()) {
       declared.emplace(item.place, &item);
       blocks.insert(item.place.without_keys());
+      for (std::size_t i = 0; i < item.place.steps.size(); ++i)
+        if (item.place.steps[i].key == unknown_key)
+          open_blocks_.insert(prefix_of(item.place, i + 1).without_keys());
     }
     renamed_.clear();
     for (std::size_t i = 0; i < places.size(); ++i)
@@ -291,6 +318,8 @@ class PossibleLosses {
   /// The new address of each block, without keys.
   std::map<std::string, std::string> renamed_{};
   std::map<std::string, Entry> entries_{};
+  /// The blocks of the later version whose keys a deployment decides.
+  std::set<InstanceAddress> open_blocks_{};
 };
 
 }  // namespace detail

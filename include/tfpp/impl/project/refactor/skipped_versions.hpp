@@ -20,7 +20,8 @@ inline namespace v1 {
 namespace detail {
 
 /// Warns about each earlier address from which only a `moved` block that is gone has led.
-/// @param written The program's own statements in `before`.
+/// Inventories of a deployment are searched only for the objects whose keys it decides.
+/// @param written The statements in `before` that may be gone.
 /// @param added The statements that the save adds to `after`.
 inline void report_removed_moves(const Inventory& before, std::vector<MoveStatement> written,
                                  const Inventory& after, std::vector<MoveStatement> added,
@@ -33,11 +34,15 @@ inline void report_removed_moves(const Inventory& before, std::vector<MoveStatem
   const std::vector<InstanceAddress> targets = now.apply(state);
   std::set<std::string> said;
   for (const RefusedMove& move : report.refused) said.insert(move.from);
+  for (const MoveWarning& object : report.unknown) said.insert(object.address);
   // Each of these states has at most one address of an object.
   std::vector<std::vector<InstanceAddress>> older;
   std::vector<std::vector<std::size_t>> objects;
   for (std::size_t i = 0; i < state.size(); ++i) {
-    if (!before.items()[i].is_object() || !after.declarations().may_declare(targets[i])) continue;
+    const InventoryItem& item = before.items()[i];
+    if (!item.is_object() || (before.is_open() && item.unknowns.empty()) ||
+        !after.declarations().may_declare(targets[i]))
+      continue;
     const std::vector<InstanceAddress> origins = then.origins_of(state[i]);
     older.resize((std::max)(older.size(), origins.size()));
     objects.resize(older.size());

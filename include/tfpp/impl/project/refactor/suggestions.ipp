@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
 #include <tfpp/impl/base/printable.hpp>
+#include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/refactor/suggestions.hpp>
 
 #include <source_location>
@@ -22,7 +23,9 @@ TFPP_INLINE std::vector<Moved> MoveSuggestions::blocks(const std::source_locatio
 
 TFPP_INLINE std::string MoveSuggestions::text() const {
   std::string out = diagnostics.text();
-  const auto add = [&](const std::string& line) { (out += detail::text::printable(line)) += '\n'; };
+  const auto add = [&](const std::string& line) {
+    (out += detail::text::printable(detail::without_passwords(line))) += '\n';
+  };
   for (const SuggestedMove& move : moves)
     add(detail::joined({move.from, " -> ", move.to, " (", move.reason, ")"}));
   for (const RefusedMove& move : refused) {
