@@ -265,6 +265,23 @@ BOOST_AUTO_TEST_CASE(a_move_that_other_values_would_break_is_listed) {
   BOOST_TEST(has(found.text(), "rejects its move"), found);
 }
 
+BOOST_AUTO_TEST_CASE(an_address_that_a_variable_file_gives_to_another_object_is_listed) {
+  const tfpp_test::ScratchDirectory out;
+  const auto save = [&](const std::string& names) {
+    const Root root = Root("app")
+                          .file("prod.tfvars", "s = " + names)
+                          .file("main.tf",
+                                "variable s { default = [] }\n"
+                                "resource terraform_data a {\ncount = length(var.s)\ninput = "
+                                "var.s[count.index]\n}");
+    return Project().add(root).save(out.path(), {.moves = MoveHistory{}}).moves["app"];
+  };
+  save(R"(["a"])");
+  BOOST_TEST(save(R"(["a", "b"])").text() == "");
+  BOOST_TEST(addresses_in(save(R"(["z", "a", "b"])").unknown) ==
+             "\nterraform_data.a[0]\nterraform_data.a[1]\n");
+}
+
 BOOST_AUTO_TEST_CASE(moves_are_found_in_the_default_workspace) {
   const auto version = [](const std::string& rest) {
     return *load("resource terraform_data " + rest + "\ninput = 1\n}", {.name = "main.tf"});

@@ -165,6 +165,17 @@ BOOST_AUTO_TEST_CASE(a_file_that_is_passed_on_to_a_secret_is_one) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(an_output_that_is_passed_on_to_a_secret_is_one) {
+  const auto files = [&](const std::string& text) {
+    Files out = module_with("m/o.tf", "output o { value = \"" + text + "\" }");
+    out["b.tf"] =
+        "module m {\n source = \"./m\"\n count = 1\n}\nlocals { l = sensitive(module.m[0].o) }";
+    return out;
+  };
+  const std::string all = messages_about(files("hunter1"), files("hunter2"));
+  BOOST_TEST((has(all, "out of date") && !has(all, mark)), all);
+}
+
 BOOST_AUTO_TEST_CASE(no_function_or_operator_quotes_a_secret) {
   std::string text = "variable pw { sensitive = true }\nlocals {\n";
   std::size_t count = 0;

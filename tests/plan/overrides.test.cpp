@@ -236,6 +236,26 @@ BOOST_AUTO_TEST_CASE(an_ephemeral_value_cannot_generate_blocks) {
   BOOST_TEST(!has_diagnostic(plan("[]"), "stored-ephemeral-value"));
 }
 
+BOOST_AUTO_TEST_CASE(a_run_that_only_plans_does_not_fail_on_the_mock_of_a_resource) {
+  const auto plan = [](const std::string& command) {
+    return tested(
+        "override_resource {\ntarget = terraform_data.a\nvalues = { id = \"x\" }\n}\nrun r { "
+        "command = " +
+            command + " }",
+        "resource terraform_data a {}\noutput n { value = tonumber(terraform_data.a.id) }");
+  };
+  BOOST_TEST(!plan("apply").ok);
+  BOOST_TEST(plan("plan").ok);
+  BOOST_TEST(says(plan("plan").diagnostics.text(), {"warning", "would fail an apply"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_value_that_no_variable_takes_gets_a_warning) {
+  const Plan plan = plan_of_files(
+      {{"main.tf", "variable name { default = 1 }"}, {"terraform.tfvars", "nam = 2"}});
+  BOOST_TEST(plan.ok);
+  BOOST_TEST(says(plan.diagnostics.text(), {"warning", "Did you mean \"name\""}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace plan_overrides_tests

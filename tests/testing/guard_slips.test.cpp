@@ -284,6 +284,25 @@ BOOST_AUTO_TEST_CASE(a_dynamic_block_over_nothing_is_unset_even_without_schemas)
   BOOST_TEST(all(plan, creates("t_vm"), with("disk", List{})));
 }
 
+BOOST_AUTO_TEST_CASE(a_pattern_that_selects_in_the_root_names_what_it_misses_in_modules) {
+  const Plan plan = tfpp_test::plan_of_files(
+      {{"main.tf", "module m { source = \"./m\" }\nresource t_db a { public = false }"},
+       {"m/main.tf", "resource t_db a { public = true }"}});
+  for (const char* pattern : {"t_db.*", "t_db.a"}) {
+    BOOST_TEST(warns(none(plan, creates(pattern), with("public", true)), "module.m.t_db.a"));
+    BOOST_TEST(warns(all(plan, creates(pattern), with("public", false)), "module.m.t_db.a"));
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_slip_in_a_key_or_a_pattern_cannot_tell) {
+  for (const char* pattern : {"t_db.gone[\"prd\"]", "t_db.gone[\"pro_d\"]", "t_db.Gon*", "t_.*"})
+    BOOST_TEST(none(real_plan(), destroys(pattern)).undecided(), pattern);
+  BOOST_TEST(none(real_plan(), destroys("t_db.gone[\"dev\"]")));
+  const Plan plan = plan_offline(*native("resource terraform_data a { input = 1 }"));
+  BOOST_TEST(none(plan, creates("*"), with("inputs", 1)).undecided());
+  BOOST_TEST(none(plan, creates("*"), with("public", true)));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace testing_guard_slips_tests

@@ -47,8 +47,13 @@ class ConfigurationCheck {
     add(late, Scrutiny::full);
     out.sort();
     if (wants_only_failure &&
-        std::ranges::count(problems_, Severity::error, &CheckProblem::severity) == 0)
-      return out;
+        std::ranges::count(problems_, Severity::error, &CheckProblem::severity) == 0) {
+      // A plan warns of these too.
+      std::erase_if(problems_, [](const CheckProblem& one) {
+        return !one.violates(rules::undeclared_variable_value);
+      });
+      if (problems_.empty()) return out;
+    }
     CheckDiagnostics diagnostics(documents_);
     out.add(diagnostics.report(problems_));
     out.add(diagnostics.report(notes_));

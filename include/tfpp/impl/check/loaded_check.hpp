@@ -11,7 +11,8 @@ namespace detail {
 /// Like `check`, for a caller that goes on to use the modules. It is defined with `check`.
 /// @param directory the result of `with_schemas` for the target and the schemas of `options`
 /// @param called receives the modules that the check loads
-/// @param wants_only_failure whether to skip locating the warnings if there is no error
+/// @param wants_only_failure whether to keep only the warnings that a plan gives, if there is no
+/// error
 Diagnostics check_loaded(const LoadedDirectory& directory, const CheckOptions& options,
                          LoadedFolders& called, bool wants_only_failure = false);
 

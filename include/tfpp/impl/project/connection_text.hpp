@@ -4,6 +4,7 @@
 // The URLs and connection strings in backend settings.
 
 #include <tfpp/error.hpp>
+#include <tfpp/impl/base/text/ascii_case.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -15,12 +16,6 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-inline std::string in_lowercase(std::string_view text) {
-  std::string out(text);
-  for (char& c : out) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  return out;
-}
 
 /// Returns whether the name of a header, variable or parameter suggests that it holds a secret.
 inline bool names_secret(std::string_view name) {

@@ -14,6 +14,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -43,21 +44,19 @@ class NullSearch {
  public:
   /// @param block the top-level block that has the value
   static bool finds(const ValueReader& value, const BlockView& block, const TestedModule& module) {
-    return NullSearch(block).in_value(value, {block, &module}, std::nullopt);
+    return NullSearch().search(value, block, module);
   }
 
   /// Returns the names of the arguments and members in `block`, at any depth, that it `finds`, and
-  /// the types of its dynamic blocks, which may generate none.
-  static std::vector<std::string_view> nullable_names(const BlockView& block,
-                                                      const TestedModule& module) {
+  /// the types of its dynamic blocks, which may generate none. Later calls skip the values that
+  /// have led to nothing.
+  std::vector<std::string_view> nullable_names(const BlockView& block, const TestedModule& module) {
     std::vector<std::string_view> names;
     add_nullable(block, {block, &module}, names);
     return names;
   }
 
  private:
-  explicit NullSearch(BlockView origin) : origin_(std::move(origin)) {}
-
   /// Past this many values and operations, anything may be null.
   static constexpr std::size_t deepest = 96;
 
@@ -69,23 +68,37 @@ class NullSearch {
   /// Nothing for the value itself; else the name of a part at any depth, or "" for any part.
   using Sought = std::optional<std::string>;
 
-  static void add_nullable(const BlockView& body, const Site& site,
-                           std::vector<std::string_view>& names) {
+  using Seen = std::set<std::tuple<const TestedModule*, const void*, Sought>>;
+
+  bool search(const ValueReader& value, const BlockView& block, const TestedModule& module) {
+    origin_ = block;
+    depends_on_origin_ = false;
+    added_.clear();
+    const bool is_found = in_value(value, {block, &module}, std::nullopt);
+    if (is_found || depends_on_origin_)
+      for (const Seen::iterator entry : added_) seen_.erase(entry);
+    return is_found;
+  }
+
+  void add_nullable(const BlockView& body, const Site& site, std::vector<std::string_view>& names) {
     for (const ArgumentView& one : body.arguments()) add_nullable(one.name, one.value, site, names);
     for (const BlockView& nested : body.blocks()) {
       if (&nested.row() == &grammar::dynamic_block) names.push_back(nested.label(0));
       add_nullable(nested, site, names);
     }
   }
-  static void add_nullable(std::string_view name, const ValueReader& value, const Site& site,
-                           std::vector<std::string_view>& names) {
-    if (value.is_expr() && finds(value, site.block, *site.module)) names.push_back(name);
+  void add_nullable(std::string_view name, const ValueReader& value, const Site& site,
+                    std::vector<std::string_view>& names) {
+    if (value.is_expr() && search(value, site.block, *site.module)) names.push_back(name);
     for (const ValueReader element : value) add_nullable({}, element, site, names);
     for (const ObjectMember& one : value.members()) add_nullable(one.name, one.value, site, names);
   }
 
   bool in_value(const ValueReader& value, Site site, const Sought& sought) {
-    if (!value || !seen_.emplace(value.node().id(), sought).second) return false;
+    if (!value) return false;
+    const auto [entry, is_new] = seen_.emplace(site.module, value.node().id(), sought);
+    if (!is_new) return false;
+    added_.push_back(entry);
     if (++site.depth > deepest) return true;
     if (value.is_null()) return !sought;
     if (value.is_expr()) {
@@ -263,6 +276,7 @@ class NullSearch {
                           (steps[at].text() == "input" || steps[at].text() == "output");
     if (!is_input && (item.is_computed() || item.is_required())) return false;
     const ValueReader value = site.block.get(is_input ? "input" : steps[at].text());
+    depends_on_origin_ = depends_on_origin_ || (!item && !value && !is_input);
     // Without a schema, another block of the type shows that it is an argument.
     const bool is_argument =
         item ? !item.is_block()
@@ -284,8 +298,12 @@ class NullSearch {
     return false;
   }
 
-  BlockView origin_;
-  std::set<std::pair<const void*, Sought>> seen_{};
+  Seen seen_{};
+
+  // The current search.
+  BlockView origin_{};
+  bool depends_on_origin_ = false;
+  std::vector<Seen::iterator> added_{};
 };
 
 }  // namespace detail

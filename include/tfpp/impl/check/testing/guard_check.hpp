@@ -53,7 +53,7 @@ struct GuardCheck {
       if (!own) continue;
       Types others = selectable();
       // Without schemas, a wildcard can select types that allow anything.
-      if (others.empty() && (selected.empty() || has_wildcards(type)))
+      if (others.empty() && (selected.empty() || (has_wildcards(type) && own->meant.empty())))
         others.emplace("", SchemaType());
       const std::optional<Unfit> other = misfit(expectation, others);
       if (!other) continue;
@@ -101,6 +101,9 @@ struct GuardCheck {
     if (std::ranges::any_of(types, [&](std::string_view one) { return matches_glob(type, one); }) ||
         !selectable().empty())
       return {};
+    if (type.ends_with('_') &&
+        std::ranges::any_of(types, [&](std::string_view one) { return one.starts_with(type); }))
+      return doubt(type, "no type can have that name", type + '*', false);
     // A test that a plural is absent may be right, but its arguments are hardly tested then.
     const bool skips_star = schemas != nullptr && type.starts_with('*');
     for (const std::string_view other : types) {
@@ -148,6 +151,14 @@ struct GuardCheck {
   [[nodiscard]] std::string doubt_about_name(const std::vector<const NameIndex*>& present,
                                              bool presumes_object) const {
     const std::string_view plain = plain_type();
+    for (const NameIndex* index : present) {
+      const NameIndex::Entry* other =
+          has_wildcards(name) && !name.starts_with('*') && presumes_object
+              ? index->named_in_other_case(plain, name)
+              : nullptr;
+      if (other != nullptr)
+        return doubt(address_of(name), "case counts", address_of(other->second), false);
+    }
     if (has_wildcards(name) || (schemas == nullptr && !presumes_object) ||
         std::ranges::any_of(present, [&](const NameIndex* one) { return one->has(plain, name); }))
       return {};
@@ -196,7 +207,7 @@ struct GuardCheck {
   /// Returns whether the pattern would match `other` if it had a provider's name or a `*` more.
   [[nodiscard]] bool is_incomplete(std::string_view other) const {
     const std::string_view rest = other.substr(other.find('_') + 1);
-    if (!type.starts_with('*')) return matches_glob(type, rest);
+    if (!type.starts_with('*')) return matches_glob(type, rest) || other.starts_with(type + '_');
     const std::string_view own = plain_type().substr(plain_type().starts_with('_') ? 1 : 0);
     return other.starts_with(joined({own, "_"})) || is_slip_of(own, rest) ||
            is_plural_of(own, rest);

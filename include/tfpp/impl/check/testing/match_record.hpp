@@ -84,7 +84,8 @@ class MatchRecord {
     if (!place.doubt().empty()) {
       doubt(std::move(expected), place, place.doubt());
       if (place.form() == Found::unset)
-        mismatches_.back().found += "; to test only what is set, add with(path)";
+        mismatches_.back().found +=
+            "; set it explicitly, or, to let none skip what is not set, add with(path)";
       return;
     }
     mismatches_.push_back(

@@ -63,6 +63,19 @@ class NameIndex {
     return nullptr;
   }
 
+  /// Returns an entry of this type whose name matches a pattern only if case is ignored,
+  /// unless another matches it exactly. Linear in that type.
+  [[nodiscard]] const Entry* named_in_other_case(std::string_view type,
+                                                 std::string_view pattern) const {
+    const Entry* out = nullptr;
+    for (auto entry = entries_.lower_bound({std::string(type), {}});
+         entry != entries_.end() && entry->first == type; ++entry) {
+      if (matches_glob(pattern, entry->second)) return nullptr;
+      if (matches_glob(in_lowercase(pattern), in_lowercase(entry->second))) out = &*entry;
+    }
+    return out;
+  }
+
  private:
   static constexpr std::size_t most_similar = 32;
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/text/ascii_case.hpp>
+
 #include <algorithm>
 #include <cstddef>
 #include <string>
@@ -26,11 +28,8 @@ inline std::vector<std::string_view> words_of(std::string_view name) {
 
 /// Returns `name` in lower case and without separators.
 inline std::string letters_of(std::string_view name) {
-  std::string out;
-  for (const char c : name) {
-    if (c == '_' || c == '-' || c == ' ') continue;
-    out += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  }
+  std::string out = in_lowercase(name);
+  std::erase_if(out, [](char c) { return c == '_' || c == '-' || c == ' '; });
   return out;
 }
 

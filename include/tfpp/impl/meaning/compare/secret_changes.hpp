@@ -187,10 +187,18 @@ class SecretNames {
     }
   }
 
-  /// Adds the variables, local values and files that `value` refers to.
+  /// Adds the variables, local values, outputs and files that `value` refers to.
   void add_sources(const std::string& receiver, std::string_view value) {
     if (!receiver.empty()) add_marked(value);
     if (value.find(any_file) != std::string_view::npos) add_source(receiver, any_file);
+    for (std::size_t at = 0; (at = value.find("module.", at)) != std::string_view::npos;) {
+      at = text::identifier_end(value, value.find('.', at) + 1);
+      if (value.substr(at).starts_with('['))
+        at = (std::min)(value.find(']', at), value.size() - 1) + 1;
+      if (value.substr(at).starts_with('.'))
+        add_source(receiver,
+                   joined({"output", value.substr(at, text::identifier_end(value, at + 1) - at)}));
+    }
     for (const std::string_view root : {"var.", "local."}) {
       for (std::size_t at = 0; (at = value.find(root, at)) != std::string_view::npos;) {
         const std::size_t end = text::identifier_end(value, at + root.size());

@@ -39,6 +39,7 @@ inline bool read_mocks(std::vector<Mock>& out, TestSettings& settings, const Blo
     if (block.get("source")) settings.unread_sources.push_back(mock.provider);
   } else if (type == run_block.name) {
     mock.origin = Mock::Origin::run;
+    settings.only_plans = text_in(block.get("command")) == "plan";
     for (const ObjectMember& passed : block.get("providers").members())
       settings.providers.push_back({std::string(passed.name), text_in(passed.value)});
     if (const ValueReader source = block.block(run_module_block.name).get("source"))

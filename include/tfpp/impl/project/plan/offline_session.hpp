@@ -55,7 +55,10 @@ class OfflineSession {
           root.path()));
     }
     if (problems.has_errors()) return failed(problems);
-    return planned(module, std::move(called), states);
+    Plan result = planned(module, std::move(called), states);
+    for (const Diagnostic& problem : problems)
+      if (problem.violates(rules::undeclared_variable_value)) result.diagnostics.add(problem);
+    return result;
   }
 
   /// Checks and plans a document.
@@ -165,17 +168,17 @@ class OfflineSession {
     Plan result = planner.run();
     if (const Schemas* const schemas = schemas_for(*module)) result.schemas = *schemas;
     warn_of_choices(module, result);
-    if (result.ok) warn_of_early_values(module, states, result);
     // A plan that was refused has not come to all instances.
     has_seen_all_ = has_seen_all_ && result.json.exists();
     outputs_.reset();
     if (result.ok) outputs_.emplace(planner.outputs().begin(), planner.outputs().end());
+    if (result.ok || options_.mocks.settings().only_plans) plan_as_test(module, states, result);
     return result;
   }
 
-  /// Plans again as Terraform's test command does, and names the instances that it cannot know.
-  void warn_of_early_values(const LoadedDirectory& module, const RemoteStates& states,
-                            Plan& plan) const {
+  /// Plans again as Terraform's test command does. Names the instances that it cannot know, or
+  /// replaces a plan that fails only because it knows more.
+  void plan_as_test(const LoadedDirectory& module, const RemoteStates& states, Plan& plan) const {
     const std::optional<Target> target = options_.target ? options_.target : loaded_target(module);
     if ((target && !is_terraform(target)) ||
         std::ranges::none_of(options_.mocks.all(), MockTable::is_early))
@@ -184,7 +187,15 @@ class OfflineSession {
                       inputs_.workspace, MockTable(options_.mocks, /*defers=*/true),
                       inputs_.is_staged, inputs_.test};
     const std::set<std::string_view> known(plan.left_out.begin(), plan.left_out.end());
-    const Plan later = OfflinePlanner(module, {}, inputs, states).run();
+    Plan later = OfflinePlanner(module, {}, inputs, states).run();
+    if (!plan.ok) {
+      if (!later.ok) return;
+      later.schemas = plan.schemas;
+      plan = std::move(later);
+      return warn(plan,
+                  "The mocks of resources are left unknown, as in terraform test. Their values "
+                  "would fail an apply.");
+    }
     for (const std::string& address : later.left_out) {
       if (known.contains(address)) continue;
       warn(plan, joined({"terraform test cannot plan ", address,

@@ -30,6 +30,7 @@ struct PlanWriter {
   bool is_complete = true;
   bool has_errors = false;
   mutable std::map<const ModuleInstance*, TestedModule> tested{};
+  mutable NullSearch nulls{};
 
   friend void emit_value(ValueSink& sink, const PlanWriter& writer) {
     sink.begin_object();
@@ -137,7 +138,7 @@ struct PlanWriter {
       TestedModule& own = tested[&module] = {&module.facts.module.merged()};
       if (module.call != nullptr) tested[&module.call->module].add_call(module.call->block, own);
     }
-    return NullSearch::nullable_names(block.block, tested[&block.module]);
+    return nulls.nullable_names(block.block, tested[&block.module]);
   }
 
   /// Returns whether `value` holds a whole object with an argument that may have a default.

@@ -4,7 +4,6 @@
 #include <tfpp/impl/check/stamp.hpp>
 #include <tfpp/impl/check/testing/name_index.hpp>
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
-#include <tfpp/impl/project/connection_text.hpp>
 #include <tfpp/impl/project/predicates/plan_sources.hpp>
 #include <tfpp/plan/values.hpp>
 
@@ -91,11 +90,16 @@ class ChangeIndex {
     return keyed_.contains({name, is_text});
   }
 
-  /// Returns a key of this resource or module that differs from its own only in case, or nothing.
+  /// Returns a key of this resource or module of which its own looks like a slip, or nothing.
   [[nodiscard]] std::string_view key_like(const InstanceAddress::Step& step) const {
-    const auto found = keys_.find(step.name + in_lowercase(step.key));
-    if (found == keys_.end() || by_step_.contains(step.name + step.key)) return {};
-    return found->second == step.key ? std::string_view() : found->second;
+    if (by_step_.contains(step.name + step.key) || keys_.has(step.name, step.key)) return {};
+    for (const NameIndex::Entry* other : keys_.resembling(step.name, step.key)) {
+      const auto bare = [](std::string_view key) { return key.substr(2, key.size() - 4); };
+      if (other->first == step.name && step.key.starts_with("[\"") &&
+          is_slip_of_key(bare(step.key), bare(other->second)))
+        return other->second;
+    }
+    return {};
   }
 
   /// Returns whether a resource or module of this name has an instance without a key.
@@ -127,7 +131,7 @@ class ChangeIndex {
     for (const InstanceAddress::Step& step : address->steps) {
       const bool is_text = step.key.starts_with("[\"");
       if (!step.key.empty()) keyed_.emplace(step.name, is_text);
-      if (is_text) keys_.emplace(step.name + in_lowercase(step.key), step.key);
+      if (is_text) keys_.add(step.name, step.key);
     }
   }
 
@@ -150,7 +154,8 @@ class ChangeIndex {
   std::vector<std::size_t> unreadable_{};
   NameIndex names_{};
   std::set<std::pair<std::string, bool>> keyed_{};
-  std::map<std::string, std::string> keys_{};
+  /// The keys that are text, as if their block were a type.
+  NameIndex keys_{};
   std::set<std::string> single_{};
 };
 

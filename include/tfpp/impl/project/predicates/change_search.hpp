@@ -105,6 +105,9 @@ class ChangeSearch {
 
   void select(const Plan& plan, std::string_view root, std::vector<Candidate>& out) {
     const ChangeIndex& index = *indexes_.emplace_back(ChangeIndex::of(plan));
+    std::vector<std::pair<AddressPattern, std::string>> wider;
+    for (const AddressPattern::Wider& one : pattern_.wider())
+      wider.emplace_back(AddressPattern(one.pattern), one.advice);
     for (const std::size_t position : index.narrowed(pattern_)) {
       const ResourceChange& change = plan.changes[position];
       const auto present = [&](std::string doubt, bool shows_old = false) -> Candidate {
@@ -125,6 +128,11 @@ class ChangeSearch {
         if (has_action(change) && !change.previous_address.empty() &&
             pattern_.selects(change.previous_address, {}))
           others_.push_back(present("it has moved from a selected address; select the new one"));
+        const auto selects = [&](const auto& one) { return one.first.selects(change.address, {}); };
+        if (const auto found = std::ranges::find_if(wider, selects);
+            found != wider.end() && has_action(change))
+          unlikely_.push_back(
+              present(joined({"it is in another module; write \"", found->second, "\""})));
         continue;
       }
       is_in_plan_ = true;

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/check/instances/move_graph.hpp>
 #include <tfpp/impl/project/refactor/inventory.hpp>
+#include <tfpp/impl/project/refactor/outcome.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/refactor/suggestions.hpp>
 
@@ -148,7 +149,10 @@ class PossibleLosses {
   PossibleLosses(const RootVersion& before, const RootVersion& after,
                  std::vector<MoveStatement> added = {})
       : before_(before), after_(after), added_(std::move(added)) {
-    for (const Deployments& each : deployments_for(compare({}))) compare(each);
+    for (const Deployments& each : deployments_for(compare({}))) {
+      compare(each);
+      compare_contents(each);
+    }
   }
 
   /// Returns every object that may exist in the earlier version, by address.
@@ -259,10 +263,7 @@ class PossibleLosses {
   std::set<std::string> compare(const Deployments& deployments) {
     const Inventory before(before_, &deployments.first);
     const Inventory after(after_, &deployments.second);
-    std::vector<MoveStatement> moves = after.declarations().moves;
-    moves.insert(moves.end(), added_.begin(), added_.end());
-    const std::vector<InstanceAddress> places =
-        MoveGraph(after.declarations(), std::move(moves)).apply(before.state());
+    const std::vector<InstanceAddress> places = moves_in(after).apply(before.state());
     std::map<InstanceAddress, const InventoryItem*> declared;
     std::set<InstanceAddress> blocks;
     for (const InventoryItem& item : after.items()) {
@@ -283,10 +284,37 @@ class PossibleLosses {
       if (after.declarations().forgotten.has_around(places[i])) risk = Risk::forgotten;
       if (const auto heir = declared.find(places[i]); heir != declared.end())
         risk = risk_between(item, *heir->second);
-      Entry& entry = entries_.try_emplace(item.address, Entry{item}).first->second;
-      entry.risk = (std::max)(entry.risk, risk);
+      note(item, risk);
     }
     return before.variables();
+  }
+
+  /// With other values, an address may also pass to another object, as if a list is reordered.
+  void compare_contents(const Deployments& deployments) {
+    const auto with_values = [](RootVersion version, const Deployment& deployment) {
+      for (const auto& [name, value] : deployment.values)
+        if (value) version.values[name] = value;
+      return version;
+    };
+    const Inventory before(with_values(before_, deployments.first));
+    const Inventory after(with_values(after_, deployments.second));
+    const MoveOutcome outcome(before, after, moves_in(after));
+    for (std::size_t i = 0; i < before.items().size(); ++i) {
+      const InventoryItem& item = before.items()[i];
+      if (item.is_object() && outcome.fate_of(i).kind == MoveOutcome::Kind::replaced)
+        note(item, Risk::changed);
+    }
+  }
+
+  [[nodiscard]] MoveGraph moves_in(const Inventory& after) const {
+    std::vector<MoveStatement> moves = after.declarations().moves;
+    moves.insert(moves.end(), added_.begin(), added_.end());
+    return {after.declarations(), std::move(moves)};
+  }
+
+  void note(const InventoryItem& item, Risk risk) {
+    Entry& entry = entries_.try_emplace(item.address, Entry{item}).first->second;
+    entry.risk = (std::max)(entry.risk, risk);
   }
 
   [[nodiscard]] Risk risk_between(const InventoryItem& item, const InventoryItem& heir) const {
