@@ -11,7 +11,6 @@
 #include <cstddef>
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -48,8 +47,7 @@ class NullSearch {
   }
 
   /// Returns the names of the arguments and members in `block`, at any depth, that it `finds`, and
-  /// the types of its dynamic blocks, which may generate none. Later calls skip the values that
-  /// have led to nothing.
+  /// the types of its dynamic blocks, which may generate none. Later calls reuse its answers.
   std::vector<std::string_view> nullable_names(const BlockView& block, const TestedModule& module) {
     std::vector<std::string_view> names;
     add_nullable(block, {block, &module}, names);
@@ -68,14 +66,14 @@ class NullSearch {
   /// Nothing for the value itself; else the name of a part at any depth, or "" for any part.
   using Sought = std::optional<std::string>;
 
-  using Seen = std::set<std::tuple<const TestedModule*, const void*, Sought>>;
+  using Seen = std::map<std::tuple<const TestedModule*, const void*, Sought>, bool>;
 
   bool search(const ValueReader& value, const BlockView& block, const TestedModule& module) {
     origin_ = block;
     depends_on_origin_ = false;
     added_.clear();
     const bool is_found = in_value(value, {block, &module}, std::nullopt);
-    if (is_found || depends_on_origin_)
+    if (depends_on_origin_)
       for (const Seen::iterator entry : added_) seen_.erase(entry);
     return is_found;
   }
@@ -96,9 +94,13 @@ class NullSearch {
 
   bool in_value(const ValueReader& value, Site site, const Sought& sought) {
     if (!value) return false;
-    const auto [entry, is_new] = seen_.emplace(site.module, value.node().id(), sought);
-    if (!is_new) return false;
+    const auto [entry, is_new] = seen_.try_emplace({site.module, value.node().id(), sought});
+    if (!is_new) return entry->second;
     added_.push_back(entry);
+    return entry->second = in_new_value(value, std::move(site), sought);
+  }
+
+  bool in_new_value(const ValueReader& value, Site site, const Sought& sought) {
     if (++site.depth > deepest) return true;
     if (value.is_null()) return !sought;
     if (value.is_expr()) {
