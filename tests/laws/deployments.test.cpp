@@ -282,6 +282,44 @@ BOOST_AUTO_TEST_CASE(an_address_that_a_variable_file_gives_to_another_object_is_
              "\nterraform_data.a[0]\nterraform_data.a[1]\n");
 }
 
+BOOST_AUTO_TEST_CASE(a_trigger_that_a_variable_file_changes_is_listed) {
+  const tfpp_test::ScratchDirectory out;
+  const auto save = [&](const std::string& values) {
+    const Root root =
+        Root("app")
+            .file("prod.tfvars", values)
+            .file("main.tf",
+                  "variable v { default = 1 }\nvariable w { default = 1 }\n"
+                  "resource terraform_data a {\ntriggers_replace = var.v\ninput = var.w\n}");
+    return Project().add(root).save(out.path(), {.moves = MoveHistory{}}).moves["app"];
+  };
+  save("v = 2");
+  BOOST_TEST(save("v = 2\nw = 2").text() == "");
+  BOOST_TEST(addresses_in(save("v = 3\nw = 2").unknown) == "\nterraform_data.a\n");
+}
+
+BOOST_AUTO_TEST_CASE(a_removed_block_keeps_its_object_as_long_as_its_module_moves_whole) {
+  const tfpp_test::ScratchDirectory out;
+  const auto call = [](const std::string& name, const std::string& folder) {
+    return "module " + name + " { source = \"./" + folder + "\" }\n";
+  };
+  const auto save = [&](const std::string& calls) {
+    const Root root =
+        Root("app")
+            .file("main.tf", calls)
+            .file("m/main.tf",
+                  "resource terraform_data k { input = 1 }\n"
+                  "removed {\nfrom = terraform_data.a\nlifecycle { destroy = false }\n}")
+            .file("n/main.tf", "resource terraform_data other {}");
+    return Project().add(root).save(out.path(), {.moves = MoveHistory{}}).moves["app"];
+  };
+  save(call("x", "m"));
+  const MoveSuggestions renamed = save(call("y", "m"));
+  BOOST_TEST((renamed.moves.size() == 1 && renamed.unknown.empty()), renamed);
+  const MoveSuggestions reused = save(call("y", "m") + call("x", "n"));
+  BOOST_TEST(has(reused.text(), "a removed block no longer keeps it"), reused);
+}
+
 BOOST_AUTO_TEST_CASE(moves_are_found_in_the_default_workspace) {
   const auto version = [](const std::string& rest) {
     return *load("resource terraform_data " + rest + "\ninput = 1\n}", {.name = "main.tf"});

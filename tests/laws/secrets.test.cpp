@@ -176,6 +176,18 @@ BOOST_AUTO_TEST_CASE(an_output_that_is_passed_on_to_a_secret_is_one) {
   BOOST_TEST((has(all, "out of date") && !has(all, mark)), all);
 }
 
+BOOST_AUTO_TEST_CASE(a_secret_stays_one_under_a_new_name) {
+  const auto files = [](const std::string& name) {
+    return module_with(
+        "a.tf",
+        "locals { " + name + " = \"hunter\" }\noutput o {\n value = local.a\n sensitive = true\n}");
+  };
+  const tfpp_test::ScratchDirectory out;
+  project_of(files("a")).save(out.path());
+  const std::string message = project_of(files("b")).is_current(out.path()).message();
+  BOOST_TEST((has(message, "local.b") && !has(message, mark)), message);
+}
+
 BOOST_AUTO_TEST_CASE(no_function_or_operator_quotes_a_secret) {
   std::string text = "variable pw { sensitive = true }\nlocals {\n";
   std::size_t count = 0;

@@ -223,6 +223,8 @@ BOOST_AUTO_TEST_CASE(the_variables_of_a_local_module_check_a_guard_on_its_calls)
   }
   BOOST_TEST(has_module(project, "db", without("publc")).undecided());
   BOOST_TEST(warns(none(project, modules(), with("password")), "no selected module has"));
+  BOOST_TEST(warns(all(project, modules(), without("publics")), "did you mean public?"));
+  BOOST_TEST(warns(none(project, modules("DB")), "did you mean db?"));
   // A remote module may have any variable.
   root.add(Module("vpc").source("acme/vpc/aws"));
   BOOST_TEST(none(Project().add(root, module), modules(), with("publc", true)));
@@ -251,6 +253,7 @@ BOOST_AUTO_TEST_CASE(a_pattern_that_just_misses_a_present_type_is_named) {
     BOOST_TEST(none(typed, creates(type)).undecided(), type);
   }
   BOOST_TEST(warns(none(doc, resources("t_security_groups")), "t_security_group?"));
+  BOOST_TEST(warns(none(doc, resources("t_security_group.G")), "t_security_group.g?"));
   BOOST_TEST(!warns(none(doc, resources("t_bucket")), ""));
   BOOST_TEST(warns(none(typed, creates("*_bucket")), "no known type"));
 }
@@ -301,6 +304,14 @@ BOOST_AUTO_TEST_CASE(a_slip_in_a_key_or_a_pattern_cannot_tell) {
   const Plan plan = plan_offline(*native("resource terraform_data a { input = 1 }"));
   BOOST_TEST(none(plan, creates("*"), with("inputs", 1)).undecided());
   BOOST_TEST(none(plan, creates("*"), with("public", true)));
+}
+
+BOOST_AUTO_TEST_CASE(a_guard_on_another_action_names_a_replacement) {
+  const Plan plan =
+      parse_plan(R"({"format_version": "1.2", "resource_changes": [{"address": "t_db.a",
+      "type": "t_db", "change": {"actions": ["delete", "create"], "before": {}, "after": {}}}]})");
+  BOOST_TEST(warns(none(plan, updates("t_db.a")), "it is replaced"));
+  BOOST_TEST(warns(none(plan, creates("t_db.a")), "it is replaced"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

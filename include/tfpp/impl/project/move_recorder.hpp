@@ -257,10 +257,11 @@ class MoveRecorder {
 
     const std::vector<MoveStatement>& own = after.declarations().moves;
     std::vector<MoveStatement> added = statements_of(moves);
-    const std::vector<MoveStatement> dropped = without(written, own);
+    std::vector<MoveStatement> dropped = without(written, own);
     if (!dropped.empty()) report_removed_moves(before, written, after, added, news);
     // Narrower moves cover only the keys that the files give.
-    if (!dropped.empty() || !without(earlier, added).empty()) {
+    for (const MoveStatement& move : without(earlier, added)) dropped.push_back(move);
+    if (!dropped.empty()) {
       const Deployment any;
       std::vector<MoveStatement> all = written;
       all.insert(all.end(), earlier.begin(), earlier.end());

@@ -13,6 +13,7 @@
 #include <tfpp/impl/check/testing/slips.hpp>
 #include <tfpp/schema/schemas.hpp>
 #include <tfpp/testing/expectation.hpp>
+#include <tfpp/testing/verdict.hpp>
 
 #include <algorithm>
 #include <initializer_list>
@@ -63,25 +64,30 @@ struct GuardCheck {
     return {};
   }
 
-  /// Returns why an expectation fits none of the selected module calls.
+  /// Returns a verdict that has `passed`, unless an expectation fits none of the selected module
+  /// calls. A test that a module has lost a variable is right, so only a slip cannot tell.
   /// @param called the modules that they call
-  static Unfit unknown_input(std::initializer_list<testing::Expectation> expected,
-                             const std::set<const Document*>& called) {
+  static testing::Verdict with_inputs_checked(testing::Verdict passed,
+                                              std::initializer_list<testing::Expectation> expected,
+                                              const std::set<const Document*>& called) {
     const grammar::BlockType& row = grammar::module_block;
     for (const testing::Expectation& expectation : expected) {
       if (expectation.steps_.empty()) continue;
       const std::string_view name = expectation.steps_.front().name;
-      if (grammar::find_argument(row, name) != nullptr || grammar::find_block(row, name) != nullptr)
-        continue;
+      if (grammar::find_block(row, name) != nullptr) continue;
       SimilarNames similar(name);
+      for (const grammar::Argument& argument : row.arguments) similar.consider(argument.name);
       for (const Document* module : called)
         for (const BlockView& variable : module->variables()) similar.consider(variable.label(0));
-      if (similar.best() == name) continue;
-      return {
-          joined({"no selected module has the variable \"", name, "\""}),
-          std::string(similar.best().empty() ? grammar::nearest_name(row, name) : similar.best())};
+      if (similar.best() == name || grammar::find_argument(row, name) != nullptr) continue;
+      const Unfit unknown{joined({"no selected module has the variable \"", name, "\""}),
+                          std::string(similar.best())};
+      if (!unknown.meant.empty() && is_slip_of(name, unknown.meant))
+        return testing::Verdict::cannot_tell("cannot tell, because " +
+                                             text::printable(unknown.text()));
+      passed = {true, passed.message() + warning(unknown)};
     }
-    return {};
+    return passed;
   }
 
   /// Returns why selecting nothing proves nothing, or an empty string.
@@ -132,8 +138,16 @@ struct GuardCheck {
     return doubt_about_type(types, presumes_object);
   }
 
-  /// Names a present type that a guard which selects nothing may mean, although it may be right.
-  [[nodiscard]] std::string warning_about_type(const std::vector<const NameIndex*>& present) const {
+  /// Names a present object or type that a guard which selects nothing may mean, although it may be
+  /// right.
+  [[nodiscard]] std::string warning_about_absence(
+      const std::vector<const NameIndex*>& present) const {
+    for (const NameIndex* index : present) {
+      if (has_wildcards(name) || name.empty() || index->has(type, name)) break;
+      for (const NameIndex::Entry* entry : index->resembling(type, name))
+        if (entry->first == type && is_slip_of(name, entry->second))
+          return warning({joined({"there is no ", address_of(name)}), address_of(entry->second)});
+    }
     if (!kind || type == "*" || !selectable().empty()) return {};
     std::string_view meant;
     for (const NameIndex* index : present) {
@@ -143,8 +157,7 @@ struct GuardCheck {
       }
     }
     if (meant.empty() && schemas == nullptr) return {};
-    const Unfit unknown{joined({"no known type matches \"", type, "\""}), std::string(meant)};
-    return "\nwarning: " + text::printable(unknown.text());
+    return warning({joined({"no known type matches \"", type, "\""}), std::string(meant)});
   }
 
   /// Returns a doubt if `name` is not among `present`, but a name is that it may mean.
@@ -312,6 +325,10 @@ struct GuardCheck {
                joined({"cannot tell whether \"", given, "\" is absent, because ", cause,
                        meant.empty() ? "" : "; did you mean ", meant, meant.empty() ? "" : "?"})) +
            (given.starts_with('*') || !may_be_right ? "" : way_out(joined({"*", given})));
+  }
+
+  static std::string warning(const Unfit& problem) {
+    return "\nwarning: " + text::printable(problem.text());
   }
 
   static std::string way_out(std::string_view pattern) {

@@ -52,18 +52,11 @@ class SubjectSearch {
       if (std::string doubt = check_.doubt_about_absence(present, expected.size() != 0);
           !doubt.empty())
         return testing::Verdict::cannot_tell(std::move(doubt));
-      verdict = {true, verdict.message() + check_.warning_about_type(present)};
+      verdict = {true, verdict.message() + check_.warning_about_absence(present)};
     }
-    if (!called_.empty() && !called_.contains(nullptr)) {
-      const Unfit unfit = GuardCheck::unknown_input(expected, called_);
-      // A test that a module has lost a variable is right.
-      if (unfit && unfit.meant.empty() && check_.schemas == nullptr)
-        verdict = {true, joined({verdict.message(), "\nwarning: ", text::printable(unfit.text())})};
-      else if (unfit)
-        return testing::Verdict::cannot_tell("cannot tell, because " +
-                                             text::printable(unfit.text()));
-    }
-    if (quantifier == Quantifier::some) return verdict;
+    if (!called_.empty() && !called_.contains(nullptr))
+      verdict = GuardCheck::with_inputs_checked(std::move(verdict), expected, called_);
+    if (!verdict || quantifier == Quantifier::some) return verdict;
     return {true, verdict.message() + unsearched_modules()};
   }
 

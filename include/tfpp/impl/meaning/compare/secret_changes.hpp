@@ -95,6 +95,7 @@ class SecretNames {
   /// its keys are secret too.
   [[nodiscard]] std::vector<Change> hidden_in(std::vector<Change> changes) const {
     std::vector<Change> out;
+    std::set<std::string> secrets;
     for (Change& change : changes) {
       const auto is_secret = [&](std::string_view name) {
         return is_secret_in(change.address, name);
@@ -111,6 +112,7 @@ class SecretNames {
                has_password_in_url(value);
       };
       if (shows_secret(change.before) || shows_secret(change.after)) {
+        secrets.insert({change.before, change.after});
         if (end != 0 && end < change.path.size()) {
           change.kind = ChangeKind::changed;
           change.path.resize(end);
@@ -120,6 +122,13 @@ class SecretNames {
         if (end != 0 && !out.empty() && out.back() == change) continue;
       }
       out.push_back(std::move(change));
+    }
+    // A secret may have moved to a name that nothing refers to yet.
+    for (Change& change : out) {
+      for (std::string* value : {&change.before, &change.after})
+        if (has_literal(*value) && value->find('"') != std::string::npos &&
+            secrets.contains(*value))
+          *value = hidden_text;
     }
     return out;
   }

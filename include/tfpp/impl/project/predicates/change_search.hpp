@@ -58,7 +58,8 @@ class ChangeSearch {
       std::string doubt = doubt_about_modules();
       if (doubt.empty() && verdict) doubt = doubt_about_names(check, expected.size() != 0);
       if (!doubt.empty()) return testing::Verdict::cannot_tell(std::move(doubt));
-      if (verdict) verdict = {true, verdict.message() + check.warning_about_type(present_names())};
+      if (verdict)
+        verdict = {true, verdict.message() + check.warning_about_absence(present_names())};
     }
     if (verdict && quantifier == Quantifier::some) return verdict;
     return {static_cast<bool>(verdict),
@@ -144,6 +145,9 @@ class ChangeSearch {
       if (selector_.action == ChangeAction::update && has_action(change) && tests_values_ &&
           forbids_)
         unlikely_.push_back(present("only its new values are tested", true));
+      if (change.action == ChangeAction::replace && forbids_ && !has_action(change) &&
+          (selector_.action == ChangeAction::create || selector_.action == ChangeAction::update))
+        unlikely_.push_back(present("it is replaced, which replaces and destroys select"));
       if (change.action != ChangeAction::replace || change.forgets_old || !tests_values_) continue;
       if (selector_.action == ChangeAction::create)
         others_.push_back(present("it is created as a replacement, which only replaces selects"));

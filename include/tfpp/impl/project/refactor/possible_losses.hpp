@@ -45,6 +45,10 @@ class OfferedValues {
       if (file_kind(path) == FileKind::variables) add('/' + path, version.top + path);
   }
 
+  [[nodiscard]] const std::map<std::string, VariableSources>& by_file() const noexcept {
+    return by_file_;
+  }
+
   /// Returns the value of a variable with each file.
   [[nodiscard]] VariableSources of(const std::string& variable) const {
     VariableSources out;
@@ -149,9 +153,15 @@ class PossibleLosses {
   PossibleLosses(const RootVersion& before, const RootVersion& after,
                  std::vector<MoveStatement> added = {})
       : before_(before), after_(after), added_(std::move(added)) {
-    for (const Deployments& each : deployments_for(compare({}))) {
-      compare(each);
-      compare_contents(each);
+    const std::set<std::string> deciding = compare({});
+    if ((*before.directory)->variables().empty()) return;
+    const OfferedValues old_values(before);
+    const OfferedValues new_values(after);
+    for (const Deployments& each : deployments_for(deciding, old_values, new_values)) compare(each);
+    for (const auto& [path, values] : old_values.by_file()) {
+      const auto next = new_values.by_file().find(path);
+      if (!path.empty() && next != new_values.by_file().end() && !are_equal(values, next->second))
+        compare_contents(values, next->second);
     }
   }
 
@@ -224,11 +234,9 @@ class PossibleLosses {
   }
 
   /// Returns each way in which some of these variables change their value between the versions.
-  [[nodiscard]] std::vector<Deployments> deployments_for(
-      const std::set<std::string>& variables) const {
-    if (variables.empty()) return {};
-    const OfferedValues old_values(before_);
-    const OfferedValues new_values(after_);
+  [[nodiscard]] std::vector<Deployments> deployments_for(const std::set<std::string>& variables,
+                                                         const OfferedValues& old_values,
+                                                         const OfferedValues& new_values) const {
     std::vector<Deployments> all(1);
     Deployments coarse;
     for (const std::string& name : variables) {
@@ -289,15 +297,20 @@ class PossibleLosses {
     return before.variables();
   }
 
-  /// With other values, an address may also pass to another object, as if a list is reordered.
-  void compare_contents(const Deployments& deployments) {
-    const auto with_values = [](RootVersion version, const Deployment& deployment) {
-      for (const auto& [name, value] : deployment.values)
-        if (value) version.values[name] = value;
+  static bool are_equal(const VariableSources& a, const VariableSources& b) {
+    return std::ranges::equal(a, b, [](const auto& x, const auto& y) {
+      return x.first == y.first && x.second.json() == y.second.json();
+    });
+  }
+
+  /// A changed variable file may also give an address to another object, by reordering a list.
+  void compare_contents(const VariableSources& old_values, const VariableSources& new_values) {
+    const auto with_values = [](RootVersion version, const VariableSources& values) {
+      for (const auto& [name, value] : values) version.values[name] = value;
       return version;
     };
-    const Inventory before(with_values(before_, deployments.first));
-    const Inventory after(with_values(after_, deployments.second));
+    const Inventory before(with_values(before_, old_values));
+    const Inventory after(with_values(after_, new_values));
     const MoveOutcome outcome(before, after, moves_in(after));
     for (std::size_t i = 0; i < before.items().size(); ++i) {
       const InventoryItem& item = before.items()[i];

@@ -72,9 +72,18 @@ inline void report_removed_forgets(const DeclaredAddresses& before, const Declar
                                    MoveSuggestions& report) {
   std::set<std::string> addresses;
   AddressTree moved;
-  for (const MoveStatement& move : news) moved.add(move.from);
+  AddressTree targets;
+  for (std::size_t i = 0; i < news.size(); ++i) {
+    moved.add(news[i].from);
+    targets.add(news[i].to, i);
+  }
+  // A module takes its own blocks along.
+  AddressTree carried;
+  for (const InstanceAddress& pattern : after.forgets)
+    targets.for_each_around(pattern, [&](std::size_t i) { carried.add(news[i].undone(pattern)); });
   for (const InstanceAddress& pattern : before.forgets) {
-    if (!after.forgotten.has_around(pattern) || moved.has_around(pattern))
+    if (!carried.has_around(pattern) &&
+        (!after.forgotten.has_around(pattern) || moved.has_around(pattern)))
       addresses.insert(pattern.without_keys().text());
   }
   for (const MoveStatement& move : dropped) {
