@@ -65,6 +65,13 @@ std::vector<Case> cases() {
        "Invalid value for input variable"},
       {call("x = 0"), var() + data("count = var.x") + out("terraform_data.a[0].id"),
        "Invalid index"},
+      {call("x = 1"),
+       var() + data("count = var.x") +
+           out("length(terraform_data.a) < 2 ? terraform_data.a[1].id : 0"),
+       "Invalid index"},
+      {flag + call("x = 1\nb = var.b"),
+       var() + var("", "b") + data("count = var.x") + out("var.b ? terraform_data.a[1].id : 0"),
+       ""},
       {call("x = -1"), var() + data("count = var.x"), "Invalid count argument"},
       {call("x = { a = 1, b = \"y\" }"), var() + data("for_each = var.x\ninput = each.value + 1"),
        operand},
