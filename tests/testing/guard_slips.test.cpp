@@ -225,6 +225,9 @@ BOOST_AUTO_TEST_CASE(the_variables_of_a_local_module_check_a_guard_on_its_calls)
   BOOST_TEST(warns(none(project, modules(), with("password")), "no selected module has"));
   BOOST_TEST(warns(all(project, modules(), without("publics")), "did you mean public?"));
   BOOST_TEST(warns(none(project, modules("DB")), "did you mean db?"));
+  const tfpp_test::ScratchDirectory folder;
+  project.save(folder.path());
+  BOOST_TEST(none(folder.path() / "prod", modules(), with("publc", true)).undecided());
   // A remote module may have any variable.
   root.add(Module("vpc").source("acme/vpc/aws"));
   BOOST_TEST(none(Project().add(root, module), modules(), with("publc", true)));
@@ -248,7 +251,7 @@ BOOST_AUTO_TEST_CASE(a_guard_on_updates_says_that_it_does_not_test_old_values) {
 BOOST_AUTO_TEST_CASE(a_pattern_that_just_misses_a_present_type_is_named) {
   const Loaded doc = native("resource a_vm v {}\nresource t_security_group g {}");
   const Plan typed = plan_offline(*doc, {.schemas = tfpp_test::plan_schemas()});
-  for (const char* type : {"*_security_grup", "*_security_groups", "security_*", "*t_security"}) {
+  for (const char* type : {"*_security_grup", "*_security_groups", "security_*", "t_security"}) {
     BOOST_TEST(warns(none(doc, resources(type)), "t_security_group?"), type);
     BOOST_TEST(none(typed, creates(type)).undecided(), type);
   }
@@ -256,6 +259,7 @@ BOOST_AUTO_TEST_CASE(a_pattern_that_just_misses_a_present_type_is_named) {
   BOOST_TEST(warns(none(doc, resources("t_security_group.G")), "t_security_group.g?"));
   BOOST_TEST(!warns(none(doc, resources("t_bucket")), ""));
   BOOST_TEST(warns(none(typed, creates("*_bucket")), "no known type"));
+  BOOST_TEST(warns(none(typed, creates("*t_security")), "t_security_group?"));
 }
 
 BOOST_AUTO_TEST_CASE(a_skipped_step_is_noticed_in_any_nested_block) {

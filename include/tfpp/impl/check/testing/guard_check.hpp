@@ -291,9 +291,11 @@ struct GuardCheck {
       const std::string_view own = plain.substr(provider.size());
       const bool has_other_provider = !has_star && other[0] == plain[0] &&
                                       std::ranges::count(own, '_') > 1 && matches_glob(own, rest);
+      // The schemas may have been cut down, and then lack `aws_vpc` beside `aws_vpc_endpoint`.
+      const bool is_start = other.starts_with(joined({plain, "_"}));
       if (schemas != nullptr && (lacks_provider || has_other_provider || is_slip_of(plain, other) ||
-                                 is_incomplete(other)))
-        return doubt(type, no_such, other, /*may_be_right=*/has_other_provider);
+                                 (is_start ? !is_vouched_for : is_incomplete(other))))
+        return doubt(type, no_such, other, /*may_be_right=*/has_other_provider || is_start);
     }
     if (schemas == nullptr || is_vouched_for) return {};
     SimilarNames similar(plain);

@@ -35,7 +35,9 @@ class SubjectSearch {
     if (std::string problem = selector_.problem(); !problem.empty())
       return testing::Verdict::cannot_tell(std::move(problem));
     choose_schemas();
-    BlockSearch search(selector_.description(), expected, select(),
+    const bool checks_inputs = check_.body.row == &grammar::module_block && expected.size() != 0 &&
+                               quantifier != Quantifier::some;
+    BlockSearch search(selector_.description(), expected, select(checks_inputs),
                        [this] { return suggestion(); });
     search.leave_out(left_out_);
     testing::Verdict verdict = search.judge(quantifier, count, check_);
@@ -63,8 +65,7 @@ class SubjectSearch {
  private:
   [[nodiscard]] std::string unsearched_modules() const {
     const bool is_one_file = subject_.held() == nullptr && subject_.directory() == nullptr;
-    const std::string uncalled =
-        subject_.held() == nullptr ? "" : subject_.held()->uncalled_modules();
+    std::string uncalled = subject_.held() == nullptr ? "" : subject_.held()->uncalled_modules();
     if (calls_ == 0 || is_one_file != selector_.enters_modules()) return uncalled;
     return joined({"\n  not searched, because the ",
                    is_one_file ? "subject is one file: " : "selector does not enter modules: ",
@@ -84,7 +85,8 @@ class SubjectSearch {
     if (subject_.document().kind() != FileKind::configuration) check_.body.row = nullptr;
   }
 
-  std::vector<Candidate> select() {
+  /// @param reads_modules whether to read the called modules even if the selector stays outside
+  std::vector<Candidate> select(bool reads_modules) {
     if (const HeldSubject* held = subject_.held()) {
       trees_ = recall<HeldTrees>(held->memo(), {}, *held);
       for (const ModuleTree& tree : trees_->all)
@@ -94,8 +96,7 @@ class SubjectSearch {
         left_out_ = joined({"data.terraform_remote_state.", name,
                             " was left out: add both roots to a Project, and test that"});
       }
-    } else if (subject_.directory() != nullptr &&
-               (selector_.enters_modules() || check_.body.row == &grammar::module_block)) {
+    } else if (subject_.directory() != nullptr && (selector_.enters_modules() || reads_modules)) {
       select_in(tree_.emplace(*subject_.directory()), {});
     } else {
       scope_.document = &subject_.document();
