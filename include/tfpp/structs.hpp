@@ -49,7 +49,7 @@ void emit_value(ValueSink& sink, const T& object) {
     if (value.is_absent() && !(sink.restores_defaults() && detail::has_optional_default<T>(get)))
       return;
     sink.key(name);
-    sink.value(value);
+    detail::emit_view(sink, value);
   });
   sink.end_object();
 }

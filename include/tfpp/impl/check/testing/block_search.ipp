@@ -108,11 +108,9 @@ TFPP_INLINE testing::Verdict BlockSearch::all() const {
   for (const Outcome& outcome : outcomes.matching) outcome.record.commit();
   const std::string total = std::to_string(candidates_.size());
   // A candidate that may not be selected proves nothing by differing.
-  const auto unsure =
-      std::stable_partition(outcomes.differing.begin(), outcomes.differing.end(),
-                            [](const Outcome& one) { return one.candidate->doubt.empty(); });
-  outcomes.undecided.insert(outcomes.undecided.end(), unsure, outcomes.differing.end());
-  outcomes.differing.erase(unsure, outcomes.differing.end());
+  for (Outcome& one : std::exchange(outcomes.differing, {}))
+    (one.candidate->doubt.empty() ? outcomes.differing : outcomes.undecided)
+        .push_back(std::move(one));
   if (!outcomes.differing.empty()) {
     return {false, joined({description_, ": ", std::to_string(outcomes.differing.size()), " of ",
                            total, " do not match:", details(outcomes.differing)})};
