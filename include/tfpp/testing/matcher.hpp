@@ -105,7 +105,7 @@ class Matcher {
   [[nodiscard]] const detail::MatcherRule* rule() const noexcept;
   /// Internal: returns the kind of value that it asks about.
   [[nodiscard]] detail::Wanted wanted() const;
-  /// Internal: returns why no value of this shape can be tested with it, or an empty string.
+  /// Internal: returns why no value of this shape can be tested with it.
   [[nodiscard]] detail::Unfit misfit(const detail::Shape& shape) const;
   /// Internal: marks this matcher as invalid if `part` is invalid.
   Matcher& inherit_error(const Matcher& part) TFPP_LIFETIMEBOUND;

@@ -85,7 +85,7 @@ class MatchRecord {
       doubt(std::move(expected), place, place.doubt());
       if (place.form() == Found::unset)
         mismatches_.back().found +=
-            "; set it explicitly, or, to let none skip what is not set, add with(path)";
+            "; set it explicitly, or add with(path) so that `none` skips such objects";
       return;
     }
     mismatches_.push_back(

@@ -60,8 +60,7 @@ constexpr std::string_view remedy_for(Wanted wanted, Found form) noexcept {
     case Found::text:
       if (wanted == Wanted::list)
         return "a string; use substring for a part of it, is_or_contains for the whole, or "
-               "one_of(a, b) "
-               "for a choice";
+               "one_of(a, b) for a choice";
       return wanted == Wanted::object ? "a string; use json_text to test JSON in it"
                                       : "a string; compare it with a string";
     case Found::number:

@@ -90,7 +90,7 @@ class ChangeIndex {
     return keyed_.contains({name, is_text});
   }
 
-  /// Returns a key of this resource or module of which its own looks like a slip, or nothing.
+  /// Returns the key of this resource or module that `step` seems to misspell, or nothing.
   [[nodiscard]] std::string_view key_like(const InstanceAddress::Step& step) const {
     if (by_step_.contains(step.name + step.key) || keys_.has(step.name, step.key)) return {};
     for (const NameIndex::Entry* other : keys_.resembling(step.name, step.key)) {

@@ -147,7 +147,7 @@ class ChangeSearch {
         unlikely_.push_back(present("only its new values are tested", true));
       if (change.action == ChangeAction::replace && forbids_ && !has_action(change) &&
           (selector_.action == ChangeAction::create || selector_.action == ChangeAction::update))
-        unlikely_.push_back(present("it is replaced, which replaces and destroys select"));
+        unlikely_.push_back(present("it is replaced; select it with replaces or destroys"));
       if (change.action != ChangeAction::replace || change.forgets_old || !tests_values_) continue;
       if (selector_.action == ChangeAction::create)
         others_.push_back(present("it is created as a replacement, which only replaces selects"));
