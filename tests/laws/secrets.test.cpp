@@ -165,6 +165,33 @@ BOOST_AUTO_TEST_CASE(a_file_that_is_passed_on_to_a_secret_is_one) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_literal_that_a_template_marks_is_a_secret) {
+  for (const char* call :
+       {"locals { t = templatefile(\"${path.module}/t.tpl\", { p = \"#\" }) }",
+        "locals {\n a = \"#\"\n t = templatefile(\n\"t.tpl\", {\n p = local.a\n})\n}",
+        "locals { t = templatefile(\"${lower(\"T\")}.tpl\", { p = \"#\" }) }",
+        "locals { t = templatefile(\"outer.tpl\", { q = \"#\" }) }",
+        "locals {\n s = file(\"t.tpl\")\n t = templatestring(local.s, { p = \"#\" })\n}"}) {
+    const auto files = [&](const std::string& secret) {
+      Files out = module_with("a.tf", with_secret(call, secret));
+      out["t.tpl"] = "${sensitive(p)}";
+      out["outer.tpl"] = "${templatefile(\"t.tpl\", { p = q })}";
+      return out;
+    };
+    const std::string all = messages_about(files("hunter1"), files("hunter2"));
+    BOOST_TEST((has(all, "out of date") && !has(all, mark)), call << '\n' << all);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(the_variables_of_a_template_without_marks_are_shown) {
+  const auto files = [](const std::string& value) {
+    Files out = module_with("t.tpl", "${p}");
+    out["a.tf"] = "locals { t = templatefile(\"t.tpl\", { p = \"" + value + "\" }) }";
+    return out;
+  };
+  BOOST_TEST(has(messages_about(files("plain1"), files("plain2")), "plain2"));
+}
+
 BOOST_AUTO_TEST_CASE(an_output_that_is_passed_on_to_a_secret_is_one) {
   const auto files = [&](const std::string& text) {
     Files out = module_with("m/o.tf", "output o { value = \"" + text + "\" }");

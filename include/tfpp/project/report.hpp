@@ -54,6 +54,8 @@ struct SaveReport {
   std::string diff{};
   /// The states that `copy` left out, by the paths of their sources.
   std::vector<std::string> skipped{};
+  /// A sentence for each two roots that may have the same state.
+  std::vector<std::string> warnings{};
 
   /// Returns whether any file is written or removed.
   [[nodiscard]] bool has_changes() const noexcept { return !written.empty() || !removed.empty(); }

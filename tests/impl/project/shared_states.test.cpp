@@ -195,6 +195,16 @@ std::string refusal(const Project& project, tfpp::detail::ApplySetup setup,
   return "";
 }
 
+BOOST_AUTO_TEST_CASE(a_save_is_silent_only_about_states_that_certainly_differ) {
+  const auto report = [](const char* first, const char* second) {
+    const tfpp_test::ScratchDirectory out;
+    return two(backend("s3", first), backend("s3", second)).save(out.path());
+  };
+  BOOST_TEST(
+      says(report("bucket='b'", "bucket='b'").text(), {"warning", "may have the same state"}));
+  BOOST_TEST(report("bucket='a'", "bucket='b'").warnings.empty());
+}
+
 BOOST_AUTO_TEST_CASE(applying_considers_backend_config_and_its_files) {
   const Project local = two(backend("local", ""), backend("local", ""));
   BOOST_TEST(refusal(local, {.backend_config = {{"path", "own.tfstate"}}}) == "");

@@ -9,6 +9,7 @@
 #include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/impl/files/load/summaries.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
+#include <tfpp/impl/files/places/secret_templates.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/meaning/compare/secret_changes.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
@@ -17,6 +18,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -196,7 +198,7 @@ class CheckDiagnostics {
   [[nodiscard]] Diagnostic report(CheckProblem& problem) {
     Diagnostic diagnostic = to_diagnostic(problem);
     locate(diagnostic, problem.part);
-    for (const Document* document : std::exchange(unread_, {})) secrets_.add(*document);
+    for (const Document* document : std::exchange(unread_, {})) add_secrets(*document);
     // An unknown argument may be a secret whose name is misspelled.
     const bool may_be_misspelled =
         !secrets_.empty() && problem.violates(rules::unknown_module_argument);
@@ -206,7 +208,8 @@ class CheckDiagnostics {
                                                    ? joined({"local.", name})
                                                    : diagnostic.address);
     screen_excerpt(diagnostic,
-                   {.is_about_secret = problem.hides_source || may_be_misspelled || is_source});
+                   {.is_about_secret = problem.hides_source || may_be_misspelled || is_source ||
+                                       quotes_secret_template(diagnostic)});
     if (problem.related.node) {
       Diagnostic there;
       locate(there, problem.related);
@@ -214,6 +217,24 @@ class CheckDiagnostics {
       diagnostic.related_note = std::move(problem.related_note);
     }
     return diagnostic;
+  }
+
+  void add_secrets(const Document& document) {
+    secrets_.add(document);
+    const Source& source = DocumentAccess::source(document);
+    for (const auto& call : templates_.calls_in(source.name, source.text, /*if_missing=*/false)) {
+      secrets_.add_template_call(call.key, call.source);
+      const auto begin = static_cast<std::size_t>(call.source.data() - source.text.data());
+      template_calls_[source.name][begin + call.source.size()] = begin;
+    }
+  }
+
+  [[nodiscard]] bool quotes_secret_template(const Diagnostic& diagnostic) const {
+    const auto calls = template_calls_.find(diagnostic.range.file);
+    if (calls == template_calls_.end()) return false;
+    const auto next = calls->second.upper_bound(diagnostic.snippet_offset);
+    return next != calls->second.end() &&
+           next->second < diagnostic.snippet_offset + diagnostic.snippet.size();
   }
 
   /// The rules speak of JSON. These are the places where Terraform treats native syntax
@@ -262,6 +283,9 @@ class CheckDiagnostics {
   /// The documents that are not in `secrets_` yet.
   std::vector<const Document*> unread_;
   SecretNames secrets_{};
+  SecretTemplates templates_{};
+  /// For each file, the start of each call of a template with secrets, by its end.
+  std::map<std::string, std::map<std::size_t, std::size_t>> template_calls_{};
   std::unordered_map<const Document*, DocumentPlaces> places_{};
   /// The rules that comments silence, by block.
   std::unordered_map<NodeRef, std::vector<std::string>, NodeHash> silenced_{};

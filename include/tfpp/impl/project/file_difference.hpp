@@ -4,6 +4,7 @@
 #include <tfpp/diff.hpp>
 #include <tfpp/impl/base/text/line_diff.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/impl/files/places/secret_templates.hpp>
 #include <tfpp/impl/language/hcl/secret_defaults.hpp>
 #include <tfpp/impl/meaning/compare/secret_changes.hpp>
 #include <tfpp/impl/project/assembly.hpp>
@@ -27,8 +28,13 @@ namespace detail {
 /// Collects the secrets of files, and of the local modules that they call at any depth.
 class SecretSearch {
  public:
+  /// Adds a file that is about to be written, which may be a template.
+  void add_data(const std::string& path, std::string_view text) { templates_.add_file(path, text); }
   void add_file(const std::string& path, const Document& file) {
     names_.add(file);
+    for (const auto& call :
+         templates_.calls_in(path, DocumentAccess::source(file).text, /*if_missing=*/true))
+      names_.add_template_call(call.key, call.source);
     std::vector<BlockView> calls = file.blocks(grammar::module_block.name);
     for (const BlockView& run : file.blocks(grammar::run_block.name))
       calls.push_back(run.block(grammar::module_block.name));
@@ -58,6 +64,7 @@ class SecretSearch {
 
  private:
   SecretNames names_{};
+  SecretTemplates templates_{};
   std::set<std::string> seen_{};
   std::vector<std::string> pending_{};
 };
@@ -65,6 +72,8 @@ class SecretSearch {
 /// Returns the secrets of the new files, and of all files in and below the folder.
 inline SecretNames secret_names_in(const std::string& prefix, const FileContents& files) {
   SecretSearch search;
+  for (const auto& [path, content] : files)
+    if (!FileName(path).is_configuration()) search.add_data(prefix + path, content.text);
   for (const auto& [path, content] : files) {
     if (FileName(path).is_configuration())
       search.add_file(prefix + path, *load(content.text, {.name = path}));

@@ -83,21 +83,27 @@ TFPP_INLINE void check_apply_setup(const Project& project, const ApplySetup& set
   if (project.roots().size() > 1) ApplyCheck(project.roots(), setup).run();
 }
 
-inline void require_own_states(const std::vector<RootBackend>& backends,
-                               const std::string& folder) {
+/// Throws if two roots have the same state. Returns a warning for each two that may have.
+inline std::vector<std::string> require_own_states(const std::vector<RootBackend>& backends,
+                                                   const std::string& folder) {
   const SharedStates shared(locations_of(backends, folder));
-  if (!shared.found().empty() && shared.found()[0].is_certain)
-    fail({"cannot save the project in ", folder, ": the ", shared.found()[0].text()});
+  std::vector<std::string> warnings;
+  for (const SharedState& state : shared.found()) {
+    if (state.is_certain) fail({"cannot save the project in ", folder, ": the ", state.text()});
+    warnings.push_back("the " + state.text());
+  }
+  return warnings;
 }
 
 /// A backend may also be in a file that the user keeps next to the generated ones.
-inline void require_own_states(const Assembly& assembly, const SavedFolder& saved,
-                               const std::optional<Target>& target) {
+inline std::vector<std::string> require_own_states(const Assembly& assembly,
+                                                   const SavedFolder& saved,
+                                                   const std::optional<Target>& target) {
   std::list<FolderContent> roots;
   std::vector<RootBackend> backends;
   for (const RootBackend& own : assembly.backends())
     backends.emplace_back(roots.emplace_back(saved.with_own_files(own.root())), target);
-  require_own_states(backends, saved.folder());
+  return require_own_states(backends, saved.folder());
 }
 
 inline std::vector<std::string> skipped_states_of(const Project& project) {
@@ -235,7 +241,7 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   FileContents files = assembly.render(options.write, options.source_map);
   const FolderLock lock(folder, options.dry_run);
   SavedFolder saved(folder);
-  require_own_states(assembly, saved, options.write.target);
+  std::vector<std::string> warnings = require_own_states(assembly, saved, options.write.target);
   const std::vector<std::string> spared = saved.spare_sources(files);
   bool needs_digests = saved.manifest().is_pending || !saved.manifest().addresses.empty();
   bool has_other_edits = false;
@@ -254,6 +260,7 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   std::sort(report.unchanged.begin(), report.unchanged.end());
   report.moves = std::move(moves);
   report.skipped = skipped_states_of(*this);
+  report.warnings = std::move(warnings);
   if (options.dry_run && has_other_edits && !report.has_changes()) {
     report.written.emplace_back(manifest_file);
     report.diff = "record addresses that have changed since the last save with moves\n";

@@ -19,6 +19,7 @@ TFPP_INLINE std::string SaveReport::text() const {
   for (const std::string& path : written) add("write  ", path, "\n");
   for (const std::string& path : removed) add("remove ", path, "\n");
   for (const std::string& path : skipped) add("skip   ", path, " (a state is not copied)\n");
+  for (const std::string& warning : warnings) add("warning: ", warning, "\n");
   for (const auto& [root, found] : moves)
     add("moves in ", root, detail::joined({":\n", found.text()}));
   return out + detail::joined({std::to_string(written.size()), " written, ",

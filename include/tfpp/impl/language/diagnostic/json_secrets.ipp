@@ -21,11 +21,7 @@ TFPP_INLINE void SecretCollector::add(std::string_view block, bool is_own, std::
   };
   const bool is_written = value.empty() || has_literal(value);
   if (marks_literal(value) || has_password_in_url(value) ||
-      (is_written && resembles(block, "provider") && names_provider_credential(name)) ||
-      (is_written &&
-       (block == "data" || (!is_own && grammar::has_word("locals variable", block)) ||
-        resembles(block, "terraform")) &&
-       names_credential(name)))
+      (is_written && names_credential_in(block, name)))
     add(span);
   if (!is_own || !may_be(block, "variable output")) return;
   if (may_be(name, "default") || resembles(name, "default") ||

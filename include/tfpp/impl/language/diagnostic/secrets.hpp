@@ -64,6 +64,15 @@ inline constexpr auto names_provider_credential = [](std::string_view name) noex
   return ends_like_provider_credential(name) || names_credential(name);
 };
 
+/// Returns whether `name` is that of a credential in a block of this type, or with this kind of
+/// address. Resources are left to the rule `sensitive-literal`, which knows their schemas.
+inline bool names_credential_in(std::string_view block, std::string_view name) noexcept {
+  if (resembles(block, "provider")) return names_provider_credential(name);
+  return (resembles(block, "terraform") ||
+          grammar::has_word("data local locals module run var variable variables", block)) &&
+         names_credential(name);
+}
+
 /// Returns the user and password of the first URL in `source` that has a password, or an empty
 /// view. Over HTTP, the user may be a token.
 inline std::string_view password_in_url(std::string_view source) noexcept {

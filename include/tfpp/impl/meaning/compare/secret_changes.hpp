@@ -47,6 +47,13 @@ class SecretNames {
     return *this;
   }
 
+  /// Adds the arguments of a call whose template may mark them.
+  /// @param key What the source of each such call contains, in either syntax.
+  void add_template_call(std::string_view key, std::string_view call) {
+    template_keys_.emplace(key);
+    add_sources({}, call);
+  }
+
   [[nodiscard]] bool empty() const noexcept { return addresses_.empty(); }
 
   /// Returns whether the block or local value at `address` may pass a literal on to a secret.
@@ -74,6 +81,7 @@ class SecretNames {
 
   /// Returns whether `source` may give a literal to a secret variable or a credential.
   [[nodiscard]] bool are_set_in(std::string_view source) const {
+    if (calls_secret_template(source)) return true;
     const auto is_secret = [&](std::string_view name) {
       return has_variable(name) || names_credential(name);
     };
@@ -109,7 +117,7 @@ class SecretNames {
             (change.address.empty() || change.address.starts_with("var.") || has_literal(value)))
           return true;
         return end_of_name(value, is_secret, /*is_assigned=*/true) != 0 || marks_literal(value) ||
-               has_password_in_url(value);
+               has_password_in_url(value) || calls_secret_template(value);
       };
       if (shows_secret(change.before) || shows_secret(change.after)) {
         secrets.insert({change.before, change.after});
@@ -136,6 +144,14 @@ class SecretNames {
  private:
   /// Stands for the data files among the sources of a secret.
   static constexpr const char* any_file = "file(";
+  /// Of more names than this, any is taken to match.
+  static constexpr std::size_t most_compared = 1000;
+
+  [[nodiscard]] bool calls_secret_template(std::string_view source) const {
+    const auto has = [&](std::string_view part) { return source.find(part) != source.npos; };
+    return has("template") &&
+           (template_keys_.size() > most_compared || std::ranges::any_of(template_keys_, has));
+  }
 
   [[nodiscard]] bool has_variable(std::string_view name) const {
     return addresses_.contains(joined({"var.", name})) ||
@@ -219,7 +235,6 @@ class SecretNames {
 
   /// Returns whether no variable has this name, and a secret one may be meant.
   [[nodiscard]] bool misspells_variable(std::string_view name) const {
-    constexpr std::size_t most_compared = 1000;
     const std::string address = joined({"var.", name});
     if (others_.contains(address)) return false;
     for (const std::string& secret : addresses_)
@@ -235,14 +250,12 @@ class SecretNames {
     if ((address.empty() || grammar::has_word("module run variables", block)) &&
         (has_variable(name) || misspells_variable(name)))
       return true;
-    if (block == grammar::provider_block.name) return names_provider_credential(name);
-    return (address.empty() ||
-            grammar::has_word("terraform data local module run var variables", block)) &&
-           names_credential(name);
+    return names_credential_in(address.empty() ? "variables" : block, name);
   }
 
   std::set<std::string> addresses_{};
   std::set<std::string> others_{};
+  std::set<std::string> template_keys_{};
   /// What is passed to the addresses that are not secret so far.
   std::map<std::string, std::vector<std::string>> sources_{};
 };
