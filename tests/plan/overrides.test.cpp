@@ -173,14 +173,19 @@ BOOST_AUTO_TEST_CASE(an_unknown_member_has_only_its_own_cause) {
     locals {
       both  = { inner = { id = terraform_data.a.id, names = data.a_zones.z.names } }
       alias = local.both.inner
+      mixed = merge({ id = "a-${terraform_data.a.id}" }, { names = data.a_zones.z.names })
+      again = { for k, v in local.mixed : upper(k) => v }
     }
     resource terraform_data b {
       for_each = toset()";
-  for (const char* id : {"[local.both.inner.id]", "[local.alias[\"id\"]]"})
+  for (const char* id : {"[local.both.inner.id]", "[local.alias[\"id\"]]", "[local.mixed.id]",
+                         "[local.again.ID]", "[lookup(local.mixed, \"id\")]"})
     BOOST_TEST(has_diagnostic(tested("", start + id + ")\n}"), "invalid-for-each-argument"), id);
-  const std::string text = tested("", start + "local.alias.names)\n}").diagnostics.text();
-  BOOST_TEST(says(text, {"warning", "data.a_zones.z.names is not mocked"}));
-  BOOST_TEST(text.find("terraform_data.a") == std::string::npos, text);
+  for (const char* names : {"local.alias.names", "local.mixed.names", "local.again.NAMES"}) {
+    const std::string text = tested("", start + names + ")\n}").diagnostics.text();
+    BOOST_TEST(says(text, {"warning", "data.a_zones.z.names is not mocked"}));
+    BOOST_TEST(text.find("terraform_data.a") == std::string::npos, text);
+  }
 }
 
 BOOST_AUTO_TEST_CASE(instances_cannot_depend_on_an_override_for_the_apply) {

@@ -192,6 +192,14 @@ BOOST_AUTO_TEST_CASE(a_link_is_resolved_before_the_source_of_a_module) {
 }
 #endif
 
+BOOST_AUTO_TEST_CASE(fileset_names_a_broken_link) {
+  const tfpp_test::ScratchDirectory folder;
+  folder.write({{"main.tf", "output o { value = fileset(\"d\", \"*\") }"}, {"d/a", ""}});
+  std::filesystem::create_symlink("none", folder.path() / "d/gone");
+  const std::string text = plan_offline(load_directory(folder.path())).diagnostics.text();
+  BOOST_TEST(text.find("\"d/gone\"") != std::string::npos, text);
+}
+
 BOOST_AUTO_TEST_CASE(a_broken_test_file_neither_fails_a_plan_nor_hides_an_error) {
   const auto with = [](const std::string& module) {
     return plan_of_files({{"main.tf", module}, {"a.tftest.hcl", "run {"}}).ok;

@@ -143,6 +143,11 @@ class EvaluatedValue {
   /// Internal. Returns a copy for which `has_known_kind` is false.
   [[nodiscard]] EvaluatedValue with_open_kind() const;
 
+  /// Internal. Returns the number by which a plan finds why this value is unknown, or 0.
+  [[nodiscard]] std::uint32_t origin() const noexcept { return origin_; }
+  /// Internal. Sets that number, unless the value is known.
+  void set_origin(std::uint32_t origin) noexcept { origin_ = is_known() ? 0 : origin; }
+
   /// Internal: the name in release 0.1.
   TFPP_DEPRECATED("as_bool") bool as_boolean() const { return as_bool(); }
   /// Returns the content of a bool.
@@ -212,6 +217,7 @@ class EvaluatedValue {
   bool is_never_null_ = false;
   std::uint16_t low_ = no_bound;
   std::uint16_t high_ = no_bound;
+  std::uint32_t origin_ = 0;
   Data data_{};
 };
 

@@ -5,13 +5,10 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <functional>
+#include <cstdint>
 #include <map>
-#include <memory>
-#include <optional>
 #include <set>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -47,6 +44,8 @@ struct Causes {
   static constexpr unsigned partial = 128U;
   /// It comes from an output that is sensitive as a whole.
   static constexpr unsigned secret = 256U;
+  /// It comes from a root that is applied before, so the origins of its parts no longer hold.
+  static constexpr unsigned applied = 512U;
 
   unsigned flags = 0;
   /// The first few notes. They belong to a `CauseNotes`.
@@ -83,7 +82,17 @@ struct Causes {
   }
 };
 
-/// Stores each note once.
+/// A value, and why parts of it are unknown.
+struct Traced {
+  EvaluatedValue value{};
+  Causes causes{};
+
+  /// Returns the result of an evaluation whose error has been reported.
+  static Traced failed() { return {{}, {Causes::error}}; }
+};
+
+/// Stores each note once, and the causes of the unknown values that have an origin. A value keeps
+/// its origin in collections, so it does not take on the causes of its neighbors.
 class CauseNotes {
  public:
   Causes cause(unsigned flags, std::string text, bool is_about_library = false) {
@@ -94,55 +103,40 @@ class CauseNotes {
     return cause(Causes::other | Causes::offline, std::move(text), is_about_library);
   }
 
+  /// Gives an unknown value its causes as its origin.
+  void record(Traced& traced) {
+    if (traced.value.is_known()) return;
+    const auto [at, is_new] = numbers_.try_emplace({traced.causes.flags, traced.causes.notes},
+                                                   static_cast<std::uint32_t>(origins_.size() + 1));
+    if (is_new) origins_.push_back(traced.causes);
+    traced.value.set_origin(at->second);
+  }
+
+  /// Returns those of the causes `all` that `value` has. They are all if it is large, or if a part
+  /// has no origin.
+  [[nodiscard]] Causes narrowed(const Causes& all, const EvaluatedValue& value) const {
+    Causes own{all.flags & (Causes::partial | Causes::secret | Causes::error)};
+    std::size_t steps = 256;
+    return !all.has(Causes::applied) && add_origins(own, value, steps) ? own : all;
+  }
+
  private:
+  bool add_origins(Causes& own, const EvaluatedValue& value, std::size_t& steps) const {
+    if (value.is_wholly_known()) return true;
+    if (!value.is_known()) {
+      if (value.origin() != 0) own.add(origins_[value.origin() - 1]);
+      return value.origin() != 0;
+    }
+    if (value.size() > steps) return false;
+    steps -= value.size();
+    for (const EvaluatedValue& part : value.elements())
+      if (!add_origins(own, part, steps)) return false;
+    return true;
+  }
+
   std::set<Causes::Note> notes_{};
-};
-
-/// A value, and why parts of it are unknown.
-struct Traced {
-  EvaluatedValue value{};
-  Causes causes{};
-  /// The members of an object that are not wholly known, if their own causes are on record.
-  using Members = std::map<std::string, Traced, std::less<>>;
-  std::shared_ptr<const Members> members{};
-
-  /// Returns a member with only its own causes, if they are on record.
-  [[nodiscard]] std::optional<Traced> member(std::string_view name) const;
-
-  /// Returns the result of an evaluation whose error has been reported.
-  static Traced failed() { return {{}, {Causes::error}}; }
-};
-
-inline std::optional<Traced> Traced::member(std::string_view name) const {
-  if (members == nullptr || !members->contains(name)) return std::nullopt;
-  Traced out = members->find(name)->second;
-  out.causes.flags |= causes.flags & (Causes::partial | Causes::secret);
-  return out;
-}
-
-/// Collects the members of an object, and the causes of each.
-class TracedObject {
- public:
-  void add(std::string name, Traced member) {
-    causes_.add(member.causes);
-    members_.push_back({name, member.value});
-    if (!member.value.is_wholly_known())
-      unknown_.insert_or_assign(std::move(name), std::move(member));
-  }
-
-  [[nodiscard]] std::size_t size() const noexcept { return members_.size(); }
-
-  [[nodiscard]] Traced finish() {
-    Traced out{EvaluatedValue::object(std::move(members_)), std::move(causes_)};
-    if (out.value.is_known() && !unknown_.empty())
-      out.members = std::make_shared<const Traced::Members>(std::move(unknown_));
-    return out;
-  }
-
- private:
-  std::vector<EvaluatedValue::Member> members_{};
-  Causes causes_{};
-  Traced::Members unknown_{};
+  std::vector<Causes> origins_{};
+  std::map<std::pair<unsigned, std::vector<const Causes::Note*>>, std::uint32_t> numbers_{};
 };
 
 }  // namespace detail

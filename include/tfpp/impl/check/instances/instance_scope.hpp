@@ -65,14 +65,17 @@ class InstanceScope : public ForwardingScope {
       return tree.attribute(block, index, declared.label(0));
     };
     if (!name.empty()) return output(block.called->find(grammar::output_block.name, {name}));
-    TracedObject all;
+    Causes causes;
+    std::vector<EvaluatedValue::Member> members;
     const std::vector<BlockView>& blocks = tree.facts_of(*block.called).blocks;
     if (!tree.spend(blocks.size(), block.site())) return Traced::failed();
     for (const BlockView& declared : blocks) {
-      if (&declared.row() == &grammar::output_block)
-        all.add(std::string(declared.label(0)), output(declared).value_or(Traced()));
+      if (&declared.row() != &grammar::output_block) continue;
+      Traced one = output(declared).value_or(Traced());
+      causes.add(one.causes);
+      members.push_back({std::string(declared.label(0)), std::move(one.value)});
     }
-    return all.finish();
+    return Traced{EvaluatedValue::object(std::move(members)), std::move(causes)};
   }
 
   /// Returns all instances of a block. Unless `name` is empty, each has only that attribute.
@@ -99,13 +102,7 @@ class InstanceScope : public ForwardingScope {
     if (is_repetition(kind) && own != nullptr) {
       const Instance& instance = own->list.all[site_.index];
       if (is_instance_key(steps[0], steps[1])) return {{instance.index}, 1};
-      Traced value{instance.value, own->causes};
-      if (instance.index.kind() == EvaluatedKind::string && instance.index.has_content())
-        value = Traced{{}, own->causes, own->members}
-                    .member(instance.index.as_string())
-                    .value_or(value);
-      value.value = instance.value;
-      return {std::move(value), 1};
+      return {{instance.value, own->causes}, 1};
     }
     const ReferencedBlock found = ReferencedBlock::of(checked, steps);
     if (!found.block || is_impossible_key(steps, found.steps)) {

@@ -190,7 +190,7 @@ class InstanceTree {
       reject(site, ephemeral_argument(site.module->facts.module, call->block, site.block.label(0)),
              value);
     } else {
-      return {result.value, std::move(given.causes), std::move(given.members)};
+      return {result.value, std::move(given.causes)};
     }
     return Traced::failed();
   }
@@ -223,7 +223,7 @@ class InstanceTree {
     }
     if (problem) report(site, *problem);
     if (problem && !problem->violates(rules::sensitive_output)) return Traced::failed();
-    return {result.value, std::move(given.causes), std::move(given.members)};
+    return {result.value, std::move(given.causes)};
   }
 
  private:
@@ -295,7 +295,6 @@ class InstanceTree {
     if (!problem && !block.list.is_known && all.causes.bind_terraform())
       problem = needed_early(rule_for(block.list.kind), source, all.causes);
     block.causes = problem ? Causes{Causes::error} : std::move(all.causes);
-    block.members = std::move(all.members);
     if (problem) report(site, {*std::move(problem), part_of(source), {}, {}, is_secret});
   }
 

@@ -9,7 +9,6 @@
 
 #include <cstddef>
 #include <map>
-#include <memory>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -134,8 +133,6 @@ struct BlockInstances {
   InstanceList list = InstanceList::unknown(InstanceList::Kind::single);
   /// Why the instances, or their `each.value`, are unknown.
   Causes causes{};
-  /// Those of the map that `for_each` is.
-  std::shared_ptr<const Traced::Members> members{};
   /// The module that it calls, if that can be read, and its arguments.
   const CheckedModule* called = nullptr;
   CallValues arguments{};

@@ -94,7 +94,17 @@ class ModuleDataFiles {
     if (const MappedFile file(full_path(path)); file.error() == 0) use(file.contents());
   }
 
+  /// Returns whether Terraform may create an entry of this name in its directory.
+  static bool is_working_file(std::string_view name) noexcept {
+    for (const char* each : working_files)
+      if (name == each) return true;
+    return false;
+  }
+
  private:
+  static constexpr const char* working_files[] = {
+      ".terraform", ".terraform.lock.hcl", ".terraform.tfstate.lock.info", "terraform.tfstate"};
+
   [[nodiscard]] bool is_installed_directory(std::string_view path) const {
     return !root_.empty() && path.starts_with(".terraform") &&
            system::type_of(full_path(path)) == system::FileType::directory;
@@ -149,8 +159,7 @@ class ModuleDataFiles {
 
   /// Adds unknown entries for what Terraform may create in its directory before it evaluates.
   static void add_working_files(std::vector<DirectoryEntry>& entries) {
-    for (const char* name : {".terraform", ".terraform.lock.hcl", ".terraform.tfstate.lock.info",
-                             "terraform.tfstate"}) {
+    for (const char* name : working_files) {
       bool is_listed = false;
       for (const DirectoryEntry& entry : entries) is_listed = is_listed || entry.name == name;
       if (!is_listed || name == std::string_view(".terraform"))

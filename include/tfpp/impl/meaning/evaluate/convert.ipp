@@ -80,6 +80,7 @@ class Converter {
       if (out.kind() == EvaluatedKind::set && size->low > 1) size->low = 1;
       out = out.within(*size);
     }
+    out.set_origin(value.origin());
     return value.is_never_null() ? out.never_null() : out;
   }
 

@@ -22,6 +22,7 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::template_text(const SyntaxNode& node) 
   std::string text;
   bool is_known = true;
   EvaluatedMarks marks = EvaluatedMarks::none;
+  std::uint32_t origin = 0;
   for (const SyntaxNode part : node) {
     const EvaluatedValue piece = value(part);
     if (piece.is_null()) {
@@ -30,6 +31,7 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::template_text(const SyntaxNode& node) 
     }
     marks = marks | piece.marks();
     if (!piece.is_known()) {
+      origin = is_known || origin == piece.origin() ? piece.origin() : 0;
       is_known = false;
       continue;
     }
@@ -43,7 +45,9 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::template_text(const SyntaxNode& node) 
       text += converted_piece.value.as_string();
     }
   }
-  return text_or_unknown(is_known, text).with_marks(marks);
+  EvaluatedValue result = text_or_unknown(is_known, text).with_marks(marks);
+  result.set_origin(origin);
+  return result;
 }
 
 /// Evaluates the `%{ for }` directive.

@@ -101,7 +101,7 @@ class OfflineSession {
     }
     state.value = EvaluatedValue::object(std::move(members));
     // The reader is planned after the root has been applied.
-    state.causes.flags |= Causes::other | Causes::offline;
+    state.causes.flags |= Causes::other | Causes::offline | Causes::applied;
     return state;
   }
 

@@ -14,7 +14,6 @@
 #include <algorithm>
 #include <cstddef>
 #include <filesystem>
-#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -94,6 +93,8 @@ class PlanScope final : public InstanceScope {
     if (resolved.found.causes.has(Causes::partial)) complete_mock(resolved.found);
     const EvaluatedValue& value = resolved.found.value;
     has_secret_ = has_secret_ || value.deep_marks() != EvaluatedMarks::none;
+    if (value.origin() == 0 || !is_instance_value(reference))
+      plan_.inputs.notes.record(resolved.found);
     note_causes(resolved.found, reference, resolved.steps);
     return {std::move(resolved.found.value), resolved.steps};
   }
@@ -126,9 +127,12 @@ class PlanScope final : public InstanceScope {
     lacks_file_ = lacks_file_ || std::exchange(has_unread_file_, false);
     if (function == "fileset" && !plan_.root_module.folder().empty()) {
       lacks_file_ = true;
-      return causes_.add(
-          notes.offline("fileset meets Terraform's own files, a broken link, or a directory that "
-                        "tfpp cannot list"));
+      const std::string entry = std::exchange(odd_entry_, {});
+      return causes_.add(notes.offline(entry.empty() || hides_values()
+                                           ? "fileset meets Terraform's own files, a broken link, "
+                                             "or a directory that tfpp cannot list"
+                                           : joined({"fileset meets ", quoted_text(entry),
+                                                     ", a broken link or a special file"})));
     }
     causes_.add(grammar::is_impure_function(function)
                     ? notes.cause(Causes::late, joined({function, " is called during apply"}))
@@ -142,6 +146,17 @@ class PlanScope final : public InstanceScope {
     const auto path = std::filesystem::absolute(filesystem_path(folder), error).lexically_normal();
     if (error || plan_.inputs.is_staged || folder.empty()) return {};
     return PathText(path.has_filename() ? path : path.parent_path());
+  }
+
+  std::optional<std::vector<DirectoryEntry>> files_in(std::string_view path) override {
+    auto entries = InstanceScope::files_in(path);
+    for (std::size_t i = 0; entries && i < entries->size(); ++i) {
+      const DirectoryEntry& entry = (*entries)[i];
+      if (entry.kind == ReferencedFile::Kind::unknown &&
+          !ModuleDataFiles::is_working_file(entry.name))
+        odd_entry_ = functions::pathnames::cleaned(joined({path, "/", entry.name}));
+    }
+    return entries;
   }
 
   ReferencedFile file_at(std::string_view path) override {
@@ -198,7 +213,8 @@ class PlanScope final : public InstanceScope {
 
   Traced object(const ValueReader& value, std::size_t depth) {
     Traced keys;
-    TracedObject members;
+    Causes causes;
+    std::vector<EvaluatedValue::Member> members;
     EvaluatedMarks marks = EvaluatedMarks::none;
     bool is_known = true;
     bool is_valid = true;
@@ -210,11 +226,12 @@ class PlanScope final : public InstanceScope {
       is_known = is_known && key.value.has_content();
       marks = marks | key.value.marks();
       if (content.causes.has(Causes::error)) keys.causes.flags |= Causes::error;
-      if (is_known) members.add(key.value.as_string(), std::move(content));
+      causes.add(content.causes);
+      if (is_known) members.push_back({key.value.as_string(), std::move(content.value)});
     }
     const std::size_t count = members.size();
-    Traced all = is_known ? members.finish() : std::move(keys);
-    if (is_known) all.value = all.value.with_marks(marks);
+    Traced all = std::move(keys);
+    if (is_known) all = {EvaluatedValue::object(std::move(members)).with_marks(marks), causes};
     // The evaluator of documents has the rules for invalid and repeated keys.
     if (!is_valid || (all.value.is_known() && all.value.size() != count)) {
       for (const ValueProblem& problem : evaluate_value(value, *this, budget()).problems)
@@ -229,6 +246,7 @@ class PlanScope final : public InstanceScope {
     current_ = &source;
     causes_ = {};
     lacks_file_ = false;
+    odd_entry_.clear();
     argument_ = value;
     BudgetShare share(budget(), PlanReport::most_expression_steps);
     const bool is_whole_share = share.budget().left() == PlanReport::most_expression_steps;
@@ -252,13 +270,13 @@ class PlanScope final : public InstanceScope {
     }
     const std::vector<std::string> lacking = std::exchange(lacking_, {});
     if (result.value.is_wholly_known()) return result;
-    if (source.parsed().tree().root().kind() == SyntaxKind::reference && result.value.is_known())
-      result.members = std::move(last_members_);
+    result.causes = plan_.inputs.notes.narrowed(result.causes, result.value);
     const bool has_object = result.causes.has(Causes::whole);
     if (has_object && source.mentions(plan_.computed_names)) result.causes.flags |= Causes::other;
     if (has_object && source.mentions({"id"})) result.causes.flags |= Causes::new_id;
     if (result.causes.has(Causes::unset) && source.mentions(plan_.unset_names))
       result.causes.flags |= Causes::offline;
+    plan_.inputs.notes.record(result);
     if (lacks_file_ && result.causes.has(Causes::offline)) warn_of(result.causes, value);
     for (const std::string& operation : lacking) {
       if (!plan_.findings.is_new("library " + operation)) continue;
@@ -285,6 +303,11 @@ class PlanScope final : public InstanceScope {
   }
 
   // References.
+
+  /// Such a value comes with the causes of its whole collection.
+  static bool is_instance_value(const SyntaxNode& reference) {
+    return is_repetition(root_kind(reference.text()));
+  }
 
   Resolved looked_up(const SyntaxNode& reference) {
     for (std::size_t i = iterators_.size(); i-- != 0;) {
@@ -358,25 +381,18 @@ class PlanScope final : public InstanceScope {
   }
 
   /// Notes the causes of the part of `found` to which the steps after the first `taken` lead.
-  void note_causes(Traced found, const SyntaxNode& reference, std::size_t taken) {
-    const EvaluatedValue whole = found.value;
-    const EvaluatedValue* at = &whole;
-    bool is_traced = true;
+  void note_causes(const Traced& found, const SyntaxNode& reference, std::size_t taken) {
+    const EvaluatedValue* at = &found.value;
     std::size_t count = 0;
     for (const SyntaxNode step : reference) {
       if (count++ < taken) continue;
       const SyntaxNode key = step.kind() == SyntaxKind::index ? *step.begin() : step;
       const bool is_name = key.kind() == SyntaxKind::attribute || key.kind() == SyntaxKind::text;
       const EvaluatedValue* const next = is_name ? evaluated_member(*at, key.text()) : nullptr;
-      std::optional<Traced> inner =
-          next != nullptr && is_traced ? found.member(key.text()) : std::nullopt;
-      is_traced = inner.has_value();
-      if (inner) found = *std::move(inner);
       if (next == nullptr) break;
       at = next;
     }
-    if (!at->is_wholly_known()) causes_.add(found.causes);
-    last_members_ = is_traced ? std::move(found.members) : nullptr;
+    if (!at->is_wholly_known()) causes_.add(plan_.inputs.notes.narrowed(found.causes, *at));
   }
 
   PlanContext& plan_;
@@ -386,8 +402,8 @@ class PlanScope final : public InstanceScope {
   const PlanExpression* current_ = nullptr;
   ValueReader argument_{};
   Causes causes_{};
-  /// Those of the reference that was resolved last.
-  std::shared_ptr<const Traced::Members> last_members_{};
+  /// An entry of a directory that is neither a file nor a directory.
+  std::string odd_entry_{};
   std::vector<std::string> lacking_{};
   bool is_in_splat_ = false;
   bool is_partial_ = false;
