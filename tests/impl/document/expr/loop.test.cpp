@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include <tfpp/impl/document/expr/loop.hpp>
+#include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>
 
@@ -46,6 +47,18 @@ BOOST_AUTO_TEST_CASE(loops_are_counted_while_they_are_open) {
     BOOST_TEST(to_native(outer.value()) != to_native(inner.value()));
   }
   BOOST_TEST(detail::open_loops == 0U);
+}
+
+BOOST_AUTO_TEST_CASE(a_variable_that_leaves_its_loop_is_not_written) {
+  Expr kept = var("none");
+  const auto keep = [&](const Expr& each) { return kept = each; };
+  const auto use = [&](const Expr& /*each*/) { return kept; };
+  const auto written = [](const Expr& value) {
+    return to_json(Document().add(Output("o").value(value)));
+  };
+  BOOST_TEST(written(for_list(var("a"), keep)).find("[for v in var.a : v]") != std::string::npos);
+  BOOST_CHECK_THROW(written(kept), Error);
+  BOOST_CHECK_THROW(written(for_list(var("b"), use)), Error);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/expr/loop.hpp>
+#include <tfpp/impl/document/expr/marks.hpp>
 #include <tfpp/impl/document/expr/native_printer.hpp>
 
 #include <cstddef>
@@ -34,12 +35,14 @@ TFPP_INLINE bool names_variable(std::string_view text, Lexer::Start start, std::
 }
 
 TFPP_INLINE Loop::Loop() : number_(++open_loops) {
-  // A shared library may count its loops separately.
-  const std::string number = std::to_string(reinterpret_cast<std::uintptr_t>(this)) + '_';
-  key_ += "tfpp__key_";
-  key_ += number;
-  value_ += "tfpp__value_";
-  value_ += number;
+  // No later loop may get the same names. Each thread and each shared library has its own counter.
+  thread_local std::size_t built = 0;
+  const std::string name =
+      joined({loop_mark, std::to_string(reinterpret_cast<std::uintptr_t>(&built)), "_",
+              std::to_string(++built)});
+  key_ += name + "_key";
+  value_ += name + "_value";
+  TFPP_ATOMIC_STORE(has_marks, true);
 }
 
 TFPP_INLINE Loop::~Loop() { --open_loops; }
@@ -117,8 +120,8 @@ TFPP_INLINE text::ShortText Loop::free_name(char letter, Lexer::Start start) con
 }
 
 TFPP_INLINE void Loop::append_renamed(text::ShortText& out, std::string_view text) const {
-  for (std::size_t at = text.find("tfpp__"); at != std::string_view::npos;
-       at = text.find("tfpp__")) {
+  for (std::size_t at = text.find(loop_mark); at != std::string_view::npos;
+       at = text.find(loop_mark)) {
     out += text.substr(0, at);
     text.remove_prefix(at);
     const bool is_key = has_key_ && text.starts_with(key_.view());

@@ -5,7 +5,7 @@
 #include <tfpp/impl/base/exchange.hpp>
 #include <tfpp/impl/document/write/json_writer.hpp>
 #include <tfpp/impl/document/write/key_of_block.hpp>
-#include <tfpp/impl/document/write/scope_marks.hpp>
+#include <tfpp/impl/document/write/stray_marks.hpp>
 
 #include <cstddef>
 #include <cstdint>

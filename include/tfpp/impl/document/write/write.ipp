@@ -3,7 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/write/json_writer.hpp>
-#include <tfpp/impl/document/write/scope_marks.hpp>
+#include <tfpp/impl/document/write/stray_marks.hpp>
 #include <tfpp/write.hpp>
 
 #include <string>

@@ -3,7 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/write/hcl_writer.hpp>
-#include <tfpp/impl/document/write/scope_marks.hpp>
+#include <tfpp/impl/document/write/stray_marks.hpp>
 #include <tfpp/write_hcl.hpp>
 
 #include <string>

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/text/escape.hpp>
+#include <tfpp/impl/document/expr/marks.hpp>
 #include <tfpp/impl/document/view/text_role.hpp>
 #include <tfpp/impl/files/convert/cpp_expressions.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
@@ -48,7 +49,7 @@ class ValueTranslator {
       return called("raw", {json(at, reading)});
     // The builder would take this text for a placeholder of a loop variable.
     const bool is_kept =
-        (!is_template_text && has_comment(text)) || text.find("tfpp__") != std::string_view::npos;
+        (!is_template_text && has_comment(text)) || text.find(loop_mark) != std::string_view::npos;
     if (std::optional<std::string> code =
             is_kept ? std::nullopt : ExpressionTranslator(*scope_).whole(parsed.tree()))
       return std::move(*code);

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/impl/document/write/scope_marks.hpp>
+#include <tfpp/impl/document/write/stray_marks.hpp>
 #include <tfpp/impl/files/json/source_text.hpp>
 #include <tfpp/impl/files/load/summaries.hpp>
 #include <tfpp/impl/files/rewrite/document_rewriter.hpp>

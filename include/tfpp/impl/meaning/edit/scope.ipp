@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/impl/document/write/scope_marks.hpp>
+#include <tfpp/impl/document/write/stray_marks.hpp>
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
 #include <tfpp/impl/meaning/edit/rewriter.hpp>
 #include <tfpp/scope.hpp>
@@ -330,7 +330,7 @@ TFPP_INLINE Scope::Scope(Document& document, Scope* parent, std::string_view nam
       parent_(parent),
       prefix_(
           detail::joined({parent == nullptr ? "" : std::string_view(parent->prefix_), name, "_"})) {
-  TFPP_ATOMIC_STORE(detail::has_scope_marks, true);
+  TFPP_ATOMIC_STORE(detail::has_marks, true);
   if (!detail::text::is_identifier(name))
     detail::fail({"\"", name, "\" cannot name a scope: it is not an identifier"});
 }
@@ -341,7 +341,7 @@ TFPP_INLINE std::string Scope::mark(bool is_inner) const {
 
 TFPP_INLINE Expr Scope::marked(const ValueView& value, bool is_inner) const {
   // The scope may come from another binary.
-  TFPP_ATOMIC_STORE(detail::has_scope_marks, true);
+  TFPP_ATOMIC_STORE(detail::has_marks, true);
   std::string text;
   return detail::replace_references(to_expr(value), [&](const Reference& used) {
     text = used.address.text() + mark(is_inner);

@@ -2,38 +2,35 @@
 #pragma once
 
 #include <tfpp/document.hpp>
-#include <tfpp/impl/base/compiler.hpp>
-
-#include <string_view>
+#include <tfpp/impl/document/expr/marks.hpp>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Starts the suffix that `Scope::inner` and `Scope::outer` give a name until the scope adds it.
-inline constexpr std::string_view scope_mark = "__tfpp_scope_";
-/// Whether this binary has used a scope. Other programs do not pay for the search. Access is
-/// atomic.
-TFPP_VISIBLE inline constinit bool has_scope_marks = false;
-
 /// Keeps marked names out of files. A binary that shares no symbol with this one has its own flag,
 /// so its blocks are always searched.
-inline void check_unmarked(BlockRef block,
-                           bool may_have_marks = TFPP_ATOMIC_LOAD(has_scope_marks)) {
-  if ((!may_have_marks && !block.is_foreign()) || !block.may_hold_text(scope_mark)) return;
+inline void check_unmarked(BlockRef block, bool may_have_marks = TFPP_ATOMIC_LOAD(has_marks)) {
+  if ((!may_have_marks && !block.is_foreign()) || !block.may_hold_text(any_mark)) return;
+  if (block.may_hold_text(loop_mark))
+    fail({describe_with_place(block),
+          " uses a loop variable outside its loop; use it only in what the lambda returns"});
+  if (!block.may_hold_text(scope_mark)) return;
   fail({describe_with_place(block),
         " uses the result of Scope::inner or Scope::outer, but was not added to that scope; add it "
         "there, or use Scope::resolve"});
 }
 inline void check_unmarked(const Document& document) {
-  const bool may_have_marks = TFPP_ATOMIC_LOAD(has_scope_marks);
+  const bool may_have_marks = TFPP_ATOMIC_LOAD(has_marks);
   for (const BlockTree::Entry& entry : document.tree().entries()) {
     if (const BlockRef block = block_of(document, entry); may_have_marks || block.is_foreign())
       check_unmarked(block, true);
   }
   for (const ItemRef item : document.header().items())
-    if (item.may_hold_text(scope_mark))
-      fail({"a file's own values cannot use Scope::inner or Scope::outer"});
+    if (item.may_hold_text(scope_mark) || item.may_hold_text(loop_mark))
+      fail(
+          {"a file's own values cannot use Scope::inner, Scope::outer or a loop variable outside "
+           "its loop"});
 }
 
 }  // namespace detail

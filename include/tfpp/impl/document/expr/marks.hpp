@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/compiler.hpp>
+
+#include <string_view>
+
+/// Names that stand in expressions for a while, and must not reach a file.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// What all marks start with.
+inline constexpr std::string_view any_mark = "__tfpp_";
+/// Starts the suffix that `Scope::inner` and `Scope::outer` give a name until the scope adds it.
+inline constexpr std::string_view scope_mark = "__tfpp_scope_";
+/// Starts the name of a loop variable until its loop is complete.
+inline constexpr std::string_view loop_mark = "__tfpp_loop_";
+/// Whether this binary has used a scope or a loop. Other programs do not pay for the search. Access
+/// is atomic.
+TFPP_VISIBLE inline constinit bool has_marks = false;
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
