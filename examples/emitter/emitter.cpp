@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 // Emits a configuration from a settings file: one module call for each service of each team. It
 // uses only Terraform's built-in provider, so `terraform init && terraform apply` works offline.
-// Link `tfpp::compiled`.
+// Link `tfpp::compiled`, and `tfpp::functions` for YAML.
 //
 //     emitter [OUTDIR [SETTINGS]]     writes OUTDIR/main.tf.json and OUTDIR/modules/service
 #include <tfpp/load.hpp>
@@ -82,7 +82,7 @@ Project configuration(const Settings& settings) {
 int main(int argc, char** argv) {
   try {
     // The error lists every misspelled key, missing member and wrong type, each with its line.
-    const auto settings = load_value(argc > 2 ? argv[2] : "teams.json").as<Settings>();
+    const auto settings = load_value(argc > 2 ? argv[2] : "teams.yaml").as<Settings>();
     const Project project = configuration(settings);
 
     const Diagnostics found = check(project);

@@ -22,7 +22,7 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/blocks/variable.hpp>
-#include <tfpp/impl/meaning/structs/struct_reader.hpp>
+#include <tfpp/impl/meaning/structs/reading.hpp>
 #include <tfpp/variable_values.hpp>
 
 #include <source_location>
@@ -43,27 +43,28 @@ struct StructsHeader {};
 ///     Value(Service{.name = "api"})  // {"name": "api", "port": 80, "tier": "web"}
 template <detail::PlainStruct T>
 void emit_value(ValueSink& sink, const T& object) {
-  sink.begin_object();
-  detail::for_each_field<T>([&](std::string_view name, const auto& get) {
-    const ValueView value = get(object);
-    if (value.is_absent() && !(sink.restores_defaults() && detail::has_optional_default<T>(get)))
-      return;
-    sink.key(name);
-    detail::emit_view(sink, value);
-  });
-  sink.end_object();
+  using Members = detail::MembersOf<T>;
+  detail::emit_struct(sink, Members(object).all(), Members::is_set_initially);
 }
 
-/// Writes the enumerator `value` to `sink` as its name: `Value(Tier::web)` is `"web"`.
+/// Returns the name of the enumerator `value`.
+///
+///     enum_name(Tier::web)  // "web"
+///
 /// @throws Error if the value has no name. Without `BOOST_DESCRIBE_ENUM`, only the values from -128
 ///   to 127 have one, or from 0 to 255 if the underlying type is unsigned.
 template <class E>
 requires std::is_enum_v<E>
+[[nodiscard]] std::string enum_name(E value) {
+  return std::string(detail::enumerators<E>().name_of(detail::number_of(value)));
+}
+
+/// Writes the enumerator `value` to `sink` as its name: `Value(Tier::web)` is `"web"`.
+/// @throws Error if the value has no name, as `enum_name` does.
+template <class E>
+requires std::is_enum_v<E>
 void emit_value(ValueSink& sink, const E& value) {
-  for (const auto& [enumerator, name] : detail::enumerators<E>())
-    if (enumerator == value) return sink.text(name, false);
-  detail::fail({"the enum value ", std::to_string(+static_cast<std::underlying_type_t<E>>(value)),
-                " has no name; if it is a large enumerator, add BOOST_DESCRIBE_ENUM"});
+  sink.text(detail::enumerators<E>().name_of(detail::number_of(value)), false);
 }
 
 /// Extends `ValueReader::as` to structs, enums, optionals, paths, `Number`, and containers of
@@ -78,7 +79,8 @@ void emit_value(ValueSink& sink, const E& value) {
 template <class T>
 requires(detail::needs_struct_reader<T>()) T
     read_value(const ValueReader& value, std::type_identity<T> /*type*/) {
-  return detail::StructReader(value.place()).read<T>(value);
+  detail::StructReader reader(value.place());
+  return detail::read_as<T>(reader, value);
 }
 
 namespace types {
@@ -107,18 +109,9 @@ template <class T>
 template <detail::PlainStruct T>
 [[nodiscard]] std::vector<Variable> variables_of(
     const std::source_location& where = std::source_location::current()) {
-  std::vector<Variable> variables;
-  detail::for_each_attribute<T>(
-      [&](std::string_view name, const auto& get, const auto& default_value) {
-        using Member = std::remove_cvref_t<decltype(get(std::declval<T&>()))>;
-        Variable& variable = variables.emplace_back(name, where).type(types::of<Member>());
-        if (default_value) {
-          variable.default_(*default_value);
-        } else if (detail::is_std_optional<Member>) {
-          variable.default_(nullptr);
-        }
-      });
-  return variables;
+  using Members = detail::MembersOf<T>;
+  const T object{};
+  return detail::variables_for(Members(object).initial(), Members::types(), where);
 }
 
 }  // namespace v1

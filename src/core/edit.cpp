@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Edits and merges documents.
+// Edits and merges documents, and converts structs.
 #include <tfpp/impl/base/separate.hpp>
 // The definitions:
 #include <tfpp/impl/meaning/edit/block_pattern.ipp>
@@ -12,3 +12,5 @@
 #include <tfpp/impl/meaning/edit/override_body.ipp>
 #include <tfpp/impl/meaning/edit/required_providers.ipp>
 #include <tfpp/impl/meaning/edit/scope.ipp>
+#include <tfpp/impl/meaning/structs/struct_reader.ipp>
+#include <tfpp/impl/meaning/structs/tables.ipp>

@@ -6,10 +6,12 @@
 
 #include <yaml.h>
 
+#include <algorithm>
 #include <cstddef>
 #include <initializer_list>
 #include <map>
 #include <memory>
+#include <new>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -34,11 +36,23 @@ static bool has_any(std::string_view text, std::initializer_list<std::string_vie
   return false;
 }
 
-/// Collects the events of a text, and rejects what only newer versions of libyaml accept.
+/// libyaml compares each directive with all earlier ones.
+static bool has_many_directives(std::string_view text) {
+  std::size_t directives = 0;
+  for (std::size_t at = 0; (at = text.find("%TAG", at)) != npos; ++at) ++directives;
+  return directives > 64;
+}
+
+/// Collects the events of a text. For Terraform, it rejects what only newer versions of libyaml
+/// accept.
 class Reader {
  public:
-  Reader(std::string_view text, std::size_t max_depth, std::size_t max_events)
-      : text_(text), max_depth_(max_depth), max_events_(max_events) {}
+  Reader(std::string_view text, std::size_t max_depth, std::size_t max_events,
+         bool is_for_terraform = true)
+      : text_(text),
+        max_depth_(max_depth),
+        max_events_(max_events),
+        is_for_terraform_(is_for_terraform) {}
 
   Parsed read() && {
     yaml_parser_t parser;
@@ -53,6 +67,7 @@ class Reader {
       if (!add(event)) return std::move(out_);
     }
     out_.line = parser.problem_mark.line + 1;
+    if (!is_for_terraform_) return explained(parser);
     // Terraform's scanner also accepts the escape \' and, in brackets, a colon before an indicator.
     const bool may_be_valid = parser.error == YAML_SCANNER_ERROR &&
                               has_any(text_, {"\\'", ":,", ":?", ":[", ":]", ":{", ":}"});
@@ -61,6 +76,27 @@ class Reader {
   }
 
  private:
+  /// Adds the usual cause to libyaml's words.
+  Parsed explained(const yaml_parser_t& parser) {
+    if (parser.error == YAML_MEMORY_ERROR) throw std::bad_alloc();
+    if (parser.error == YAML_READER_ERROR)
+      out_.line = 1 + static_cast<std::size_t>(
+                          std::ranges::count(text_.substr(0, parser.problem_offset), '\n'));
+    reject("invalid YAML: ");
+    out_.problem += parser.problem;
+    if (parser.context != nullptr && parser.context_mark.line + 1 != out_.line)
+      out_.problem += std::string(", ") + parser.context + " that starts on line " +
+                      std::to_string(parser.context_mark.line + 1);
+    if (has_any(parser.problem, {"escape", "hexdecimal"})) {
+      out_.problem += "; put a text with backslashes in single quotes";
+    } else if (parser.error != YAML_READER_ERROR) {
+      out_.problem +=
+          "; indent with spaces and evenly, close each quote and bracket, and quote a text that "
+          "has \": \" or starts with a sign such as * or @";
+    }
+    return std::move(out_);
+  }
+
   bool reject(const char* problem) {
     out_.status = Status::invalid;
     out_.problem = problem;
@@ -71,9 +107,13 @@ class Reader {
   bool add(const yaml_event_t& event) {
     switch (event.type) {
       case YAML_DOCUMENT_START_EVENT: {
-        if (!out_.events.empty()) return reject("expected only one document");
+        if (!out_.events.empty())
+          return reject(is_for_terraform_
+                            ? "expected only one document"
+                            : "a second document starts here; remove the ---, or split the file");
         const yaml_version_directive_t* version = event.data.document_start.version_directive;
-        return version == nullptr || version->minor == 1 || reject("expected version 1.1");
+        return version == nullptr || version->minor == 1 || !is_for_terraform_ ||
+               reject("expected version 1.1");
       }
       case YAML_STREAM_END_EVENT:
         if (out_.events.empty()) return reject("expected a document, but the text is empty");
@@ -115,7 +155,7 @@ class Reader {
     // No valid tag is long, and a directive could repeat a long prefix in each. An escaped zero
     // byte cuts libyaml's tag short.
     if (node.tag.size() > 256) return reject("the tag is not supported");
-    if (tag != nullptr && has_escaped_zero_) return false;
+    if (tag != nullptr && has_escaped_zero_ && is_for_terraform_) return false;
     return out_.events.size() <= max_events_;
   }
 
@@ -130,7 +170,7 @@ class Reader {
       node.style = is_block ? Style::block : Style::quoted;
       return true;
     }
-    if (flow_depth_ == 0) return true;
+    if (flow_depth_ == 0 || !is_for_terraform_) return true;
     if (node.text.find('?') != npos) return reject("in brackets, a text with ? must be in quotes");
     // In Terraform, a comma directly after a tag is part of the tag.
     return !node.text.empty() || node.tag.empty();
@@ -139,6 +179,7 @@ class Reader {
   std::string_view text_;
   std::size_t max_depth_;
   std::size_t max_events_;
+  bool is_for_terraform_;
   bool has_escaped_zero_ = text_.find("%00") != npos;
   Parsed out_{};
   std::map<std::string, std::size_t> anchors_{};
@@ -186,10 +227,7 @@ class LibYaml final : public YamlLibrary {
                              std::size_t max_events) const override {
     // What Terraform does with a later byte order mark depends on the state of its buffer.
     if (text.find(byte_order_mark, 1) != npos) return {};
-    // libyaml compares each directive with all earlier ones.
-    std::size_t directives = 0;
-    for (std::size_t at = 0; (at = text.find("%TAG", at)) != npos; ++at)
-      if (++directives > 64) return {};
+    if (has_many_directives(text)) return {};
     Parsed parsed = Reader(text, max_depth, max_events).read();
     if (parsed.status != Status::done || text.find("\\/") == npos) return parsed;
     // Terraform lacks the escape \/. Another unknown escape in its place fails only in quotes.
@@ -197,6 +235,12 @@ class LibYaml final : public YamlLibrary {
     for (std::size_t at = 0; (at = probe.find("\\/", at)) != npos; ++at) probe[at + 1] = 'q';
     Parsed probed = Reader(probe, max_depth, max_events).read();
     return probed.status == Status::done ? std::move(parsed) : std::move(probed);
+  }
+
+  [[nodiscard]] Parsed parse_settings(std::string_view text, std::size_t max_depth) const override {
+    if (has_many_directives(text))
+      return {Status::invalid, {}, "there are more than 64 %TAG directives", 1};
+    return Reader(text, max_depth, npos, /*is_for_terraform=*/false).read();
   }
 
   [[nodiscard]] std::optional<std::string> send(const std::vector<YamlEvent>& events,

@@ -211,7 +211,7 @@ BOOST_AUTO_TEST_CASE(a_member_may_hold_any_value) {
 }
 
 BOOST_AUTO_TEST_CASE(a_file_in_another_format_is_said_to_need_json) {
-  BOOST_TEST(says(problems("name: a", "s.yaml"), {"s.yaml:1: ", "must be JSON"}));
+  BOOST_TEST(says(problems("name = 1", "s.toml"), {"s.toml:1: ", "must be JSON"}));
 }
 
 struct Misspelled {

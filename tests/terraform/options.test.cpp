@@ -20,12 +20,14 @@ template <class Options>
 std::vector<std::string> shared_members() {
   const Options defaults;
   std::vector<std::string> members;
-  detail::for_each_field<Options>([&](std::string_view name, const auto& get) {
+  const std::string_view* next = detail::member_names<Options>().first;
+  const auto add = [&]<class Member>([[maybe_unused]] const Member& member) {
+    const std::string_view name = *next++;
     if (name == "out" || name == "generate_config_out" || name == "plan_file") return;
-    using Member = std::remove_cvref_t<decltype(get(defaults))>;
     members.push_back(std::string(name) + ' ' + typeid(Member).name());
-    if constexpr (std::same_as<Member, bool>) members.back() += get(defaults) ? " true" : " false";
-  });
+    if constexpr (std::same_as<Member, bool>) members.back() += member ? " true" : " false";
+  };
+  detail::with_members(defaults, [&](const auto&... all) { (add(all), ...); });
   return members;
 }
 

@@ -3,7 +3,6 @@
 
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
-#include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/base/included.hpp>
 #include <tfpp/save.hpp>
 
@@ -23,21 +22,39 @@ struct StructOptions {
 namespace detail {
 
 class DataFile;
-/// Reads a `DataFile` into its member `value`. Defined by structs.hpp.
+class DataText;
+struct MemberNames;
+/// Reads a `T` from a `DataFile`. Defined by structs.hpp.
 template <class T>
 struct DataTarget;
 
-/// Parses `source`, calls `read` unless the syntax is invalid, and throws all problems.
-void read_data(const Source& source, const StructOptions& options,
-               FunctionRef<void(DataFile&)> read);
+/// Owns a parsed settings file.
+class OpenData {
+ public:
+  /// @param columns the members of a row, if the file may be a table of structs
+  /// @throws Error if the syntax is invalid.
+  OpenData(const Source& source, const StructOptions& options, const MemberNames* columns);
+  OpenData(const OpenData&) = delete;
+  OpenData& operator=(const OpenData&) = delete;
+  ~OpenData();
+
+  [[nodiscard]] DataFile& file() const noexcept;
+  /// @throws Error if any problem has been reported.
+  void throw_problems() const;
+
+ private:
+  DataText* text_;
+};
+
 /// Returns the text that a document was loaded from. Throws `Error` if it could not be read.
 const Source& loaded_source(const Document& document, const Diagnostics& diagnostics);
 
 template <class T>
 T read_data_as(const Source& source, const StructOptions& options) {
-  DataTarget<T> target;
-  read_data(source, options, target);
-  return std::move(*target.value);
+  const OpenData data(source, options, DataTarget<T>::columns());
+  T value = DataTarget<T>::read(data.file());
+  data.throw_problems();
+  return value;
 }
 
 }  // namespace detail
@@ -64,9 +81,9 @@ class LoadedValue {
   detail::Source source_;
 };
 
-/// Reads the settings file at `path`. It is in native syntax if its name says so, as `prod.tfvars`
-/// does, and otherwise JSON, which may have comments and trailing commas. It may be UTF-8 or
-/// UTF-16.
+/// Reads the settings file at `path`, in UTF-8 or UTF-16. Its name selects the format: native
+/// syntax as for `prod.tfvars`, YAML for `.yaml` and `.yml`, a table for `.csv`, `.tsv` and `.txt`,
+/// and otherwise JSON, which may have comments and trailing commas. YAML needs `tfpp::functions`.
 ///
 ///     const auto settings = load_value("teams.json").as<Settings>();
 ///

@@ -5,18 +5,13 @@
 #include <tfpp/impl/files/json/messages.hpp>
 #include <tfpp/impl/files/json/relaxed.hpp>
 #include <tfpp/impl/files/json/scanner.hpp>
-#include <tfpp/impl/files/load/data_text.hpp>
+#include <tfpp/impl/files/load/data_builder.hpp>
 #include <tfpp/impl/files/load/hcl_constants.hpp>
-#include <tfpp/impl/files/load/node_encoder.hpp>
-#include <tfpp/impl/files/load/reused_stack.hpp>
-#include <tfpp/impl/files/load/seen_names.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/impl/language/hcl/body_parser.hpp>
 
-#include <algorithm>
 #include <cstddef>
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -26,28 +21,31 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Parses a settings file into one literal value. Unlike the loaders of documents, it records the
-/// place of every node, rejects every repeated key, and quotes no value in its messages.
+/// Parses a settings file in JSON or native syntax into one literal value. Unlike the loaders of
+/// documents, it quotes no value in its messages.
 class DataParser {
  public:
-  explicit DataParser(DataText& file) noexcept : file_(file), nodes_(file.tape()) {}
+  explicit DataParser(DataText& file) noexcept : file_(file), out_(file) {}
 
   void parse_json() {
     if (const std::size_t at = blank_comments_and_trailing_commas(file_.contents()); at != none)
       return file_.report_syntax(at, "this comment is not closed; end it with */");
-    if (!check_encoding()) return;
+    if (!file_.check_encoding()) return;
     const JsonScan scan = scan_json(file_.contents(), JsonRoot::any_value);
     // Later errors in JSON mostly follow from the first.
     if (!scan.problems.empty()) {
       const bool says_json = file_.name().ends_with(".json");
-      return file_.report_syntax(scan.problems[0].mistake,
-                                 joined({says_json ? "" : "a file with this name must be JSON: ",
-                                         explain(scan.problems[0])}));
+      return file_.report_syntax(
+          scan.problems[0].mistake,
+          joined({says_json
+                      ? ""
+                      : "unless its name ends in .yaml, .csv or .tfvars, the file must be JSON: ",
+                  explain(scan.problems[0])}));
     }
     for (const JsonToken& token : scan.tokens) {
       const bool opens =
           token.type == JsonTokenType::object_begin || token.type == JsonTokenType::array_begin;
-      if (opens && open_.size() == max_depth) {
+      if (opens && out_.depth() == max_depth) {
         return file_.report_syntax(token.begin,
                                    joined({"lists and objects are nested more than ",
                                            std::to_string(max_depth), " deep; flatten the data"}));
@@ -57,12 +55,12 @@ class DataParser {
   }
 
   void parse_native() {
-    if (!check_encoding()) return;
+    if (!file_.check_encoding()) return;
     file_.contents() += '\n';  // A heredoc ends only with its line.
-    open(Tag::object, 0);
+    out_.open(Tag::object, 0);
     BodyParser parser(*this);
     parser.read_file(file_.contents());
-    close();
+    out_.close();
     for (const SyntaxProblem& problem : parser.problems()) {
       const Finding finding = native_syntax_finding(problem);
       file_.report_syntax(problem.offset, joined({finding.summary, ". ", finding.detail}));
@@ -73,31 +71,18 @@ class DataParser {
 
   void argument(const HclArgument& item) {
     if (blocks_ != 0) return;
-    append_key(item.name.in(file_.contents()), item.name.begin);
+    out_.append_key(item.name.in(file_.contents()), item.name.begin);
     append(item, item.tree.root());
   }
   void open_block(const HclBlockHead& head) {
     if (blocks_++ != 0) return;
-    append_key(head.type.in(file_.contents()), head.type.begin);
-    append_invalid(head.type.begin, "a settings file has no blocks; write name = { ... }");
+    out_.append_key(head.type.in(file_.contents()), head.type.begin);
+    out_.append_invalid(head.type.begin, "a settings file has no blocks; write name = { ... }");
   }
   void close_block(std::size_t /*end*/) noexcept { --blocks_; }
 
  private:
   static constexpr std::size_t none = std::string_view::npos;
-
-  struct Open {
-    std::size_t at = 0;
-    /// The depth of the deepest part so far.
-    std::uint16_t depth = 0;
-    SeenNames names{};
-  };
-
-  bool check_encoding() {
-    const std::size_t at = text::find_invalid_utf8(file_.contents());
-    if (at != none) file_.report_syntax(at, "the text is not UTF-8 or UTF-16; save it as UTF-8");
-    return at == none;
-  }
 
   void check_surrogates(std::string_view quoted, std::size_t offset) {
     for (std::size_t at = 0; (at = quoted.find('\\', at)) != none;) {
@@ -123,55 +108,23 @@ class DataParser {
     return joined({remedy, stray.empty() ? "" : ". ", stray});
   }
 
-  void open(Tag tag, std::size_t offset) {
-    file_.place_next(offset);
-    Open& value = open_.push();
-    value.depth = 0;
-    if (tag == Tag::object) value.names.clear();
-    value.at = nodes_.open_value(tag, LoadedForm::literal);
-  }
-  void close() {
-    const auto depth = static_cast<std::uint16_t>(open_.top().depth + 1);
-    nodes_.close_value(open_.top().at, depth);
-    open_.pop();
-    if (!open_.empty()) note_depth(depth);
-  }
-  void note_depth(std::uint16_t depth) { open_.top().depth = (std::max)(open_.top().depth, depth); }
-
-  void append_key(std::string_view name, std::size_t offset) {
-    const std::size_t at = file_.tape().size();
-    file_.place_next(offset);
-    nodes_.string(name);
-    const SeenNames::Seen* first = open_.top().names.add(file_.tape(), at, SeenNames::mark_of(name),
-                                                         static_cast<TokenIndex>(offset));
-    if (first == nullptr || file_.is_full()) return;
-    file_.reject_last(joined(
-        {"duplicate key; the first is on line ", file_.line_of(first->token), "; keep only one"}));
-  }
-
-  void append_invalid(std::size_t offset, std::string_view problem) {
-    file_.place_next(offset);
-    file_.reject_last(problem);
-    nodes_.null(LoadedForm::literal);
-  }
-
   void append(const JsonToken& token) {
     using enum JsonTokenType;
-    if (token.type == object_end || token.type == array_end) return close();
-    if (token.type == object_begin) return open(Tag::object, token.begin);
-    if (token.type == array_begin) return open(Tag::list, token.begin);
+    if (token.type == object_end || token.type == array_end) return out_.close();
+    if (token.type == object_begin) return out_.open(Tag::object, token.begin);
+    if (token.type == array_begin) return out_.open(Tag::list, token.begin);
     const std::string_view word = TextSpan{token.begin, token.end}.in(file_.contents());
     if (token.type == name || token.type == string) check_surrogates(word, token.begin);
-    if (token.type == name) return append_key(decode_json_string(word), token.begin);
-    file_.place_next(token.begin);
+    if (token.type == name) return out_.append_key(decode_json_string(word), token.begin);
+    NodeEncoder& nodes = out_.at(token.begin);
     if (token.type == string) {
-      nodes_.string(decode_json_string(word));
+      nodes.string(decode_json_string(word));
     } else if (token.type == number) {
-      nodes_.number(word, LoadedForm::literal);
+      nodes.number(word, LoadedForm::literal);
     } else if (word == "null") {
-      nodes_.null(LoadedForm::literal);
+      nodes.null(LoadedForm::literal);
     } else {
-      nodes_.boolean(word == "true", LoadedForm::literal);
+      nodes.boolean(word == "true", LoadedForm::literal);
     }
   }
 
@@ -179,7 +132,7 @@ class DataParser {
     const TextSpan span = item.extent(node).inner;
     const bool has_keys = node.kind() == SyntaxKind::object;
     if (!has_keys && node.kind() != SyntaxKind::tuple) return append_constant(node, span);
-    open(has_keys ? Tag::object : Tag::list, span.begin);
+    out_.open(has_keys ? Tag::object : Tag::list, span.begin);
     for (SyntaxNode::Iterator child = node.begin(); child != node.end(); ++child) {
       if (has_keys) {
         const SyntaxNode key = *child;
@@ -188,19 +141,19 @@ class DataParser {
       }
       append(item, *child);
     }
-    close();
+    out_.close();
   }
 
   bool append_native_key(const SyntaxNode& key, TextSpan span) {
     if (key.kind() == SyntaxKind::text) {
-      append_key(key.text(), span.begin);
+      out_.append_key(key.text(), span.begin);
       return true;
     }
     // The template converts the key to a string.
     const std::optional<Value> name =
         compute(joined({"\" ${~", span.in(file_.contents()), "\n}\""}));
     if (name) {
-      append_key(name->node().text(), span.begin);
+      out_.append_key(name->node().text(), span.begin);
     } else {
       file_.report_syntax(span.begin,
                           "a key must be a name or a constant; put it in double quotes");
@@ -219,13 +172,14 @@ class DataParser {
                                            ? std::optional<Value>(Value(LiteralSyntax{node}))
                                            : compute(joined({span.in(file_.contents()), "\n"}));
     if (!value) {
-      return append_invalid(span.begin,
-                            "expected an exact constant, without references and function calls; "
-                            "put a string in double quotes, and write a literal ${ as $${");
+      return out_.append_invalid(
+          span.begin,
+          "expected an exact constant, without references and function calls; "
+          "put a string in double quotes, and write a literal ${ as $${");
     }
     file_.place_next(span.begin);
     file_.tape().append(value->node());
-    note_depth(value->node().depth());
+    out_.note_depth(value->node().depth());
   }
 
   std::optional<Value> compute(std::string_view source) {
@@ -234,8 +188,7 @@ class DataParser {
   }
 
   DataText& file_;
-  NodeEncoder nodes_;
-  ReusedStack<Open> open_{};
+  DataBuilder out_;
   /// The number of open blocks.
   std::size_t blocks_ = 0;
   EvaluationBudget budget_{};

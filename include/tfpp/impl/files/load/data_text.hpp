@@ -7,10 +7,13 @@
 #include <tfpp/impl/base/text/encoding.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/view/value_path.hpp>
-#include <tfpp/impl/meaning/structs/data_file.hpp>
+#include <tfpp/impl/files/load/data_scalars.hpp>
 
 #include <algorithm>
 #include <cstddef>
+#include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -27,8 +30,11 @@ class DataText final : public DataFile {
   static constexpr std::size_t max_problems = 100;
 
   /// Converts `bytes` to UTF-8 with plain line feeds.
-  DataText(std::string_view name, std::string_view bytes, bool ignores_unknown_keys)
-      : name_(name.empty() ? "<text>" : name), ignores_unknown_keys_(ignores_unknown_keys) {
+  DataText(std::string_view name, std::string_view bytes, DataFormat format,
+           bool ignores_unknown_keys)
+      : name_(name.empty() ? "<text>" : name),
+        format_(format),
+        ignores_unknown_keys_(ignores_unknown_keys) {
     std::string storage;
     const std::string_view utf8 = text::as_utf8(bytes, storage);
     text_.reserve(utf8.size() + 1);
@@ -39,6 +45,49 @@ class DataText final : public DataFile {
   [[nodiscard]] const std::string& name() const noexcept { return name_; }
   [[nodiscard]] std::string& contents() noexcept { return text_; }
   [[nodiscard]] Tape& tape() noexcept { return tape_; }
+
+  [[nodiscard]] bool starts_like_json() const noexcept {
+    const std::string_view start = without_blanks(text_);
+    return start.starts_with('{') || start.starts_with('[');
+  }
+
+  bool check_encoding() {
+    const std::size_t at = text::find_invalid_utf8(text_);
+    if (at == std::string::npos) return true;
+    report_syntax(at, text_.starts_with("PK\x03\x04")
+                          ? "this is a workbook or an archive; save it as CSV in UTF-8"
+                          : "the text is not UTF-8 or UTF-16; save it as UTF-8");
+    return false;
+  }
+
+  /// Records the text of the next node, a bool of YAML.
+  void spell_next(std::string_view word) { spellings_.emplace(tape_.size(), word); }
+  /// Records that the next node is a key whose value exists for its anchors.
+  void excuse_next() { anchor_keys_.insert(tape_.size()); }
+  /// Records the header of a table, and reports the columns that are not among `members`.
+  void set_header(std::size_t offset, const std::vector<std::string>& columns, MemberNames members,
+                  bool has_semicolons) {
+    header_ = offset;
+    columns_ = {columns.begin(), columns.end()};
+    if (has_semicolons) format_ = DataFormat::semicolon_table;
+    for (const std::string& column : columns) {
+      if (ignores_unknown_keys_ || members.size == 0 || column.empty() || is_among(members, column))
+        continue;
+      add(offset, no_node,
+          joined({"unknown column \"", column.substr(0, character_start(column, longest_name)),
+                  "\"", advice(members, column)}));
+    }
+  }
+  /// Records a problem of a row or a cell that is left out.
+  void report_line(std::size_t offset, std::string_view problem) { add(offset, no_node, problem); }
+  [[nodiscard]] bool ignores_unknown_keys() const noexcept { return ignores_unknown_keys_; }
+
+  /// Makes `maxSize`, `max-size`, `Max Size` and `MAX_SIZE` the same.
+  static std::string folded(std::string_view name) {
+    std::string out = in_lower_case(name);
+    std::erase_if(out, [](char c) { return c == '_' || c == '-' || c == ' ' || c == '\n'; });
+    return out;
+  }
 
   /// Records that the node that is appended next starts at `offset` in the text.
   void place_next(std::size_t offset) { places_.push_back({tape_.size(), offset}); }
@@ -74,26 +123,51 @@ class DataText final : public DataFile {
     add((after - 1)->offset, at, problem);
   }
 
-  void check_keys(ValueRef object, const Names& members) override {
-    if (ignores_unknown_keys_) return;
-    for (const MemberRef member : object.members()) {
-      if (is_full()) return;
-      const std::string_view key = member.key.text();
-      if (key == "//" || std::find(members.begin(), members.end(), key) != members.end()) continue;
-      const std::string question = did_you_mean(members, key);
-      report(member.key, question.empty()
-                             ? joined({"unknown key; expected one of ", listed(members)})
-                             : joined({"unknown key", question}));
+  [[nodiscard]] std::optional<Value> reread(const ValueReader& scalar,
+                                            ScalarKind wanted) const override {
+    if (format_ == DataFormat::typed) return std::nullopt;
+    if (scalar.is_string()) return OpenScalar(scalar.as_string(), format_).as(wanted);
+    if (scalar.kind() == ValueKind::number)
+      return OpenScalar(scalar.as_number_text(), format_).as(wanted);
+    if (scalar.kind() != ValueKind::boolean || wanted != ScalarKind::string) return std::nullopt;
+    const auto word = spellings_.find(tape_.offset_of(scalar.node()));
+    return word == spellings_.end() ? scalar.json() : word->second;
+  }
+
+  void report_missing(ValueRef object, std::string_view name, std::string_view remedy) override {
+    if (!header_) {
+      report(object,
+             joined({"the required attribute \"", name, "\" is missing; add it, or ", remedy}));
+    } else if (columns_.contains(name)) {
+      report(object,
+             joined({"the required cell \"", name, "\" is empty; fill it in, or ", remedy}));
+    } else if (missing_columns_.emplace(name).second) {
+      add(*header_, no_node,
+          joined({"the required column \"", name, "\" is missing; add it, or ", remedy}));
     }
   }
 
-  [[nodiscard]] std::string expected_one_of(const Names& names,
-                                            std::string_view found) const override {
-    return joined({"expected one of ", listed(names), did_you_mean(names, found)});
+  void check_keys(ValueRef object, MemberNames members) override {
+    if (ignores_unknown_keys_ || header_) return;
+    for (const MemberRef member : object.members()) {
+      if (is_full()) return;
+      const std::string_view key = member.key.text();
+      if (key == "//" || is_among(members, key)) continue;
+      if (!anchor_keys_.contains(tape_.offset_of(member.key)) || !suggestion(members, key).empty())
+        report(member.key, joined({"unknown key", advice(members, key)}));
+    }
   }
 
-  /// @throws Error with one line for each problem, in the order of the text.
-  void throw_problems() {
+  [[nodiscard]] std::string suggestion(MemberNames names, std::string_view found) const override {
+    const std::string sought = folded(found);
+    SimilarNames similar(sought);
+    std::string_view best;
+    for (const std::string_view name : names)
+      if (!name.empty() && similar.consider(folded(name))) best = name;
+    return best.empty() ? std::string() : joined({"; did you mean \"", best, "\"?"});
+  }
+
+  void throw_problems() override {
     if (problems_.empty()) return;
     const bool has_more = is_full();
     if (has_more) problems_.pop_back();
@@ -101,7 +175,8 @@ class DataText final : public DataFile {
                 [](const Problem& a, const Problem& b) { return a.offset < b.offset; });
     std::string lines;
     for (const Problem& problem : problems_) {
-      const std::string path = has_value_ ? path_of(problem.node) : std::string();
+      const std::string path =
+          has_value_ && problem.node != no_node ? path_of(problem.node) : std::string();
       if (!lines.empty()) lines += '\n';
       lines += printable_line(joined({name_, ":", line_of(problem.offset), ": ", path,
                                       path.empty() ? "" : ": ", problem.message}));
@@ -112,6 +187,7 @@ class DataText final : public DataFile {
 
  private:
   static constexpr std::size_t no_node = static_cast<std::size_t>(-1);
+  static constexpr std::size_t longest_name = 200;
 
   struct Place {
     /// The tape offset of a node.
@@ -129,16 +205,13 @@ class DataText final : public DataFile {
   }
 
   [[nodiscard]] std::string path_of(std::size_t node) const {
-    constexpr std::size_t longest = 200;
     const auto sought = tape_.cursor<ValueRef>(node);
     ValuePath path;
-    for (ValueRef outer = root(); outer != sought && path.text().size() <= longest;)
+    for (ValueRef outer = root(); outer != sought && path.text().size() <= longest_name;)
       outer = step_toward(sought, outer, path);
     const std::string_view shown = path.text();
-    if (shown.size() <= longest) return path.text();
-    std::size_t size = longest;
-    while ((static_cast<unsigned char>(shown[size]) & 0xC0U) == 0x80U) --size;
-    return joined({shown.substr(0, size), "..."});
+    if (shown.size() <= longest_name) return path.text();
+    return joined({shown.substr(0, character_start(shown, longest_name)), "..."});
   }
 
   /// Returns the part of `outer` that contains `sought`, and appends its name or index to `path`.
@@ -159,30 +232,23 @@ class DataText final : public DataFile {
     return sought;
   }
 
-  static std::string listed(const Names& names) {
-    std::string out;
-    for (const std::string_view name : names) out.append(out.empty() ? "" : ", ").append(name);
-    return out;
+  static bool is_among(MemberNames names, std::string_view name) {
+    return std::find(names.begin(), names.end(), name) != names.end();
   }
 
-  /// Makes `maxSize`, `max-size` and `MAX_SIZE` the same.
-  static std::string folded(std::string_view name) {
-    std::string out;
-    for (const char c : name)
-      if (c != '_' && c != '-') out += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-    return out;
+  [[nodiscard]] std::string advice(MemberNames members, std::string_view key) const {
+    const std::string question = suggestion(members, key);
+    return question.empty() ? joined({"; expected one of ", list_of_names(members)}) : question;
   }
 
-  static std::string did_you_mean(const Names& names, std::string_view found) {
-    const std::string sought = folded(found);
-    SimilarNames similar(sought);
-    std::string_view best;
-    for (const std::string_view name : names)
-      if (similar.consider(folded(name))) best = name;
-    return best.empty() ? std::string() : joined({"; did you mean \"", best, "\"?"});
+  /// Returns `at`, or the start of the character that it lies in.
+  static std::size_t character_start(std::string_view text, std::size_t at) noexcept {
+    while (at < text.size() && (static_cast<unsigned char>(text[at]) & 0xC0U) == 0x80U) --at;
+    return at;
   }
 
   std::string name_;
+  DataFormat format_;
   bool ignores_unknown_keys_;
   bool has_value_ = true;
   std::string text_{};
@@ -192,6 +258,13 @@ class DataText final : public DataFile {
   std::vector<Problem> problems_{};
   /// The number of problems that come from `reject_last`.
   std::size_t rejected_ = 0;
+  // For YAML, by node.
+  std::map<std::size_t, std::string> spellings_{};
+  std::set<std::size_t> anchor_keys_{};
+  // For a table.
+  std::optional<std::size_t> header_{};
+  std::set<std::string, std::less<>> columns_{};
+  std::set<std::string> missing_columns_{};
 };
 
 }  // namespace detail

@@ -2,35 +2,55 @@
 #pragma once
 
 #include <tfpp/impl/document/tape/tape.hpp>
+#include <tfpp/impl/meaning/structs/tables.hpp>
+#include <tfpp/view/value_reader.hpp>
 
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+/// What a member needs of a scalar.
+enum class ScalarKind : std::uint8_t { string, boolean, integer, number };
+
 /// A parsed settings file, which collects the problems that `StructReader` finds in it. The load
 /// layer implements it, so that `structs.hpp` needs no parser.
 class DataFile {
  public:
-  using Names = std::vector<std::string_view>;
-
   [[nodiscard]] virtual ValueRef root() const = 0;
+  /// Reads a scalar again, in a format that leaves its type open. Returns nothing if it stays as it
+  /// is.
+  /// @throws Error if its meaning is ambiguous.
+  [[nodiscard]] virtual std::optional<Value> reread(const ValueReader& scalar,
+                                                    ScalarKind wanted) const = 0;
   /// Returns whether further problems would not be shown.
   [[nodiscard]] virtual bool is_full() const = 0;
   /// Records a problem of a value or key. The file adds its line and path.
   virtual void report(ValueRef node, std::string_view problem) = 0;
+  /// Reports that `object` lacks a required member.
+  virtual void report_missing(ValueRef object, std::string_view name, std::string_view remedy) = 0;
   /// Reports the keys of `object` that are not among the `members` of its struct.
-  virtual void check_keys(ValueRef object, const Names& members) = 0;
-  /// Returns the message for when `found` is not in `names`. The message does not quote `found`.
-  [[nodiscard]] virtual std::string expected_one_of(const Names& names,
-                                                    std::string_view found) const = 0;
+  virtual void check_keys(ValueRef object, MemberNames members) = 0;
+  /// Returns a question if one of `names` is similar to `found`. It does not quote `found`.
+  [[nodiscard]] virtual std::string suggestion(MemberNames names, std::string_view found) const = 0;
+  /// @throws Error with one line for each problem, in the order of the text.
+  virtual void throw_problems() = 0;
 
  protected:
   ~DataFile() = default;
 };
+
+/// Returns the names that are not empty, separated by commas.
+inline std::string list_of_names(MemberNames names) {
+  std::string out;
+  for (const std::string_view name : names)
+    if (!name.empty()) out.append(out.empty() ? "" : ", ").append(name);
+  return out;
+}
 
 }  // namespace detail
 }  // namespace v1

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/meaning/structs/tables.hpp>
 
 // The structs layer: finds the members of plain structs and the names of enumerators.
 //
@@ -13,37 +14,22 @@
 
 #include <boost/describe/enumerators.hpp>
 #include <boost/describe/members.hpp>
-#include <boost/mp11/algorithm.hpp>
+#include <boost/mp11/list.hpp>
 #include <boost/preprocessor/repetition/enum_params.hpp>
 #include <boost/preprocessor/repetition/repeat_from_to.hpp>
 
 #include <cstddef>
-#include <limits>
 #include <string_view>
-#include <tuple>
 #include <type_traits>
 #include <utility>
-#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Drops the underscore that sets a name apart from a C++ keyword, as in `default_`.
-constexpr std::string_view without_underscore(std::string_view name) noexcept {
-  return name.substr(0, name.size() - (name.size() > 1 && name.ends_with('_') ? 1 : 0));
-}
-
 template <auto Value>
 constexpr const char* signature() noexcept {
   return TFPP_SIGNATURE;
-}
-
-/// Returns the last name in a signature, or an empty string if it ends with a number.
-constexpr std::string_view last_name_in(std::string_view signature) noexcept {
-  signature = signature.substr(0, signature.find_last_not_of("]})") + 1);
-  const std::string_view name = signature.substr(signature.find_last_of(" .:()-") + 1);
-  return name.empty() || (name[0] >= '0' && name[0] <= '9') ? "" : without_underscore(name);
 }
 
 // Members. Boost.PFR is not used, because with g++ 12 it crashes the compiler on a member such as
@@ -78,24 +64,50 @@ constexpr std::size_t member_count() noexcept {
   }
 }
 
-/// `tie_members(object, mp_size_t<N>())` returns references to the `N` members of `object`.
-#define TFPP_TIE_MEMBERS(count, ...)                                              \
-  template <class T>                                                              \
-  constexpr auto tie_members(T& object, boost::mp11::mp_size_t<count>) noexcept { \
-    auto& [__VA_ARGS__] = object;                                                 \
-    return std::tie(__VA_ARGS__);                                                 \
+/// `bind_members(object, mp_size_t<N>(), f)` calls `f` with the `N` members of `object`.
+#define TFPP_BIND_MEMBERS(count, ...)                                                   \
+  template <class T, class F>                                                           \
+  constexpr auto bind_members(T& object, boost::mp11::mp_size_t<count>, F f) noexcept { \
+    auto& [__VA_ARGS__] = object;                                                       \
+    return f(__VA_ARGS__);                                                              \
   }
-#define TFPP_TIE_COUNT(z, count, unused) \
-  TFPP_TIE_MEMBERS(count, BOOST_PP_ENUM_PARAMS_Z(z, count, member))
-BOOST_PP_REPEAT_FROM_TO(1, 101, TFPP_TIE_COUNT, ~)
-#undef TFPP_TIE_COUNT
-#undef TFPP_TIE_MEMBERS
+#define TFPP_BIND_COUNT(z, count, unused) \
+  TFPP_BIND_MEMBERS(count, BOOST_PP_ENUM_PARAMS_Z(z, count, member))
+BOOST_PP_REPEAT_FROM_TO(1, 101, TFPP_BIND_COUNT, ~)
+#undef TFPP_BIND_COUNT
+#undef TFPP_BIND_MEMBERS
 
-template <std::size_t Index, class T>
-constexpr auto& member_at(T& object) noexcept {
-  return std::get<Index>(
-      tie_members(object, boost::mp11::mp_size_t<member_count<std::remove_const_t<T>>()>()));
+template <class T>
+using DescribedMembers = boost::describe::describe_members<T, boost::describe::mod_public |
+                                                                  boost::describe::mod_inherited>;
+
+template <class T, template <class...> class List, class... Described, class F>
+constexpr auto bind_members([[maybe_unused]] T& object, List<Described...>* /*members*/,
+                            F f) noexcept {
+  return f(object.*Described::pointer...);
 }
+
+/// Returns `f(members...)`.
+template <class T, class F>
+constexpr auto with_members(T& object, F f) noexcept {
+  using Plain = std::remove_const_t<T>;
+  if constexpr (boost::describe::has_describe_members<Plain>::value) {
+    return bind_members(object, static_cast<DescribedMembers<Plain>*>(nullptr), f);
+  } else {
+    static_assert(member_count<Plain>() != 0,
+                  "the members of this struct cannot be found; use BOOST_DESCRIBE_STRUCT");
+    return bind_members(object, boost::mp11::mp_size_t<member_count<Plain>()>(), f);
+  }
+}
+
+struct ListTypes {
+  template <class... M>
+  constexpr boost::mp11::mp_list<M...> operator()(M&... /*members*/) const noexcept {
+    return {};
+  }
+};
+template <class T>
+using MemberTypes = decltype(with_members(std::declval<T&>(), ListTypes()));
 
 /// Storage for a `T` that is never constructed. Only the addresses of its members are used.
 template <class T>
@@ -114,33 +126,47 @@ struct MemberAddress {
   const M* pointer;
 };
 
-template <class T, std::size_t Index>
-std::string_view member_name() noexcept {
-  using Member = std::remove_reference_t<decltype(member_at<Index>(std::declval<T&>()))>;
-  return last_name_in(
-      signature<MemberAddress<Member>{&member_at<Index>(unconstructed<T>.value)}>());
+template <std::size_t>
+struct Skipped {
+  template <class M>
+  constexpr Skipped(const M& /*member*/) noexcept {}  // NOLINT(google-explicit-constructor)
+};
+
+/// Returns the address of the member after the skipped ones.
+template <class Before>
+struct NextMember;
+template <std::size_t... Before>
+struct NextMember<std::index_sequence<Before...>> {
+  template <class M, class... Rest>
+  constexpr MemberAddress<M> operator()(Skipped<Before>... /*before*/, const M& member,
+                                        const Rest&... /*rest*/) const noexcept {
+    return {&member};
+  }
+};
+
+template <class T, std::size_t... Indexes>
+MemberNames member_names_by(std::index_sequence<Indexes...> /*indexes*/) {
+  static constexpr const char* signatures[] = {signature<with_members(
+      unconstructed<T>.value, NextMember<std::make_index_sequence<Indexes>>())>()...};
+  static std::string_view names[sizeof...(Indexes)];
+  static const MemberNames found = find_names(signatures, sizeof...(Indexes), names);
+  return found;
 }
 
-/// Calls `f(name, get)` for each member of `T`, in order. `get(object)` returns that member.
-template <class T, class F>
-void for_each_field(const F& f) {
-  namespace describe = boost::describe;
-  if constexpr (describe::has_describe_members<T>::value) {
-    using Members = describe::describe_members<T, describe::mod_public | describe::mod_inherited>;
-    boost::mp11::mp_for_each<Members>([&]<class Member>(Member /*member*/) {
-      f(
-          without_underscore(Member::name),
-          [](auto& object) -> auto& { return object.*Member::pointer; });
-    });
+template <class T, template <class...> class List, class... Described>
+MemberNames member_names_by(List<Described...>* /*members*/) {
+  static constexpr const char* signatures[] = {Described::name..., ""};
+  static std::string_view names[sizeof...(Described) + 1];
+  static const MemberNames found = find_names(signatures, sizeof...(Described), names);
+  return found;
+}
+
+template <class T>
+MemberNames member_names() {
+  if constexpr (boost::describe::has_describe_members<T>::value) {
+    return member_names_by<T>(static_cast<DescribedMembers<T>*>(nullptr));
   } else {
-    static_assert(member_count<T>() != 0,
-                  "the members of this struct cannot be found; use BOOST_DESCRIBE_STRUCT");
-    using Indexes = boost::mp11::mp_iota_c<member_count<T>()>;
-    boost::mp11::mp_for_each<Indexes>([&]<class Index>(Index /*index*/) {
-      static const std::string_view name = member_name<T, Index::value>();
-      f(
-          name, [](auto& object) -> auto& { return member_at<Index::value>(object); });
-    });
+    return member_names_by<T>(std::make_index_sequence<member_count<T>()>());
   }
 }
 
@@ -153,40 +179,47 @@ concept FixedEnum = std::is_enum_v<E> && requires {
 };
 
 template <class E>
-using Enumerators = std::vector<std::pair<E, std::string_view>>;
+constexpr unsigned long long number_of(E value) noexcept {
+  return static_cast<unsigned long long>(static_cast<std::underlying_type_t<E>>(value));
+}
 
+/// The values that may be enumerators. Without Boost.Describe, they are the 256 values around 0.
+template <class E, class List>
+struct Candidates;
 template <class E, int... Offsets>
-Enumerators<E> find_enumerators(std::integer_sequence<int, Offsets...> /*offsets*/) {
-  using Number = std::underlying_type_t<E>;
-  constexpr int lowest = std::is_signed_v<Number> ? -128 : 0;
-  const std::pair<E, const char*> candidates[] = {
-      {static_cast<E>(lowest + Offsets), signature<static_cast<E>(lowest + Offsets)>()}...};
-  Enumerators<E> found;
-  for (const auto& [value, text] : candidates) {
-    if (const std::string_view name = last_name_in(text); !name.empty())
-      found.emplace_back(value, name);
-  }
+struct Candidates<E, std::integer_sequence<int, Offsets...>> {
+  static constexpr int lowest = std::is_signed_v<std::underlying_type_t<E>> ? -128 : 0;
+  static constexpr const char* signatures[] = {signature<static_cast<E>(lowest + Offsets)>()...};
+  static constexpr unsigned long long values[] = {number_of(static_cast<E>(lowest + Offsets))...};
+};
+template <class E, template <class...> class List, class... Described>
+struct Candidates<E, List<Described...>> {
+  static constexpr const char* signatures[] = {Described::name..., ""};
+  static constexpr unsigned long long values[] = {number_of(Described::value)..., 0};
+};
+
+template <class E, class List>
+const Enumerators& enumerators_among() {
+  using All = Candidates<E, List>;
+  constexpr std::size_t count = std::extent_v<decltype(All::signatures)>;
+  static std::string_view names[count];
+  static const Enumerators found{find_names(All::signatures, count, names), All::values,
+                                 std::is_signed_v<std::underlying_type_t<E>>};
   return found;
 }
 
-/// Returns the enumerators of `E`. Without Boost.Describe, only the 256 values around 0 are tried.
 template <class E>
-const Enumerators<E>& enumerators() {
-  static const Enumerators<E> all = [] {
-    Enumerators<E> found;
-    if constexpr (boost::describe::has_describe_enumerators<E>::value) {
-      boost::mp11::mp_for_each<boost::describe::describe_enumerators<E>>(
-          [&](auto each) { found.emplace_back(each.value, without_underscore(each.name)); });
-    } else {
-      static_assert(FixedEnum<E>,
-                    "the names of a plain enum cannot be found: declare it as enum class, give it "
-                    "an underlying type, or add BOOST_DESCRIBE_ENUM");
-      if constexpr (FixedEnum<E>)
-        found = find_enumerators<E>(std::make_integer_sequence<int, 256>());
-    }
-    return found;
-  }();
-  return all;
+const Enumerators& enumerators() {
+  if constexpr (boost::describe::has_describe_enumerators<E>::value) {
+    return enumerators_among<E, boost::describe::describe_enumerators<E>>();
+  } else {
+    static_assert(FixedEnum<E>,
+                  "the names of a plain enum cannot be found: declare it as enum class, give it "
+                  "an underlying type, or add BOOST_DESCRIBE_ENUM");
+    return enumerators_among<E,
+                             std::conditional_t<FixedEnum<E>, std::make_integer_sequence<int, 256>,
+                                                boost::mp11::mp_list<>>>();
+  }
 }
 
 }  // namespace detail

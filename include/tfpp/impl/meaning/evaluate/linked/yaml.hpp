@@ -47,6 +47,10 @@ class YamlLibrary {
   [[nodiscard]] virtual Parsed parse(std::string_view text, std::size_t max_depth,
                                      std::size_t max_events) const = 0;
 
+  /// Like `parse`, but by libyaml's own rules. Only a text that is too deep is `unsure`.
+  [[nodiscard]] virtual Parsed parse_settings(std::string_view text,
+                                              std::size_t max_depth) const = 0;
+
   /// Writes one node that has no tags or anchors. Returns nothing if the text might differ from
   /// Terraform's. A result longer than `max_size` may be incomplete.
   [[nodiscard]] virtual std::optional<std::string> send(const std::vector<YamlEvent>& events,

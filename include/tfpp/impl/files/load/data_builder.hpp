@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/files/load/data_text.hpp>
+#include <tfpp/impl/files/load/node_encoder.hpp>
+#include <tfpp/impl/files/load/reused_stack.hpp>
+#include <tfpp/impl/files/load/seen_names.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Appends the values of a settings file to its tape, in any format. It records the place of every
+/// node, and rejects every repeated key.
+class DataBuilder {
+ public:
+  explicit DataBuilder(DataText& file) noexcept : file_(file), nodes_(file.tape()) {}
+
+  /// Returns how large the value of a text may become by repeating its parts.
+  static constexpr std::uint64_t most_bytes(std::size_t text_size) noexcept {
+    return (std::uint64_t{1} << 26U) + 64 * std::uint64_t{text_size};
+  }
+
+  [[nodiscard]] std::size_t depth() const noexcept { return open_.size(); }
+
+  /// Returns the encoder for a scalar that starts at `offset` in the text.
+  NodeEncoder& at(std::size_t offset) {
+    file_.place_next(offset);
+    return nodes_;
+  }
+
+  void open(Tag tag, std::size_t offset) {
+    file_.place_next(offset);
+    Open& value = open_.push();
+    value.depth = 0;
+    if (tag == Tag::object) value.names.clear();
+    value.at = nodes_.open_value(tag, LoadedForm::literal);
+  }
+  void close() {
+    const auto depth = static_cast<std::uint16_t>(open_.top().depth + 1);
+    nodes_.close_value(open_.top().at, depth);
+    open_.pop();
+    if (!open_.empty()) note_depth(depth);
+  }
+  void note_depth(std::uint16_t depth) { open_.top().depth = (std::max)(open_.top().depth, depth); }
+
+  void append_key(std::string_view name, std::size_t offset) {
+    const std::size_t at = file_.tape().size();
+    file_.place_next(offset);
+    nodes_.string(name);
+    const SeenNames::Seen* first = open_.top().names.add(file_.tape(), at, SeenNames::mark_of(name),
+                                                         static_cast<TokenIndex>(offset));
+    if (first == nullptr || file_.is_full()) return;
+    file_.reject_last(joined(
+        {"duplicate key; the first is on line ", file_.line_of(first->token), "; keep only one"}));
+  }
+
+  void append_invalid(std::size_t offset, std::string_view problem) {
+    file_.place_next(offset);
+    file_.reject_last(problem);
+    nodes_.null(LoadedForm::literal);
+  }
+
+ private:
+  struct Open {
+    std::size_t at = 0;
+    /// The depth of the deepest part so far.
+    std::uint16_t depth = 0;
+    SeenNames names{};
+  };
+
+  DataText& file_;
+  NodeEncoder nodes_;
+  ReusedStack<Open> open_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/grammar.hpp>
+#include <tfpp/impl/meaning/structs/data_file.hpp>
+#include <tfpp/text/number.hpp>
+
+#include <algorithm>
+#include <charconv>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+/// What a scalar means in the formats that leave its type to the member.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+enum class DataFormat : std::uint8_t {
+  /// JSON or native syntax, where the text decides the type of a scalar.
+  typed,
+  yaml,
+  table,
+  /// A table with semicolons, which comes from a place where numbers have a decimal comma.
+  semicolon_table,
+};
+
+inline std::string in_lower_case(std::string_view word) {
+  std::string out(word);
+  for (char& c : out) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  return out;
+}
+
+inline std::string_view without_blanks(std::string_view word) noexcept {
+  word.remove_prefix((std::min)(word.find_first_not_of(" \t\n"), word.size()));
+  return word.substr(0, word.find_last_not_of(" \t\n") + 1);
+}
+
+inline DataFormat data_format_of(std::string_view name) {
+  const std::size_t dot = name.rfind('.');
+  const std::string ending = in_lower_case(dot == std::string_view::npos ? "" : name.substr(dot));
+  if (ending == ".yaml" || ending == ".yml") return DataFormat::yaml;
+  return ending == ".csv" || ending == ".tsv" || ending == ".txt" ? DataFormat::table
+                                                                  : DataFormat::typed;
+}
+
+/// Reads a scalar of YAML, or a cell. Each function throws an `Error` that does not quote it.
+class OpenScalar {
+ public:
+  OpenScalar(std::string_view word, DataFormat format) noexcept : word_(word), format_(format) {}
+
+  [[nodiscard]] Value as(ScalarKind wanted) const {
+    if (format_ != DataFormat::yaml && wanted != ScalarKind::number && is_rounded()) {
+      fail(
+          {"the spreadsheet has rounded a long number, as in 1.23457E+11; format the column as "
+           "text, and enter it again"});
+    }
+    if (wanted == ScalarKind::string) return word_;
+    if (wanted != ScalarKind::boolean) return number(digits());
+    const std::string word = in_lower_case(without_blanks(word_));
+    for (const std::string_view yes : {"true", "yes", "y", "on", "1"})
+      if (word == yes) return true;
+    for (const std::string_view no : {"false", "no", "n", "off", "0"})
+      if (word == no) return false;
+    fail({"expected a bool: true, false, yes or no"});
+  }
+
+ private:
+  static constexpr std::size_t npos = std::string_view::npos;
+  static constexpr std::string_view decimal_digits = "0123456789";
+
+  /// Spreadsheets save a number of twelve digits or more as they show it.
+  [[nodiscard]] bool is_rounded() const noexcept {
+    const std::size_t sign = word_.find("E+");
+    return sign != npos && sign != 0 && word_.size() == sign + 4 &&
+           word_.substr(sign + 2) >= "11" && (sign == 1 || word_[1] == '.' || word_[1] == ',') &&
+           word_.find_first_not_of("0123456789.,") == sign &&
+           word_.find_first_not_of(decimal_digits, sign + 2) == npos;
+  }
+
+  /// Returns the number in the spelling of JSON.
+  [[nodiscard]] std::string digits() const {
+    std::string_view word = without_blanks(word_);
+    const std::string sign = word.starts_with('-') ? "-" : "";
+    if (word.starts_with('-') || word.starts_with('+')) word.remove_prefix(1);
+    std::string rest(word);
+    if (format_ == DataFormat::yaml) {
+      if (!rest.starts_with('_')) std::erase(rest, '_');
+      if (rest.starts_with("0x") || rest.starts_with("0o")) return sign + prefixed(rest);
+    }
+    const std::size_t whole = (std::min)(rest.find_first_not_of(decimal_digits), rest.size());
+    check_separators(rest, whole);
+    if (whole > 1 && rest[0] == '0' && whole == rest.size() && format_ == DataFormat::yaml)
+      fail({"a number with a leading zero may be octal; drop the zero, or write it like 0o755"});
+    if (whole + 1 == rest.size() && rest.back() == '.') rest.pop_back();
+    if (whole > 1) rest.erase(0, (std::min)(rest.find_first_not_of('0'), whole - 1));
+    if (rest.starts_with('.')) rest.insert(0, 1, '0');
+    if (rest.starts_with('-') || !text::is_json_number(rest))
+      fail({"expected a number, but found a string"});
+    return sign + rest;
+  }
+
+  void check_separators(std::string_view word, std::size_t whole) const {
+    if (whole == 0 || word.find_first_not_of("0123456789.,' ") != npos) return;
+    if (word.find_first_of(",' ") != npos) {
+      fail({"the number has a decimal comma or separates thousands; write it like 1234.5"});
+    }
+    if (format_ == DataFormat::semicolon_table && whole <= 3 && word[0] != '0' &&
+        word.size() == whole + 4)
+      fail(
+          {"in a file with semicolons, this point may separate thousands; drop it, or add a fourth "
+           "decimal"});
+  }
+
+  static std::string prefixed(std::string_view word) {
+    std::uint64_t value = 0;
+    const char* const last = word.data() + word.size();
+    const auto [end, error] =
+        std::from_chars(word.data() + 2, last, value, word[1] == 'x' ? 16 : 8);
+    if (error != std::errc() || end != last) fail({"expected a number of at most 64 bits"});
+    return std::to_string(value);
+  }
+
+  std::string_view word_;
+  DataFormat format_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

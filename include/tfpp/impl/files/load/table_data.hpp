@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/text/csv_records.hpp>
+#include <tfpp/impl/files/load/data_builder.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Reads a table as spreadsheets save it, into a list with an object for each row.
+class TableData {
+ public:
+  /// @param members those of a row, or none if it is no struct
+  TableData(DataText& file, MemberNames members) : file_(file), out_(file), members_(members) {
+    for (const std::string_view name : members) {
+      const auto [at, is_new] = by_folded_.try_emplace(DataText::folded(name), name);
+      if (!is_new) at->second = {};
+    }
+  }
+
+  void parse() {
+    std::string& text = file_.contents();
+    if (text.find('\n') == std::string::npos) std::ranges::replace(text, '\r', '\n');
+    std::string separators = ",;\t";
+    if (text.starts_with("sep=") && text.size() > 5 && text[5] == '\n' && text[4] != '"') {
+      separators = text.substr(4, 1);
+      text.erase(0, 5);
+    }
+    if (!find_header(separators)) return;
+    CsvRecords records(text, header_.separator);
+    out_.open(Tag::list, header_.start);
+    for (Row row; !file_.is_full() && records.read(row);) {
+      if (records.start() == header_.start) {
+        read_header(row);
+      } else if (filled(row) != 0) {
+        records.start() < header_.start ? check_title(row, records.start())
+                                        : append(row, records.start());
+      }
+    }
+    out_.close();
+    if (!records.problem().empty()) file_.report_syntax(records.start(), records.problem());
+    if (members_.size == 0 && has_title_ && name_bytes_ == 0)
+      file_.report_line(header_.start,
+                        "this may be a header below a title, or a cell of the only column; remove "
+                        "the title, or put the cell in double quotes");
+  }
+
+ private:
+  using Row = std::vector<std::string>;
+  /// The header is among this many rows that are not empty.
+  static constexpr std::size_t first_rows = 20;
+
+  struct Header {
+    char separator = ',';
+    std::size_t start = 0;
+    std::size_t size = 0;
+    /// The number of its cells that name a member; without members, that are not empty.
+    std::size_t score = 0;
+  };
+
+  static std::size_t filled(const Row& row) {
+    return static_cast<std::size_t>(std::ranges::count_if(
+        row, [](const std::string& cell) { return !without_blanks(cell).empty(); }));
+  }
+
+  [[nodiscard]] std::size_t score_of(const Row& row) const {
+    if (members_.size == 0) return filled(row);
+    return static_cast<std::size_t>(std::ranges::count_if(
+        row, [&](const std::string& cell) { return by_folded_.contains(DataText::folded(cell)); }));
+  }
+
+  /// Without members, the header is the first row with several cells, or else the first row.
+  Header best_header(CsvRecords& records, char separator) const {
+    Header best{separator};
+    Row row;
+    for (std::size_t count = 0; count < first_rows && records.read(row);
+         count += filled(row) != 0 ? 1U : 0U) {
+      if (const std::size_t score = score_of(row); score > best.score)
+        best = {separator, records.start(), row.size(), score};
+      if (members_.size == 0 && best.score > 1) break;
+    }
+    return best;
+  }
+
+  bool find_header(std::string_view separators) {
+    std::pair<std::size_t, std::string_view> problem;
+    bool is_ambiguous = false;
+    for (const char separator : separators) {
+      CsvRecords records(file_.contents(), separator);
+      const Header found = best_header(records, separator);
+      if (problem.second.empty() || records.start() > problem.first)
+        problem = {records.start(), records.problem()};
+      const bool are_rivals = members_.size == 0 && found.score > 1 && header_.score > 1;
+      is_ambiguous = is_ambiguous || (are_rivals && found.start == header_.start);
+      if (are_rivals ? found.start < header_.start
+                     : std::pair(found.score, found.size) > std::pair(header_.score, header_.size))
+        header_ = found;
+    }
+    if (is_ambiguous) {
+      file_.report_syntax(
+          header_.start,
+          "the header has several kinds of separators; add a first line such as sep=;");
+    } else if (header_.score == 0 && !problem.second.empty()) {
+      file_.report_syntax(problem.first, problem.second);
+    } else if (header_.score == 0) {
+      file_.report_syntax(
+          0, joined({"expected a header", members_.size == 0 ? "" : " with the columns ",
+                     list_of_names(members_), ", separated by commas, semicolons or tabs"}));
+    }
+    return file_.has_value();
+  }
+
+  /// A spreadsheet fills a title's row with empty cells.
+  void check_title(const Row& row, std::size_t start) {
+    has_title_ = true;
+    if (filled(row) == 1 || row.size() < header_.size) return;
+    file_.report_line(start,
+                      joined({"this row is above the header on line ", file_.line_of(header_.start),
+                              ", but has several cells; move it below, or delete it"}));
+  }
+
+  void read_header(const Row& row) {
+    header_row_ = row;
+    has_padding_ = row.size() > 1 &&
+                   std::all_of(row.begin() + 1, row.end(),
+                               [](const std::string& cell) { return cell.starts_with(' '); });
+    std::set<std::string> seen;
+    for (const std::string& cell : row) {
+      std::string name(without_blanks(cell));
+      if (const auto member = by_folded_.find(DataText::folded(name));
+          member != by_folded_.end() && !member->second.empty())
+        name = member->second;
+      const bool is_read = members_.size == 0 || by_folded_.contains(DataText::folded(name));
+      if (!name.empty() && !seen.insert(name).second && is_read)
+        file_.report_syntax(header_.start,
+                            joined({"column ", std::to_string(columns_.size() + 1),
+                                    " has the same name as an earlier one; rename or delete it"}));
+      is_read_.push_back(is_read);
+      columns_.push_back(std::move(name));
+    }
+    file_.set_header(header_.start, columns_, members_, header_.separator == ';');
+  }
+
+  /// Returns why the cells of a row cannot be given to the columns, or nothing.
+  [[nodiscard]] std::string problem_of(const Row& row) const {
+    if (row == header_row_) return "this row repeats the header; delete it";
+    for (std::size_t i = 0; i < (std::max)(row.size(), columns_.size()); ++i) {
+      const bool has_name = i < columns_.size() && !columns_[i].empty();
+      if (i < row.size() ? has_name || without_blanks(row[i]).empty() : !has_name) continue;
+      if (i < row.size() && i < columns_.size()) {
+        if (file_.ignores_unknown_keys()) continue;
+        return joined(
+            {"column ", std::to_string(i + 1), " has a value, but no name in the header"});
+      }
+      return joined({"this row has ", std::to_string(row.size()),
+                     row.size() == 1 ? " cell" : " cells", ", but the header has ",
+                     std::to_string(columns_.size()),
+                     i < row.size() ? "; put a cell that contains the separator in double quotes"
+                                    : "; add a separator for each empty cell"});
+    }
+    return {};
+  }
+
+  void append(const Row& row, std::size_t start) {
+    if (const std::string problem = problem_of(row); !problem.empty())
+      return file_.report_line(start, problem);
+    out_.open(Tag::object, start);
+    for (std::size_t i = 0; i < columns_.size() && file_.has_value(); ++i) {
+      if (columns_[i].empty() || !is_read_[i] || without_blanks(row[i]).empty()) continue;
+      out_.append_key(columns_[i], start);
+      out_.at(start).string(has_padding_ ? without_blanks(row[i]) : row[i]);
+      name_bytes_ += columns_[i].size();
+    }
+    out_.close();
+    if (name_bytes_ > DataBuilder::most_bytes(file_.contents().size()) && file_.has_value())
+      file_.report_syntax(header_.start, "the names of the columns are too long; shorten them");
+  }
+
+  DataText& file_;
+  DataBuilder out_;
+  MemberNames members_;
+  /// The name is empty if two members differ only in their spelling.
+  std::map<std::string, std::string_view> by_folded_{};
+  Header header_{};
+  Row header_row_{};
+  /// Whether a space follows each separator, as in a file that was typed.
+  bool has_padding_ = false;
+  bool has_title_ = false;
+  Row columns_{};
+  std::vector<bool> is_read_{};
+  std::size_t name_bytes_ = 0;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/files/load/data_builder.hpp>
+#include <tfpp/impl/meaning/evaluate/linked/yaml.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Reads the events of a YAML document into one value, with its aliases and merge keys expanded.
+class YamlData {
+ public:
+  explicit YamlData(DataText& file)
+      : file_(file), out_(file), bytes_left_(DataBuilder::most_bytes(file.contents().size())) {
+    const std::string& text = file.contents();
+    for (std::size_t at = 0; (at = text.find('\n', at)) != std::string::npos;)
+      lines_.push_back(++at);
+  }
+
+  void parse() {
+    if (linked<YamlLibrary> == nullptr)
+      return file_.report_syntax(
+          0, "reading YAML needs libyaml; link the CMake target tfpp::functions");
+    YamlLibrary::Parsed parsed =
+        linked<YamlLibrary>->parse_settings(file_.contents(), most_levels + 1);
+    if (parsed.status != YamlLibrary::Parsed::Status::done)
+      return file_.report_syntax(offset_of(parsed.line),
+                                 parsed.problem.empty() ? too_deep() : parsed.problem);
+    events_ = std::move(parsed.events);
+    link_nodes();
+    if (file_.has_value()) append(0, 0);
+  }
+
+ private:
+  using Kind = YamlEvent::Kind;
+  static constexpr std::size_t most_levels = 256;
+  static constexpr std::size_t none = static_cast<std::size_t>(-1);
+
+  /// What is known about the node that starts with an event.
+  struct Links {
+    /// The event after the node.
+    std::size_t next = none;
+    /// The node itself, or the one that an alias stands for.
+    std::size_t target = none;
+    bool has_alias = false;
+  };
+  /// The indexes of a key and its value.
+  using Entry = std::pair<std::size_t, std::size_t>;
+
+  static std::string too_deep() {
+    return joined({"lists and mappings are nested more than ", std::to_string(most_levels),
+                   " deep; flatten the data"});
+  }
+
+  [[nodiscard]] std::size_t offset_of(std::size_t line) const {
+    return lines_[std::clamp<std::size_t>(line, 1, lines_.size()) - 1];
+  }
+  [[nodiscard]] std::size_t place_of(std::size_t node) const {
+    return offset_of(events_[node].line);
+  }
+  void reject(std::size_t node, std::string_view problem) {
+    if (file_.has_value()) file_.report_syntax(place_of(node), problem);
+  }
+
+  void link_nodes() {
+    links_.resize(events_.size());
+    std::vector<std::size_t> open;
+    std::vector<std::size_t> anchors;
+    for (std::size_t i = 0; i < events_.size(); ++i) {
+      const YamlEvent& event = events_[i];
+      if (anchors.size() <= event.anchor) anchors.resize(event.anchor + 1, none);
+      links_[i].target = i;
+      if (event.kind == Kind::sequence || event.kind == Kind::mapping) {
+        open.push_back(i);
+      } else {
+        links_[event.kind == Kind::end ? open.back() : i].next = i + 1;
+        if (event.kind == Kind::end) open.pop_back();
+      }
+      if (event.kind != Kind::alias) {
+        anchors[event.anchor] = i;
+      } else if (const std::size_t target = anchors[event.anchor];
+                 target == none || links_[target].next == none) {
+        file_.report_syntax(place_of(i), target == none
+                                             ? "no earlier value has this anchor; if it is a text "
+                                               "that starts with *, put it in quotes"
+                                             : "an alias cannot refer to a value that contains it");
+      } else {
+        links_[i].target = target;
+        links_[target].has_alias = true;
+      }
+      if (!has_known_tag(event))
+        file_.report_syntax(place_of(i),
+                            "a tag such as !include is not supported; if it is a text that starts "
+                            "with !, put it in quotes");
+    }
+  }
+
+  static bool has_tag(const YamlEvent& event, std::string_view name) {
+    return event.tag == joined({"tag:yaml.org,2002:", name});
+  }
+  static bool has_known_tag(const YamlEvent& event) {
+    if (event.tag.empty()) return true;
+    if (event.kind != Kind::scalar)
+      return has_tag(event, event.kind == Kind::mapping ? "map" : "seq");
+    for (const std::string_view name : {"str", "int", "float", "bool", "null", "timestamp"})
+      if (has_tag(event, name)) return true;
+    return false;
+  }
+
+  /// Returns false once the file has no value.
+  bool admits(std::size_t node, std::size_t level) {
+    const std::uint64_t bytes = 32 + events_[node].text.size();
+    if (level > most_levels) reject(node, too_deep());
+    if (bytes > bytes_left_)
+      reject(node,
+             "the aliases repeat too much data; at most 64 MiB and 64 times the file are allowed");
+    bytes_left_ -= (std::min)(bytes, bytes_left_);
+    return file_.has_value();
+  }
+
+  [[nodiscard]] std::vector<std::size_t> parts_of(std::size_t node) const {
+    std::vector<std::size_t> parts;
+    for (std::size_t at = node + 1; at + 1 < links_[node].next; at = links_[at].next)
+      parts.push_back(at);
+    return parts;
+  }
+
+  void append(std::size_t written, std::size_t level) {
+    const std::size_t node = links_[written].target;
+    if (!admits(node, level)) return;
+    if (events_[node].kind == Kind::scalar) return append_scalar(events_[node], place_of(written));
+    const bool is_mapping = events_[node].kind == Kind::mapping;
+    out_.open(is_mapping ? Tag::object : Tag::list, place_of(written));
+    if (is_mapping) {
+      for (const auto& [key, value] : entries_of(node, level)) {
+        if (exists_for_anchors(value)) file_.excuse_next();
+        out_.append_key(events_[links_[key].target].text, place_of(key));
+        append(value, level + 1);
+      }
+    } else {
+      for (const std::size_t element : parts_of(node)) append(element, level + 1);
+    }
+    out_.close();
+  }
+
+  /// Stores what a `Value` gets. Other members read the text again.
+  void append_scalar(const YamlEvent& scalar, std::size_t offset) {
+    const std::string& word = scalar.text;
+    const bool is_open =
+        scalar.tag.empty() ? scalar.style == YamlEvent::Style::plain : !has_tag(scalar, "str");
+    const auto is_any = [&](std::string_view a, std::string_view b, std::string_view c) {
+      return is_open && (word == a || word == b || word == c);
+    };
+    if (is_any("null", "Null", "NULL") || is_any("~", "", ""))
+      return out_.at(offset).null(LoadedForm::literal);
+    if (is_any("true", "True", "TRUE") || is_any("false", "False", "FALSE")) {
+      file_.spell_next(word);
+      return out_.at(offset).boolean(word.size() == 4, LoadedForm::literal);
+    }
+    if (is_open && text::is_json_number(word))
+      return out_.at(offset).number(word, LoadedForm::literal);
+    out_.at(offset).string(word);
+  }
+
+  /// Returns the entries of a mapping. Its own keys win over merged ones, and so do earlier merges.
+  std::vector<Entry> entries_of(std::size_t mapping, std::size_t level) {
+    const std::vector<std::size_t> parts = parts_of(mapping);
+    std::vector<Entry> entries;
+    std::size_t merge = none;
+    std::size_t merge_at = 0;
+    for (std::size_t i = 0; i < parts.size() && admits(links_[parts[i]].target, level); i += 2) {
+      const YamlEvent& key = events_[links_[parts[i]].target];
+      if (key.kind != Kind::scalar) {
+        reject(parts[i], "a key must be a text; if a value starts with { or [, put it in quotes");
+      } else if (key.text != "<<" || key.style != YamlEvent::Style::plain || !key.tag.empty()) {
+        entries.emplace_back(parts[i], parts[i + 1]);
+      } else if (std::exchange(merge, parts[i + 1]) != none) {
+        reject(parts[i], "duplicate key; to merge several mappings, write <<: [*first, *second]");
+      } else {
+        merge_at = entries.size();
+      }
+    }
+    if (merge != none) {
+      const std::vector<Entry> merged = merged_entries(merge, entries, level + 1);
+      entries.insert(entries.begin() + static_cast<std::ptrdiff_t>(merge_at), merged.begin(),
+                     merged.end());
+    }
+    return file_.has_value() ? entries : std::vector<Entry>();
+  }
+
+  std::vector<Entry> merged_entries(std::size_t merge, const std::vector<Entry>& own,
+                                    std::size_t level) {
+    const auto name_of = [&](const Entry& entry) -> std::string_view {
+      return events_[links_[entry.first].target].text;
+    };
+    std::set<std::string_view> names;
+    for (const Entry& entry : own) names.insert(name_of(entry));
+    const std::size_t node = links_[merge].target;
+    std::vector<Entry> merged;
+    for (const std::size_t source :
+         events_[node].kind == Kind::sequence ? parts_of(node) : std::vector{merge}) {
+      if (events_[links_[source].target].kind != Kind::mapping)
+        reject(merge, "<< takes a mapping, or a list of mappings");
+      if (!admits(source, level)) break;
+      const std::size_t before = merged.size();
+      for (const Entry& entry : entries_of(links_[source].target, level))
+        if (!names.contains(name_of(entry))) merged.push_back(entry);
+      for (std::size_t i = before; i < merged.size(); ++i) names.insert(name_of(merged[i]));
+    }
+    return merged;
+  }
+
+  /// Returns whether an alias uses the value, or one of its parts, which all have anchors.
+  [[nodiscard]] bool exists_for_anchors(std::size_t value) const {
+    if (links_[value].has_alias) return true;
+    const std::vector<std::size_t> parts = parts_of(value);
+    const std::size_t step = events_[value].kind == Kind::mapping ? 2 : 1;
+    bool is_used = false;
+    for (std::size_t i = step - 1; i < parts.size(); i += step) {
+      if (events_[parts[i]].anchor == 0 || events_[parts[i]].kind == Kind::alias) return false;
+      is_used = is_used || links_[parts[i]].has_alias;
+    }
+    return is_used;
+  }
+
+  DataText& file_;
+  DataBuilder out_;
+  std::uint64_t bytes_left_;
+  /// The offset of each line.
+  std::vector<std::size_t> lines_{0};
+  std::vector<YamlEvent> events_{};
+  std::vector<Links> links_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/meaning/structs/shapes.hpp>
+#include <tfpp/impl/meaning/structs/struct_reader.hpp>
+
+#include <charconv>
+#include <concepts>
+#include <cstddef>
+#include <iterator>
+#include <limits>
+#include <string>
+#include <type_traits>
+#include <utility>
+
+/// Chooses how a C++ type is read.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// A container such as `std::array`.
+template <class T>
+concept FixedList = Range<T> && requires {
+  std::tuple_size<T>::value;
+};
+
+/// Returns whether reading a `T` takes more than `ValueReader::as` can do on its own.
+template <class T>
+consteval bool needs_struct_reader() {
+  if constexpr (PlainStruct<T> || std::is_enum_v<T> || is_std_optional<T> || FixedList<T> ||
+                IntegerKeyed<T> || PathLike<T> || std::same_as<T, Number>) {
+    return true;
+  } else if constexpr (KeyedRange<T>) {
+    return needs_struct_reader<MappedOf<T>>();
+  } else if constexpr (Range<T>) {
+    return needs_struct_reader<ElementOf<T>>();
+  } else {
+    return false;
+  }
+}
+
+template <class T>
+T read_as(StructReader& reader, const ValueReader& value);
+
+template <class M>
+void read_member(StructReader& reader, const ValueReader& value, void* member) {
+  *static_cast<M*>(member) = read_as<M>(reader, value);
+}
+
+template <class T, class... M>
+T read_struct(StructReader& reader, const ValueReader& object,
+              boost::mp11::mp_list<M...> /*types*/) {
+  static constexpr StructReader::ReadMember readers[] = {read_member<M>..., nullptr};
+  T out{};
+  reader.read_struct(object, MembersOf<T>(out).initial(), readers);
+  return out;
+}
+
+template <class T>
+auto read_key(const StructReader& reader, const ValueReader& key) {
+  std::string text = reader.placed(key).as_string();
+  if constexpr (IntegerKeyed<T>) {
+    typename T::key_type number{};
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+    if (error != std::errc() || end != text.data() + text.size())
+      reader.fail_at({"the key is not an integer of the map's key type"});
+    return number;
+  } else {
+    return text;
+  }
+}
+
+template <class T>
+T read_map(StructReader& reader, const ValueReader& object) {
+  T out;
+  reader.read_map(object, [&](const ValueReader& key, const ValueReader& value) {
+    const auto size = std::size(out);
+    out.insert(out.end(), {read_key<T>(reader, key), read_as<MappedOf<T>>(reader, value)});
+    return !IntegerKeyed<T> || std::size(out) != size;
+  });
+  return out;
+}
+
+template <class T>
+T read_list(StructReader& reader, const ValueReader& list) {
+  using Element = typename T::value_type;
+  T out{};
+  std::size_t size = StructReader::any_size;
+  if constexpr (FixedList<T>) size = out.size();
+  reader.read_list(list, size, [&](const ValueReader& value, [[maybe_unused]] std::size_t index) {
+    if constexpr (FixedList<T>) {
+      out[index] = read_as<Element>(reader, value);
+    } else if constexpr (requires { out.push_back(std::declval<Element>()); }) {
+      // It compiles faster than `insert`.
+      out.push_back(read_as<Element>(reader, value));
+    } else {
+      out.insert(out.end(), read_as<Element>(reader, value));
+    }
+  });
+  return out;
+}
+
+template <class T>
+T read_as(StructReader& reader, const ValueReader& value) {
+  if constexpr (is_std_optional<T>) {
+    return value.is_null() ? T() : T(read_as<typename T::value_type>(reader, value));
+  } else if constexpr (std::is_enum_v<T>) {
+    return static_cast<T>(
+        static_cast<std::underlying_type_t<T>>(reader.read_enum(value, enumerators<T>())));
+  } else if constexpr (PlainStruct<T>) {
+    return read_struct<T>(reader, value, MemberTypes<T>());
+  } else if constexpr (std::same_as<T, bool>) {
+    return reader.read_bool(value);
+  } else if constexpr (std::same_as<T, std::string>) {
+    return reader.read_string(value);
+  } else if constexpr (PathLike<T>) {
+    const std::string text = reader.read_string(value);
+    return T(std::u8string(text.begin(), text.end()));
+  } else if constexpr (std::same_as<T, Number>) {
+    return reader.read_number(value);
+  } else if constexpr (text::Integer<T> && sizeof(T) <= sizeof(long long)) {
+    using Limits = std::numeric_limits<T>;
+    using Wide = std::conditional_t<Limits::is_signed, long long, unsigned long long>;
+    constexpr Wide low = (Limits::min)();
+    constexpr Wide high = (Limits::max)();
+    return static_cast<T>(reader.read_integer(value, low, high));
+  } else if constexpr (std::floating_point<T>) {
+    return static_cast<T>(reader.read_real(value, std::same_as<T, float>));
+  } else if constexpr (KeyedRange<T>) {
+    return read_map<T>(reader, value);
+  } else if constexpr (Range<T>) {
+    return read_list<T>(reader, value);
+  } else {
+    return reader.placed(value).template as<T>();
+  }
+}
+
+template <class T>
+struct DataTarget {
+  /// Returns the names that the header of a table is compared with.
+  static const MemberNames* columns() {
+    if constexpr (Range<T> && !KeyedRange<T>) {
+      if constexpr (PlainStruct<ElementOf<T>>) {
+        static const MemberNames names = member_names<ElementOf<T>>();
+        return &names;
+      }
+    }
+    return nullptr;
+  }
+
+  /// Returns the value of the whole file. It is valid only if the file has no problems.
+  static T read(DataFile& file) {
+    StructReader reader(file);
+    try {
+      return read_as<T>(reader, reader.root());
+    } catch (const Error& error) {
+      reader.fail_root(error);
+    }
+  }
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/meaning/structs/data_file.hpp>
+#include <tfpp/impl/meaning/structs/struct_reader.hpp>
+
+#include <cstddef>
+#include <limits>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <type_traits>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// A scalar as its member's type reads it.
+class StructReader::Scalar {
+ public:
+  Scalar(const StructReader& reader, const ValueReader& value, ScalarKind wanted)
+      : own_(reader.file_ != nullptr ? reader.file_->reread(value, wanted) : std::nullopt),
+        value_(reader.placed(own_ ? ValueReader(own_->node(), {}) : value)) {
+    if (reader.file_ != nullptr && (wanted == ScalarKind::integer || wanted == ScalarKind::number))
+      reader.require(ValueKind::number, value_);
+  }
+  Scalar(const Scalar&) = delete;
+  Scalar& operator=(const Scalar&) = delete;
+  ~Scalar() = default;
+
+  const ValueReader* operator->() const noexcept { return &value_; }
+
+ private:
+  std::optional<Value> own_;
+  ValueReader value_;
+};
+
+TFPP_INLINE StructReader::StructReader(const ValuePlace& place) : place_(place) {
+  if (!place.name.empty()) path_.append_name(place.name);
+}
+
+TFPP_INLINE StructReader::StructReader(DataFile& file)
+    : place_{{}, {}, grammar::Reading::literal_data}, file_(&file) {}
+
+TFPP_INLINE StructReader::~StructReader() = default;
+
+TFPP_INLINE ValueReader StructReader::root() const { return {file_->root(), place_}; }
+
+TFPP_INLINE void StructReader::fail_root(const Error& error) const {
+  file_->report(file_->root(), error.what());
+  file_->throw_problems();
+  throw error;
+}
+
+TFPP_INLINE bool StructReader::read_bool(const ValueReader& value) const {
+  return Scalar(*this, value, ScalarKind::boolean)->as_bool();
+}
+
+TFPP_INLINE std::string StructReader::read_string(const ValueReader& value) const {
+  return Scalar(*this, value, ScalarKind::string)->as_string();
+}
+
+TFPP_INLINE Number StructReader::read_number(const ValueReader& value) const {
+  return number(Scalar(*this, value, ScalarKind::number)->as_number_text());
+}
+
+template <class T>
+T StructReader::integer(const ValueReader& value, T low, T high) const {
+  const Scalar scalar(*this, value, ScalarKind::integer);
+  static_cast<void>(scalar->as_number_text());
+  const std::optional<T> found = scalar->try_as<T>();
+  if (found && *found >= low && *found <= high) return *found;
+  const std::string range =
+      joined({"an integer from ", std::to_string(low), " to ", std::to_string(high)});
+  if (file_ != nullptr) fail_at({"expected ", range});
+  fail_at({"the number is not ", range, "; read it with as_number_text()"});
+}
+
+TFPP_INLINE long long StructReader::read_integer(const ValueReader& value, long long low,
+                                                 long long high) const {
+  return integer(value, low, high);
+}
+
+TFPP_INLINE unsigned long long StructReader::read_integer(const ValueReader& value,
+                                                          unsigned long long low,
+                                                          unsigned long long high) const {
+  return integer(value, low, high);
+}
+
+TFPP_INLINE double StructReader::read_real(const ValueReader& value, bool is_float) const {
+  const Scalar scalar(*this, value, ScalarKind::number);
+  if (file_ == nullptr) return scalar->as_double();
+  const std::optional<double> real = scalar->try_as<double>();
+  constexpr auto most = static_cast<double>((std::numeric_limits<float>::max)());
+  if (!real || (is_float &&
+                (*real > most || *real < -most || (*real != 0 && static_cast<float>(*real) == 0))))
+    fail_at({"the number is out of range for its floating-point type"});
+  return *real;
+}
+
+TFPP_INLINE unsigned long long StructReader::read_enum(const ValueReader& value,
+                                                       const Enumerators& all) const {
+  const std::string wanted = read_string(value);
+  for (std::size_t i = 0; i < all.names.size && !wanted.empty(); ++i)
+    if (all.names.first[i] == wanted) return all.values[i];
+  // A reader does not know whether its value is sensitive.
+  fail_at({"expected one of ", list_of_names(all.names),
+           file_ != nullptr ? file_->suggestion(all.names, wanted) : ", but found another string"});
+}
+
+/// Calls `f`, which reads `value`, with a name or an index appended to the path.
+template <class Step>
+void StructReader::within(Step step, const ValueReader& value, FunctionRef<void()> f) {
+  if (file_ != nullptr) {
+    try {
+      if (!file_->is_full()) f();
+    } catch (const Error& error) {
+      file_->report(value.node(), error.what());
+    }
+    return;
+  }
+  const std::size_t size = path_.text().size();
+  if constexpr (std::is_integral_v<Step>) {
+    path_.append_index(step);
+  } else {
+    path_.append_name(step);
+  }
+  f();
+  path_.cut(size);
+}
+
+TFPP_INLINE void StructReader::read_struct(const ValueReader& object, const InitialMembers& members,
+                                           const ReadMember* readers) {
+  require(ValueKind::object, object);
+  if (file_ != nullptr) file_->check_keys(object.node(), members.names);
+  for (std::size_t i = 0; i < members.names.size; ++i) {
+    const std::string_view name = members.names.first[i];
+    const ValueReader value = object[name];
+    // Terraform too replaces null with the default.
+    if (value.is_null() && (members.defaults[i].is_std_optional ? !value : members.has_default(i)))
+      continue;
+    if (value) {
+      within(name, value,
+             [&] { readers[i](*this, value, const_cast<void*>(members.addresses[i])); });
+    } else {
+      report_missing(object, members, i);
+    }
+  }
+}
+
+TFPP_INLINE void StructReader::report_missing(const ValueReader& object,
+                                              const InitialMembers& members,
+                                              std::size_t index) const {
+  const std::string_view name = members.names.first[index];
+  if (file_ == nullptr) fail_at({"the required attribute \"", name, "\" is missing"});
+  std::string list;
+  for (std::size_t i = 0; i < members.names.size; ++i)
+    if (members.defaults[i].is_listed) list += joined({"\"", members.names.first[i], "\", "});
+  file_->report_missing(
+      object.node(), name,
+      joined({"make it optional in the struct: static constexpr auto optional_members = {", list,
+              "\"", name, "\"};"}));
+}
+
+TFPP_INLINE void StructReader::read_list(const ValueReader& list, std::size_t size,
+                                         FunctionRef<void(const ValueReader&, std::size_t)> add) {
+  require(ValueKind::list, list);
+  if (size != any_size && list.size() != size)
+    fail_at(
+        {"expected ", std::to_string(size), " elements, but found ", std::to_string(list.size())});
+  std::size_t index = 0;
+  for (const ValueReader value : list) {
+    within(index, value, [&] { add(value, index); });
+    ++index;
+  }
+}
+
+TFPP_INLINE void StructReader::read_map(
+    const ValueReader& object, FunctionRef<bool(const ValueReader&, const ValueReader&)> add) {
+  require(ValueKind::object, object);
+  for_each_object_member(object, [&](const ObjectMember& member) {
+    within(member.name, member.value, [&] {
+      if (!add(member.key, member.value) && file_ != nullptr)
+        fail_at({"an earlier key is the same number; keep only one"});
+    });
+  });
+}
+
+TFPP_INLINE ValueReader StructReader::placed(const ValueReader& value) const noexcept {
+  return {value.node(), {place_.block, path_.text(), place_.reading}};
+}
+
+TFPP_INLINE void StructReader::require(ValueKind kind, const ValueReader& value) const {
+  if (value.kind() != kind)
+    fail_at(
+        {"expected ", name_of(kind), ", but found ", value ? name_of(value.kind()) : "nothing"});
+}
+
+TFPP_INLINE void StructReader::fail_at(std::initializer_list<std::string_view> problem) const {
+  placed({}).fail(problem);
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: BSL-1.0
+// Settings in YAML and in tables.
+#include "support/hostile_text.hpp"
+#include "support/linked_libraries.hpp"
+#include "support/written.hpp"
+#include <tfpp/impl/meaning/evaluate/linked/yaml.hpp>
+#include <tfpp/load.hpp>
+#include <tfpp/structs.hpp>
+#include <tfpp/tfpp.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace settings_formats_tests {
+
+using namespace tfpp;
+using tfpp_test::says;
+
+enum class Stage { dev, prod };
+
+struct Account {
+  std::string name;
+  std::string account_id;
+  int size = 1;
+  bool is_open = false;
+  std::optional<Stage> stage{};
+
+  static constexpr auto optional_members = {"is_open"};
+  friend bool operator==(const Account&, const Account&) = default;
+};
+using Accounts = std::vector<Account>;
+
+struct Settings {
+  Accounts accounts;
+  std::optional<Account> primary{};
+};
+
+template <class T = Accounts>
+T read(const char* name, const std::string& text, const StructOptions& options = {}) {
+  return LoadedValue({.name = name, .text = text}).as<T>(options);
+}
+
+template <class T = Accounts>
+std::string problems(const char* name, const std::string& text) {
+  return tfpp_test::rejection([&] { return read<T>(name, text); });
+}
+
+BOOST_AUTO_TEST_SUITE(settings_formats)
+
+BOOST_AUTO_TEST_CASE(an_enumerator_has_its_name_as_a_string) {
+  BOOST_TEST(enum_name(Stage::prod) == "prod");
+  BOOST_CHECK_THROW(static_cast<void>(enum_name(Stage{7})), Error);
+}
+
+BOOST_AUTO_TEST_CASE(yaml_needs_its_library_and_json_under_any_name_does_not) {
+  const tfpp_test::Unlinked<detail::YamlLibrary> unlinked;
+  BOOST_TEST(says(problems("a.yaml", "- name: a"), {"a.yaml:1: ", "tfpp::functions"}));
+  for (const char* name : {"a.yaml", "a.csv", "a.txt"})
+    BOOST_TEST(read(name, R"([{"name": "a", "account_id": "1"}, /* more */])").at(0).name == "a");
+  BOOST_TEST(says(problems("a.txt", R"([{"name": "a" "size": 1}])"), {"comma"}));
+}
+
+BOOST_AUTO_TEST_SUITE(yaml, *tfpp_test::needs_linked_libraries())
+
+BOOST_AUTO_TEST_CASE(the_type_of_the_member_decides_how_a_scalar_is_read) {
+  using Words = std::vector<std::string>;
+  BOOST_TEST((read<Words>("a.yml", "[NO, 1.10, 012345, True, 1e3, 0x1F, 12:30, '~', a?b]") ==
+              Words{"NO", "1.10", "012345", "True", "1e3", "0x1F", "12:30", "~", "a?b"}));
+  BOOST_TEST((read<std::vector<int>>("a.yml", "['300', +1, 1_000, 0x1F, 0o17, -2.0]") ==
+              std::vector{300, 1, 1000, 31, 15, -2}));
+  BOOST_TEST(
+      (read<std::vector<bool>>("a.yml", "[yes, Off, TRUE]") == std::vector{true, false, true}));
+  BOOST_TEST(to_native(read<Value>("a.yml", "[NO, 1.10, 007, '1', True, ~, !!str 2]")) ==
+             R"(["NO", 1.10, "007", "1", true, null, "2"])");
+  BOOST_TEST(says(problems<int>("a.yml", "0755"), {"leading zero", "0o755"}));
+}
+
+BOOST_AUTO_TEST_CASE(anchors_and_merge_keys_are_expanded) {
+  const auto settings = read<Settings>("a.yaml", R"(
+x-templates:
+  small: &small {size: 2, account_id: 01}
+  open: &open {<<: *small, is_open: yes, size: 3}
+accounts:
+  - &first {name: a, <<: [*small, *open]}
+  - {size: 9, <<: *open, name: b}
+primary: *first
+)");
+  BOOST_TEST((settings.accounts == Accounts{{"a", "01", 2, true}, {"b", "01", 9, true}}));
+  BOOST_TEST((settings.primary == settings.accounts[0]));
+  BOOST_TEST(
+      says(problems<Settings>("a.yaml", "primry: &p {name: a, account_id: b}\naccounts: [*p]"),
+           {"a.yaml:1: primry: unknown key; did you mean \"primary\"?"}));
+}
+
+BOOST_AUTO_TEST_CASE(all_problems_come_with_their_lines) {
+  BOOST_TEST(problems("a.yaml",
+                      "- name: a\n  account_id: 1\n  sise: 2\n- name: b\n  name: c\n  account_id: "
+                      "2\n  stage: prd\n") ==
+             "a.yaml:3: [0].sise: unknown key; did you mean \"size\"?\n"
+             "a.yaml:5: [1].name: duplicate key; the first is on line 4; keep only one\n"
+             "a.yaml:7: [1].stage: expected one of dev, prod; did you mean \"prod\"?");
+}
+
+BOOST_AUTO_TEST_CASE(what_cannot_be_read_names_its_cause) {
+  std::string repeats = "a0: &a0 [1, 1]\n";
+  std::string merges = "a0: &a0 {k: 1}\n";
+  for (int i = 1; i < 40; ++i) {
+    const std::string start = 'a' + std::to_string(i) + ": &a" + std::to_string(i);
+    const std::string both = "[*a" + std::to_string(i - 1) + ", *a" + std::to_string(i - 1) + ']';
+    repeats.append(start).append(" ").append(both) += '\n';
+    merges.append(start).append(" {<<: ").append(both) += "}\n";
+  }
+  for (const auto& [text, cause] : std::vector<std::pair<std::string, const char*>>{
+           {"a: 1\n---\na: 2", ":2: a second document"},
+           {"# nothing", "empty"},
+           {"a:\n\tb: 1", ":2: invalid YAML"},
+           {"a: 1\nb: \x01", ":2: invalid YAML"},
+           {"a: *b", "no earlier value"},
+           {"a: &a [*a]", "contains it"},
+           {"a: !Ref b", "tag"},
+           {"a: {{ b }}", "in quotes"},
+           {"a: {<<: 1}", "takes a mapping"},
+           {"a: &a {}\nb: {<<: *a, <<: *a}", "duplicate key"},
+           {"a: " + std::string(100'000, '['), "256 deep"},
+           {repeats, "repeat too much"},
+           {merges, "repeat too much"}})
+    BOOST_TEST(says(problems<Value>("a.yaml", text), {cause}));
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+BOOST_AUTO_TEST_CASE(a_table_reads_the_same_however_it_is_saved, *tfpp_test::random_test()) {
+  tfpp_test::Random random(4301);
+  const std::string words[] = {"a",          "007",        "NO",   "1,5", "x;y", "t\tu",
+                               "say \"hi\"", "two\nlines", "Name", " b ", "${c}"};
+  const std::string headers[] = {"account_id", "Account ID", "ACCOUNT-ID", "accountId"};
+  for (std::size_t round = 0; round < 200 * tfpp_test::test_rounds(); ++round) {
+    const char separator = random.pick(std::string(",;\t"));
+    const std::string end = random.flip() ? "\n" : "\r\n";
+    std::string text = random.flip() ? "\xEF\xBB\xBF" : "";
+    const auto add_row = [&](const std::vector<std::string>& cells) {
+      for (const std::string& cell : cells) {
+        const bool quotes =
+            random.flip() || cell.find_first_of({separator, '"', '\n'}) != std::string::npos;
+        text.append(&cell == cells.data() ? 0 : 1, separator).append(quotes ? 1 : 0, '"');
+        for (const char c : cell) text.append(c == '"' ? 2 : 1, c);
+        text.append(quotes ? 1 : 0, '"');
+      }
+      text += end;
+    };
+    if (random.flip()) add_row({"Accounts; all, by name", "", ""});
+    if (random.flip()) add_row({"", "", ""});
+    add_row({"Name", random.pick(headers), "SIZE"});
+    Accounts expected(random.between<std::size_t>(0, 4));
+    for (Account& account : expected) {
+      account = {random.pick(words), random.pick(words), random.between(1, 3)};
+      add_row({account.name, account.account_id,
+               account.size == 1 ? "" : std::to_string(account.size)});
+      if (random.flip()) text += end;
+    }
+    BOOST_TEST((read("a.CSV", text) == expected), text);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(other_forms_of_a_table_are_read) {
+  const Accounts expected{{"a", "01"}};
+  std::string wide = "\xFF\xFE";
+  for (const char c : std::string("name\taccount_id\r\na\t01\r\n")) wide += {c, '\0'};
+  for (const std::string& text :
+       std::vector<std::string>{wide, "sep=|\nname|account_id\na|01", "name, account_id\na, 01",
+                                "name,account_id\ra,01\r", "name,account_id,,\na,01,,\n"})
+    BOOST_TEST((read("a.txt", text) == expected), text);
+  BOOST_TEST((read("a.csv", "name,note,account_id,\na,n,01,x", {.ignore_unknown_keys = true}) ==
+              expected));
+  using Rows = std::vector<std::map<std::string, std::string>>;
+  BOOST_TEST((read<Rows>("a.csv", "Title\nA;b\n1,5;\n") == Rows{{{"A", "1,5"}}}));
+  BOOST_TEST(says(problems<Rows>("a.csv", "a;b,c\n1;2,3"), {"sep=;"}));
+  BOOST_TEST(says(problems<Rows>("a.csv", "name\nx\na;b"), {"the only column"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_wrong_column_is_reported_once) {
+  const std::string found = problems("a.csv", "name,acount_id,size\na,1,x\n,2,\n");
+  BOOST_TEST(says(
+      found, {"a.csv:1: unknown column \"acount_id\"; did you mean \"account_id\"?",
+              "a.csv:1: the required column \"account_id\"", "a.csv:2: [0].size: expected a number",
+              "a.csv:3: [1]: the required cell \"name\" is empty"}));
+  BOOST_TEST(found.find("required column") == found.rfind("required column"));
+}
+
+BOOST_AUTO_TEST_CASE(what_is_ambiguous_in_a_table_names_its_cause) {
+  for (const auto& [text, cause] : std::vector<std::pair<const char*, const char*>>{
+           {"", "expected a header"},
+           {"a,1\nb,2", "expected a header with the columns name, account_id"},
+           {"a,1\nname,account_id", ":1: this row is above the header"},
+           {"name,account_id\nname,account_id", ":2: this row repeats the header"},
+           {"name,account_id,NAME\na,1,b", "column 3 has the same name"},
+           {"name,account_id\na,1,2", "double quotes"},
+           {"name,account_id,size\na,1", "for each empty cell"},
+           {"name,account_id,\na,1,2", "no name in the header"},
+           {"name,account_id\n\n\"a,1\n", ":3: a quote is not closed"},
+           {"name,account_id\na,1.23457E+11", "rounded"},
+           {"name;account_id;size\na;1;1,5", "decimal comma"},
+           {"name;account_id;size\na;1;1.000", "thousands"},
+           {"name,account_id,is_open\na,1,x", "expected a bool"},
+           {"name,account_id\nZo\xEB,1", ":2: the text is not UTF-8"}})
+    BOOST_TEST(says(problems("a.csv", text), {cause}));
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace settings_formats_tests
