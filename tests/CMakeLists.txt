@@ -408,6 +408,7 @@ tfpp_add_test(project RANDOM
   scope.test.cpp
   source_map.test.cpp
   structs.test.cpp
+  structs/formats.test.cpp
   structs/settings.test.cpp
   testing/blocks.test.cpp
   testing/diagnostics.test.cpp
@@ -513,6 +514,7 @@ set_tests_properties(check expr_judged files_judged laws_judged load project PRO
 
 set(tool_tests
   built_in.test.cpp
+  command/init.test.cpp
   command/input.test.cpp
   command/modules.test.cpp
   command/output.test.cpp

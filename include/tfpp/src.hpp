@@ -61,6 +61,7 @@
 #include <tfpp/impl/document/view/block_address.ipp>
 #include <tfpp/impl/document/view/block_finder.ipp>
 #include <tfpp/impl/document/view/block_view.ipp>
+#include <tfpp/impl/document/view/debug.ipp>
 #include <tfpp/impl/document/view/implied_providers.ipp>
 #include <tfpp/impl/document/view/path.ipp>
 #include <tfpp/impl/document/view/references.ipp>
@@ -128,6 +129,8 @@
 #include <tfpp/impl/meaning/evaluate/value.ipp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.ipp>
 #include <tfpp/impl/meaning/evaluate/without_calls.ipp>
+#include <tfpp/impl/meaning/structs/struct_reader.ipp>
+#include <tfpp/impl/meaning/structs/tables.ipp>
 
 #ifndef TFPP_CORE_ONLY
 #include <tfpp/impl/base/temporary_directory.ipp>

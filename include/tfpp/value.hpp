@@ -251,6 +251,9 @@ class StoredList : public StoredValue {
   ///
   /// @throws Error for any input that `Value` rejects. The list is then unchanged.
   StoredList& add(const ValueView& element) TFPP_LIFETIMEBOUND;
+  /// @cond
+  TFPP_MISTAKE("append to a List with add(element)", void push_back(const ValueView&));
+  /// @endcond
 
  protected:
   StoredList() { begin(); }

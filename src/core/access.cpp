@@ -6,6 +6,7 @@
 #include <tfpp/impl/document/view/block_address.ipp>
 #include <tfpp/impl/document/view/block_finder.ipp>
 #include <tfpp/impl/document/view/block_view.ipp>
+#include <tfpp/impl/document/view/debug.ipp>
 #include <tfpp/impl/document/view/implied_providers.ipp>
 #include <tfpp/impl/document/view/path.ipp>
 #include <tfpp/impl/document/view/references.ipp>

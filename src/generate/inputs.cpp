@@ -22,20 +22,6 @@ namespace {
 namespace fs = std::filesystem;
 using tfpp::detail::fail;
 
-tfpp::Schemas installed_provider(const Options& options) {
-  const tfpp::TemporaryDirectory scratch;
-  auto directory =
-      tfpp::WorkingDirectory::in_scratch(tfpp::TerraformProgram(options.program), scratch);
-  // Together with a module, the version is the module's.
-  const std::string version = options.module.empty() ? options.version : "";
-  directory.save("main.tf.json", tfpp::Document().add(tfpp::Terraform().required_provider(
-                                     "wanted", {options.provider, version})));
-  if (const tfpp::InitResult result = directory.init({.backend = false}); !result)
-    fail({options.program, " cannot install the provider ", options.provider, ":\n",
-          result.diagnostics.text()});
-  return directory.schemas();
-}
-
 /// Downloads a module into `scratch` and returns its directory.
 fs::path installed_module(const Options& options, const fs::path& scratch) {
   tfpp::Module call = tfpp::Module("wanted").source(options.module);
@@ -67,6 +53,31 @@ std::string escaped_for_make(std::string_view path) {
 
 }  // namespace
 
+tfpp::Schemas installed_providers(const std::string& program,
+                                  const std::vector<WantedProvider>& providers) {
+  const tfpp::TemporaryDirectory scratch;
+  auto directory = tfpp::WorkingDirectory::in_scratch(tfpp::TerraformProgram(program), scratch);
+  tfpp::Terraform settings;
+  std::string sources;
+  for (const WantedProvider& each : providers) {
+    settings.required_provider("wanted" + std::to_string(&each - providers.data()),
+                               {each.source, each.version});
+    sources.append(sources.empty() ? "" : " and ").append(each.source);
+  }
+  directory.save("main.tf.json", tfpp::Document().add(settings));
+  if (const tfpp::InitResult result = directory.init({.backend = false}); !result)
+    fail({program, " cannot install the provider ", sources, ":\n", result.diagnostics.text()});
+  return directory.schemas();
+}
+
+const tfpp::ProviderSchema& provider_in(const tfpp::Schemas& schemas, const std::string& source) {
+  if (const tfpp::ProviderSchema* wanted = schemas.find_provider(source)) return *wanted;
+  std::string found;
+  for (const tfpp::ProviderSchema& each : schemas.providers())
+    found.append(found.empty() ? "; they contain " : ", ").append(each.source());
+  fail({"the schemas do not contain the provider ", source, found});
+}
+
 /// A directory is a dependency too, because it changes when a file is added or removed.
 void Inputs::note_read(const std::string& path) {
   read_.push_back(fs::absolute(path).lexically_normal().string());
@@ -85,13 +96,10 @@ tfpp::Schemas Inputs::schemas() {
     note_read(path);
   }
   if (options_.provider.empty()) return all;
-  if (options_.schemas.empty()) all = installed_provider(options_);
-  const tfpp::ProviderSchema* wanted = all.find_provider(options_.provider);
-  if (wanted != nullptr) return tfpp::Schemas().add(*wanted);
-  std::string found;
-  for (const tfpp::ProviderSchema& each : all.providers())
-    found.append(found.empty() ? "; they contain " : ", ").append(each.source());
-  fail({"the schemas do not contain the provider ", options_.provider, found});
+  // Together with a module, the version is the module's.
+  const WantedProvider wanted{options_.provider, options_.module.empty() ? options_.version : ""};
+  if (options_.schemas.empty()) all = installed_providers(options_.program, {wanted});
+  return tfpp::Schemas().add(provider_in(all, wanted.source));
 }
 
 tfpp::detail::ModuleInterface Inputs::module() {

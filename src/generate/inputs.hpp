@@ -10,6 +10,21 @@
 
 namespace tfpp_generate {
 
+struct WantedProvider {
+  std::string source{};
+  /// A constraint, or nothing for the latest version.
+  std::string version{};
+};
+
+/// Lets `program` install the providers in a temporary directory, and returns their schemas.
+/// @throws tfpp::Error with its diagnostics if that fails.
+[[nodiscard]] tfpp::Schemas installed_providers(const std::string& program,
+                                                const std::vector<WantedProvider>& providers);
+
+/// @throws tfpp::Error if `schemas` lack the provider.
+[[nodiscard]] const tfpp::ProviderSchema& provider_in(const tfpp::Schemas& schemas,
+                                                      const std::string& source);
+
 /// Reads the schemas and the module that the options name, and asks Terraform for those that are
 /// not on disk. All members throw `tfpp::Error` with the diagnostics if that fails.
 class Inputs {

@@ -112,15 +112,6 @@ void check_pattern(const std::string& pattern, const std::vector<Selection>& off
                       " `tfpp gen --list` shows what they offer."});
 }
 
-/// Returns the constraint for a provider: the given one, or `~> 6.47` for a schema of 6.47.0.
-std::string constraint_for(const ProviderSchema& provider, const Options& options) {
-  const std::string& version = provider.version();
-  if (!options.version.empty() || version.empty()) return options.version;
-  // Only an exact constraint selects a prerelease.
-  if (version.find('-') != std::string::npos) return version;
-  return "~> " + version.substr(0, version.find('.', version.find('.') + 1));
-}
-
 void add_requirements(Library& library, const std::vector<Selection>& selections,
                       const Options& options) {
   Code code;
@@ -137,7 +128,7 @@ void add_requirements(Library& library, const std::vector<Selection>& selections
   for (const Selection& each : selections)
     code.line({"{", string_literal(each.provider.name()), ", ",
                string_literal(each.provider.source()), ", ",
-               string_literal(constraint_for(each.provider, options)), "},"});
+               string_literal(constraint_for(each.provider, options.version)), "},"});
   code.close("}, where);");
   code.close("}");
   code.blank();
@@ -176,6 +167,14 @@ Selection offered_by(const ProviderSchema& provider, const Package& package) {
   return out;
 }
 
+std::string constraint_for(const ProviderSchema& provider, const std::string& given) {
+  const std::string& version = provider.version();
+  if (!given.empty() || version.empty()) return given;
+  // Only an exact constraint selects a prerelease.
+  if (version.find('-') != std::string::npos) return version;
+  return "~> " + version.substr(0, version.find('.', version.find('.') + 1));
+}
+
 std::vector<Selection> select(const tfpp::Schemas& schemas, const Package& root,
                               const Options& options) {
   std::vector<Selection> out;
@@ -203,7 +202,9 @@ std::vector<Selection> select(const tfpp::Schemas& schemas, const Package& root,
     throw tfpp::Error(
         "there is nothing to generate: the schemas are empty, or everything is excluded");
   if (!options.version.empty() && out.size() > 1)
-    throw tfpp::Error("--version applies to one provider; select it with --provider");
+    throw tfpp::Error(
+        "--version applies to one provider; select it with --provider, or record the version of "
+        "each with tfpp schema pack --provider-version");
   return out;
 }
 

@@ -393,5 +393,8 @@ void f() { set({{"\xFF", 1}}); }
 #elif defined(CASE_number_that_is_none)
 // expect-error: conversion from|no viable conversion|no match
 Number one = "1";
+#elif defined(CASE_list_push_back)
+// expect-first-error: append to a List with add
+void f() { List{1}.push_back(2); }
 #endif
 // clang-format on

@@ -111,6 +111,7 @@ try 'an exported library that links tfpp' exported/run.sh "$work/command"
 try 'tfpp::functions' functions/run.sh "$work/command"
 try 'the Debian package' packs_for_debian
 try 'docs/start.md with that package' ./start.sh "$work/root/usr"
+try 'a new project with two providers' ./providers.sh "$work/command"
 try 'install of the headers alone' installs_headers_only
 try 'all of <tfpp/src.hpp>' compiled/src_hpp.sh "$work/whole"
 wait $! || failed=1

@@ -192,6 +192,24 @@ BOOST_AUTO_TEST_CASE(a_link_is_resolved_before_the_source_of_a_module) {
 }
 #endif
 
+BOOST_AUTO_TEST_CASE(a_document_finds_modules_and_files_in_its_directory) {
+  const tfpp_test::ScratchDirectory folder;
+  folder.write(
+      {{".terraform/modules/modules.json",
+        R"({"Modules": [{"Key": "m", "Source": "example.com/a/b/c", "Version": "1.0.0", "Dir": ".terraform/modules/m"}]})"},
+       {".terraform/modules/m/main.tf",
+        "variable v {}\nresource terraform_data a { input = var.v }"},
+       {"main.tf.json", "an earlier version"},
+       {"word.txt", "yes"}});
+  const auto plan = [&](const char* name) {
+    const Document doc =
+        Document().add(Module("m").source("example.com/a/b/c").set(name, fn::file("word.txt")));
+    return plan_offline(doc, {.directory = folder.path().string()});
+  };
+  BOOST_TEST(creates(plan("v"), "module.m.terraform_data.a", with("input", "yes")));
+  BOOST_TEST(has_diagnostic(plan("w"), "unknown-module-argument"));
+}
+
 BOOST_AUTO_TEST_CASE(fileset_names_a_broken_link) {
   const tfpp_test::ScratchDirectory folder;
   folder.write({{"main.tf", "output o { value = fileset(\"d\", \"*\") }"}, {"d/a", ""}});

@@ -19,6 +19,12 @@ if(TARGET tfpp_command)
   set_tests_properties(readme/commands PROPERTIES LABELS readme)
 endif()
 
+add_executable(tfpp_debugged debugged.cpp)
+target_link_libraries(tfpp_debugged PRIVATE tfpp::compiled_core tfpp_developer_warnings)
+target_compile_options(tfpp_debugged PRIVATE -O0 -g)
+add_test(NAME readme/debugger COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/debugger.test.sh $<TARGET_FILE:tfpp_debugged>)
+set_tests_properties(readme/debugger PROPERTIES LABELS readme SKIP_RETURN_CODE 77)
+
 # Linked into the guides' programs; it writes out each document that they hold.
 add_library(tfpp_record_documents STATIC EXCLUDE_FROM_ALL record_documents.cpp)
 target_link_libraries(tfpp_record_documents PRIVATE tfpp::compiled tfpp_developer_warnings)

@@ -18,9 +18,25 @@
 
 namespace tfpp_command {
 
+/// Where schemas come from.
+struct SchemaSources {
+  /// Files or directories.
+  std::vector<std::string> paths{};
+  /// `SOURCE` or `SOURCE=CONSTRAINT`. They are selected from `paths`, or else installed.
+  std::vector<std::string> providers{};
+  std::string program = "terraform";
+
+  [[nodiscard]] bool empty() const noexcept { return paths.empty() && providers.empty(); }
+  /// @throws CommandError or tfpp::Error if they cannot be read or installed.
+  [[nodiscard]] tfpp::Schemas read() const;
+  /// Returns the constraint that `providers` has for one of them, or nothing.
+  [[nodiscard]] std::string constraint_of(const tfpp::Schemas& all,
+                                          const tfpp::ProviderSchema& provider) const;
+};
+
 /// Creates a new project in `directory`.
 /// @throws CommandError before writing anything, if one of its files already exists.
-[[nodiscard]] Exit init(const std::string& directory);
+[[nodiscard]] Exit init(const std::string& directory, const SchemaSources& sources);
 
 struct CheckArguments {
   std::vector<std::string> paths{"."};
@@ -118,11 +134,10 @@ struct SchemaDiffArguments {
 [[nodiscard]] Exit diff_schemas(const SchemaDiffArguments& arguments);
 
 struct SchemaPackArguments {
-  std::vector<std::string> paths{};
+  SchemaSources sources{};
   std::string output{tfpp::packed_schemas_suffix};
   /// `SOURCE=VERSION`
   std::vector<std::string> versions{};
-  std::string program = "terraform";
 };
 
 /// Saves schemas in the packed format. Without paths, it asks Terraform for them.

@@ -1,126 +1,151 @@
 // SPDX-License-Identifier: BSL-1.0
 // `tfpp init`: creates a project that generates and tests a configuration.
 #include "commands.hpp"
+#include "generate/providers.hpp"
+#include "project_template.hpp"
 #include <tfpp/version.hpp>
 
+#include <algorithm>
+#include <cstddef>
 #include <filesystem>
 #include <iostream>
+#include <map>
 #include <string>
 #include <string_view>
 #include <system_error>
 #include <utility>
+#include <vector>
 
 namespace tfpp_command {
 namespace {
 
-constexpr std::string_view project_start = R"(cmake_minimum_required(VERSION 3.24)
-project(infra LANGUAGES CXX)
+using tfpp::detail::joined;
+using Parts = std::map<std::string_view, std::string>;
 
-find_package(tfpp )";
+/// A resource that its provider accepts with these arguments. No schema says which values it
+/// allows.
+struct Starter {
+  std::string_view type;
+  /// Names in alphabetical order, with their values in C++.
+  std::vector<std::pair<std::string_view, std::string_view>> arguments{};
+};
 
-constexpr std::string_view project_end = R"( REQUIRED)
-add_executable(generate main.cpp)
-target_link_libraries(generate PRIVATE tfpp::compiled_core)
-target_precompile_headers(generate PRIVATE <tfpp/tfpp.hpp> <tfpp/write_hcl.hpp>)
+std::vector<Starter> starters() {
+  constexpr std::string_view prefix = "local(\"prefix\")";
+  return {{"aws_s3_bucket", {{"bucket_prefix", prefix}}},
+          {"azurerm_resource_group", {{"location", "\"westeurope\""}, {"name", prefix}}},
+          {"google_pubsub_topic", {{"name", prefix}}},
+          {"local_file", {{"content", prefix}, {"filename", "\"example.txt\""}}},
+          {"null_resource"},
+          {"random_pet", {{"prefix", prefix}}},
+          {"time_static"},
+          {"tls_private_key", {{"algorithm", "\"ED25519\""}}}};
+}
 
-find_package(Boost REQUIRED CONFIG COMPONENTS unit_test_framework)
-add_executable(tests configuration.test.cpp)
-target_link_libraries(tests PRIVATE tfpp::compiled Boost::unit_test_framework)
-# Lets checks and plans run functions such as regex and sha256.
-if(TARGET tfpp::functions)
-  target_link_libraries(tests PRIVATE tfpp::functions)
-endif()
-target_precompile_headers(tests PRIVATE <tfpp/testing.hpp> <tfpp/tfpp.hpp>)
-enable_testing()
-add_test(NAME tests COMMAND tests)
-)";
-
-constexpr std::string_view project_configuration = R"(#pragma once
-
-#include <tfpp/tfpp.hpp>
-
-#include <map>
-#include <string>
-
-/// Builds one resource for each service.
-inline tfpp::Document configuration(const std::map<std::string, int>& ports) {
-  using namespace tfpp;
-  const auto env = Variable("env").type(types::string).default_("dev");
-  Document doc;
-  doc.comment("Generated from configuration.hpp; edit that instead.");
-  doc.add(env, Locals({{"prefix", tmpl("acme-{}", env)}}));
-  for (const auto& [name, port] : ports) {
-    doc.add(Resource("terraform_data", name)
-                .set("input", {{"name", tmpl("{}-{}", local("prefix"), name)}, {"port", port}}));
+/// Returns the statement that adds the starter, or nothing if this version has other arguments.
+std::string statement_of(const Starter& starter, const tfpp_generate::Entry& entry) {
+  std::string required;
+  std::string setters;
+  auto missing = std::ranges::count_if(entry.item.items(), &tfpp::SchemaItem::is_required);
+  for (const auto& [name, value] : starter.arguments) {
+    const tfpp::SchemaItem item = entry.item[name];
+    if (!item) return {};
+    if (item.is_required()) {
+      required += joined({required.empty() ? ", {." : ", .", name, " = ", value});
+      --missing;
+    } else {
+      setters += joined({".", name, "(", value, ")"});
+    }
   }
-  return doc;
+  if (missing != 0) return {};
+  return joined({"  doc.add(", entry.package.scope, "::", entry.name, "(\"example\"", required,
+                 required.empty() ? ")" : "})", setters, ");\n"});
 }
-)";
 
-constexpr std::string_view project_main = R"(#include "configuration.hpp"
+/// Returns `text` as one argument of a CMake command.
+std::string cmake_argument(std::string_view text) {
+  std::string out = "\"";
+  for (const char c : text)
+    out.append(std::string_view("\"\\$;").find(c) == std::string_view::npos ? "" : "\\") += c;
+  return out + '"';
+}
 
-#include <tfpp/write_hcl.hpp>
-
-#include <iostream>
-
-int main(int argc, char** argv) {
-  // The name selects the syntax: main.tf.json is JSON, and main.tf is native syntax.
-  const char* const file = argc > 1 ? argv[1] : "main.tf.json";
-  try {
-    configuration({{"api", 8080}, {"web", 8000}}).save(file, {.write = {.line_width = 100}});
-  } catch (const tfpp::Error& error) {
-    std::cerr << error.what() << '\n';
-    return 1;
+void add_providers(Parts& parts, const tfpp::Schemas& schemas, const SchemaSources& sources) {
+  parts["with_schemas"] = ".schemas = &schemas(), ";
+  if (sources.program != SchemaSources().program)
+    parts["providers"] = " --program " + cmake_argument(sources.program);
+  for (const tfpp_generate::Selection& each :
+       tfpp_generate::select(schemas, {"infra", "infra"}, {})) {
+    const tfpp::ProviderSchema& provider = *schemas.find_provider(each.provider.source());
+    const std::string constraint =
+        tfpp_generate::constraint_for(provider, sources.constraint_of(schemas, provider));
+    parts["providers"] +=
+        "\n    --provider " +
+        cmake_argument(joined({provider.source(), constraint.empty() ? "" : "=", constraint}));
+    for (const Starter& starter : starters()) {
+      const auto entry =
+          std::ranges::find(each.entries, starter.type, &tfpp_generate::Entry::address);
+      const std::string statement =
+          entry == each.entries.end() ? "" : statement_of(starter, *entry);
+      if (statement.empty()) continue;
+      parts["includes"] += joined({"#include <", entry->header, ">\n"});
+      parts["examples"] += statement;
+    }
   }
 }
-)";
 
-constexpr std::string_view project_tests = R"(#define BOOST_TEST_MODULE infra
-#include "configuration.hpp"
-
-#include <tfpp/testing.hpp>
-
-#include <boost/test/unit_test.hpp>
-
-using namespace tfpp::testing;
-
-BOOST_AUTO_TEST_CASE(the_configuration_is_valid) {
-  // Lint finds mistakes that Terraform accepts, such as "${var.env}" in a C++ string.
-  const tfpp::CheckOptions options{.lint = true,
-                                   .disabled = {"unused-data", "unused-local", "unused-variable"}};
-  BOOST_TEST(checks_clean(configuration({{"api", 8080}}), options));
+/// Returns the lines of a template that apply, with the parts filled in.
+std::string filled(std::string_view text, Parts& parts, bool has_providers) {
+  std::string out;
+  while (!text.empty()) {
+    std::string_view line = text.substr(0, text.find('\n') + 1);
+    text.remove_prefix(line.size());
+    if (line.starts_with('?') && !has_providers) continue;
+    if (line.starts_with('?')) line.remove_prefix(1);
+    for (std::size_t at = 0; (at = line.find('@')) != std::string_view::npos;) {
+      const std::size_t end = line.find('@', at + 1);
+      out.append(line.substr(0, at)).append(parts[line.substr(at + 1, end - at - 1)]);
+      line.remove_prefix(end + 1);
+    }
+    out += line;
+  }
+  return out;
 }
-
-BOOST_AUTO_TEST_CASE(a_service_gets_its_port) {
-  BOOST_TEST(has_resource(configuration({{"api", 8080}}), "terraform_data.api",
-                          with("input.port", 8080)));
-}
-)";
 
 }  // namespace
 
-Exit init(const std::string& directory) {
+Exit init(const std::string& directory, const SchemaSources& sources) {
   const std::filesystem::path folder(directory);
-  const std::string_view minor_version = tfpp::version.substr(0, tfpp::version.rfind('.'));
-  const std::string cmake = tfpp::detail::joined({project_start, minor_version, project_end});
-  const std::pair<const char*, std::string_view> contents[] = {
-      {"CMakeLists.txt", cmake},
-      {"configuration.hpp", project_configuration},
-      {"configuration.test.cpp", project_tests},
-      {"main.cpp", project_main}};
-  for (const auto& [name, text] : contents) {
+  const bool has_providers = !sources.empty();
+  Parts parts{{"version", std::string(tfpp::version.substr(0, tfpp::version.rfind('.')))},
+              {"schemas", project_schemas_file}};
+  std::vector<TemplateFile> files;
+  const auto claim = [&](const char* name) {
     if (exists(symlink_status(folder / name)))
       throw CommandError((folder / name).string() + " already exists; choose another directory");
+  };
+  for (const TemplateFile& file : project_files) {
+    if (filled(file.text, parts, has_providers).empty()) continue;
+    claim(file.name);
+    files.push_back(file);
+  }
+  tfpp::Schemas schemas;
+  if (has_providers) {
+    claim(project_schemas_file);
+    schemas = sources.read();
+    add_providers(parts, schemas, sources);
   }
   std::error_code error;
   create_directories(folder, error);
   if (error) throw CommandError("cannot create " + directory + ": " + error.message());
-  for (const auto& [name, text] : contents) write_text((folder / name).string(), text);
+  if (has_providers) schemas.save_packed(folder / project_schemas_file);
+  for (const TemplateFile& file : files)
+    write_text((folder / file.name).string(), filled(file.text, parts, has_providers));
   std::cout << "Created a project in " << tfpp::detail::text::printable(directory)
             << ". In that directory, run:\n\n"
             << "  cmake -S . -B build && cmake --build build\n"
             << "  build/generate    # writes main.tf.json\n"
-            << "  build/tests\n";
+            << "  ctest --test-dir build --output-on-failure\n";
   return Exit::clean;
 }
 

@@ -34,6 +34,7 @@ struct CommandLine {
   SchemaDiffArguments schema_diff_arguments{};
   SchemaPackArguments schema_pack_arguments{};
   std::string project{};
+  SchemaSources project_schemas{};
   std::string explained = ".";
   std::string shell{};
   CLI::App* init = nullptr;
@@ -59,6 +60,8 @@ struct CommandLine {
     app.get_formatter()->column_width(34);
     init = app.add_subcommand("init", "Create a C++ project that generates a configuration");
     init->add_option("path", project, "Directory to create it in")->required();
+    add_schemas_option(*init, project_schemas.paths);
+    add_provider_options(*init, project_schemas);
     add_check();
     explain = app.add_subcommand("explain",
                                  "Add C++ lines to Terraform's -json output on standard input");
@@ -90,6 +93,16 @@ struct CommandLine {
                        "Product and version to read for; opentofu includes .tofu files");
   }
 
+  static void add_provider_options(CLI::App& command, SchemaSources& sources) {
+    command
+        .add_option("--provider", sources.providers,
+                    "Provider to install, or to select from the given schemas: hashicorp/aws, "
+                    "'hashicorp/aws=~> 6.0' (repeatable)")
+        ->allow_extra_args(false);
+    command.add_option("--program", sources.program,
+                       "Program to run instead of terraform, such as tofu");
+  }
+
   void add_schema() {
     CLI::App* schema = app.add_subcommand("schema", "Show, compare and pack provider schemas");
     schema->require_subcommand(1);
@@ -113,22 +126,21 @@ struct CommandLine {
     schema_diff->add_option("--used-by", schema_diff_arguments.used_by,
                             "List only changes that affect this module or file");
     schema_diff->add_flag("--breaking", schema_diff_arguments.only_breaking,
-                          "List only breaking changes");
+                          "List only changes that can break a configuration or a typed program");
     add_reading_target(*schema_diff, schema_diff_arguments.target);
 
     schema_pack =
         schema->add_subcommand("pack", "Save schemas in a form that opens without parsing");
-    schema_pack->add_option(
-        "path", schema_pack_arguments.paths,
-        "Files or directories; without any, runs Terraform in the current directory");
+    schema_pack->add_option("path", schema_pack_arguments.sources.paths,
+                            "Files or directories; without these or --provider, runs Terraform in "
+                            "the current directory");
     schema_pack->add_option("-o,--output", schema_pack_arguments.output,
                             "File to write (default: .tfpp-schemas)");
     schema_pack
         ->add_option("--provider-version", schema_pack_arguments.versions,
                      "Record a version: hashicorp/aws=6.47.0 (repeatable)")
         ->allow_extra_args(false);
-    schema_pack->add_option("--program", schema_pack_arguments.program,
-                            "Program to run instead of terraform, such as tofu");
+    add_provider_options(*schema_pack, schema_pack_arguments.sources);
   }
 
   void add_generator_options(CLI::App& command) {
@@ -264,7 +276,7 @@ struct CommandLine {
 };
 
 Exit run(CommandLine& line) {
-  if (line.init->parsed()) return init(line.project);
+  if (line.init->parsed()) return init(line.project, line.project_schemas);
   if (line.check->parsed()) return check(line.check_arguments);
   if (line.explain->parsed()) return explain(line.explained);
   if (line.fmt->parsed()) return format(line.format_arguments);

@@ -23,6 +23,9 @@ struct OfflineOptions {
   Mocks mocks{};
   /// The value of `terraform.workspace`.
   std::string workspace = "default";
+  /// For a document, the directory in which it is saved: that of its local and installed modules,
+  /// and of the files that it reads. Other configuration files there are not read.
+  std::string directory{};
 };
 
 /// Returns what a plan from an empty state is certain to contain, without Terraform and providers.
@@ -47,7 +50,8 @@ struct OfflineOptions {
 namespace detail {
 
 /// Returns a module that has the document as its only file.
-LoadedDirectory as_module(const Document& document, const std::optional<Target>& target);
+LoadedDirectory as_module(const Document& document, const std::optional<Target>& target,
+                          std::string directory = {});
 
 }  // namespace detail
 }  // namespace v1

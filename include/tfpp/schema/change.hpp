@@ -49,6 +49,8 @@ struct SchemaChange {
   bool is_breaking = false;
   /// With `SchemaDiffOptions::used_by`, the addresses of the blocks that the change affects.
   std::vector<std::string> used_by{};
+  /// Whether it stopped being required, so that a typed class no longer takes it in braces.
+  bool needs_setter = false;
 
   /// Returns the address of the changed item, such as `data.aws_ami.filter.name` or
   /// `provider.aws.region`.

@@ -12,12 +12,15 @@
 #include <utility>
 
 /// Internal. The remedy for an optional argument in braces.
-#define TFPP_USE_SETTER \
-  "only required arguments go in braces; pass each optional one to its setter: Class(...).name(x)"
+#define TFPP_USE_SETTER                                                          \
+  "only required arguments go in braces; pass each optional one to its setter: " \
+  "Class(...).name(x); a newer provider may have made it optional"
 /// Internal. The remedy for designators where a typed argument or nested block is expected.
-#define TFPP_NOT_IN_BRACES                                       \
-  "these braces do not work here; pass the nested class, as in " \
-  "Nested({.required = x}).optional(y); for a map, write {{key, value}}"
+#define TFPP_NOT_IN_BRACES                                                               \
+  "these braces do not work here; pass the nested class, as in Nested({.required = "     \
+  "x}).optional(y), "                                                                    \
+  "also if a newer provider made it optional; for a map, write {{key, value}}; call an " \
+  "attribute: a.id()"
 
 /// The types of a schema as C++ types, and the test of whether a C++ value fits them.
 ///

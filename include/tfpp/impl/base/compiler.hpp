@@ -142,7 +142,7 @@ namespace detail {
 
 /// A sentence as a template argument, which g++ prints with the name of a function.
 struct Remedy {
-  char text[160];
+  char text[208];
 };
 
 // These spare the headers <atomic> and <bit>. In order, they:

@@ -19,6 +19,7 @@ TFPP_INLINE std::string SchemaChange::address() const {
 TFPP_INLINE std::string SchemaChange::text() const {
   std::string out = is_breaking ? "! " : aspect == Aspect::added ? "+ " : "~ ";
   out.append(address()).append(": ").append(detail);
+  if (needs_setter) out += "; typed classes take it in a setter, not in braces";
   for (const std::string& block : used_by)
     out.append(&block == used_by.data() ? " (used by " : ", ").append(block);
   return used_by.empty() ? out : out + ')';

@@ -82,6 +82,8 @@ class SchemaComparison {
       return report(after, Aspect::added, is_required ? "added, and required" : "added",
                     is_required);
     }
+    change_.needs_setter = before.is_required() && !after.is_required() && !after.is_read_only() &&
+                           !is_read_only_ && before.is_block() == after.is_block();
     if (before.is_block() != after.is_block()) {
       report(after, Aspect::form,
              after.is_block() ? "changed from an attribute to a block"
@@ -167,6 +169,7 @@ class SchemaComparison {
     change_.detail = std::move(detail);
     change_.is_breaking = is_breaking;
     listener_(change_, after);
+    change_.needs_setter = false;
   }
 
   Listener listener_;

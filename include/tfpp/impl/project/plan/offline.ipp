@@ -7,6 +7,7 @@
 
 #include <optional>
 #include <string>
+#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -27,12 +28,13 @@ TFPP_INLINE Plan plan_offline(const Document& document, const OfflineOptions& op
 
 namespace detail {
 
-TFPP_INLINE LoadedDirectory as_module(const Document& document,
-                                      const std::optional<Target>& target) {
+TFPP_INLINE LoadedDirectory as_module(const Document& document, const std::optional<Target>& target,
+                                      std::string directory) {
   const Source& source = DocumentAccess::source(document);
   const WriteOptions write{.target = target ? target : source.target};
   const std::string name = joined({"main", file_suffix(document.kind(), source.syntax)});
-  return load_module({}, {{name, document.kind(), text_in_syntax(document, write, source.syntax)}},
+  return load_module(std::move(directory),
+                     {{name, document.kind(), text_in_syntax(document, write, source.syntax)}},
                      {.target = write.target});
 }
 

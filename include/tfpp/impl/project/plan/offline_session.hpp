@@ -64,9 +64,11 @@ class OfflineSession {
   /// Checks and plans a document.
   Plan plan(const Document& document) {
     const Schemas* const schemas = schemas_for(document);
-    const Diagnostics problems = check(document, check_options(schemas));
+    CheckOptions checked = check_options(schemas);
+    checked.TFPP_RENAMED(directory, folder) = options_.directory;
+    const Diagnostics problems = check(document, checked);
     if (problems.has_errors()) return failed(problems);
-    const LoadedDirectory root = as_module(document, options_.target);
+    const LoadedDirectory root = as_module(document, options_.target, options_.directory);
     if (!root) return plan(root);
     Plan result = planned(described(root, schemas), {}, {});
     if (result.diagnostics.empty()) return result;

@@ -173,8 +173,9 @@ class PlanScope final : public InstanceScope {
                       ? std::string(hidden_text)
                       : quoted_text(path),
                   is_found ? ", because its limit is 1 MiB, and 16 MiB for a module's files"
-                  : plan_.root_module.folder().empty() ? ", because a document has no directory"
-                                                       : ", because it depends on the machine"})));
+                  : plan_.root_module.folder().empty()
+                      ? ", because a document has no directory (set OfflineOptions::directory)"
+                      : ", because it depends on the machine"})));
     }
     return file;
   }

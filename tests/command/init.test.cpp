@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: BSL-1.0
+// `tfpp init` with schemas from a file. tests/package/providers.sh builds a project with real
+// providers.
+#include "command/sandbox.hpp"
+
+#include <boost/test/unit_test.hpp>
+
+#include <string>
+
+namespace command_init_tests {
+
+using namespace tfpp_command_test;
+
+/// Returns a file with the provider random, whose `prefix` has this flag, and another provider.
+std::string schemas(const std::string& flag) {
+  return R"({"format_version": "1.0", "provider_schemas": {"example.com/acme/other": {},
+    "registry.terraform.io/hashicorp/random": {"resource_schemas": {"random_pet": {"block":
+    {"attributes": {"prefix": {"type": "string", ")" +
+         flag + R"(": true}}}}}}}})";
+}
+
+tfpp_test::ProcessResult run(const std::string& script) {
+  return Sandbox({{"old.json", schemas("required")}, {"new.json", schemas("optional")}})
+      .run(script);
+}
+
+BOOST_AUTO_TEST_SUITE(command_init)
+
+BOOST_AUTO_TEST_CASE(a_project_gets_the_providers_of_a_file_of_schemas) {
+  const std::string all = run("tfpp init p --schemas new.json && cat p/CMakeLists.txt p/*.hpp && "
+                              "tfpp schema show random_pet --schemas p/providers.tfpp-schemas")
+                              .out;
+  for (const char* part :
+       {"--provider \"example.com/acme/other\"", "#include <infra/random/pet.hpp>",
+        "Pet(\"example\").prefix(", "optional"})
+    BOOST_TEST(has(all, part), part << " in " << all);
+  const std::string one = run("tfpp init p --schemas old.json --provider 'hashicorp/random=~> 3.0' "
+                              "&& cat p/CMakeLists.txt p/*.hpp")
+                              .out;
+  BOOST_TEST((has(one, "\"hashicorp/random=~> 3.0\"") && has(one, "{.prefix = ") &&
+              !has(one, "acme/other")),
+             one);
+}
+
+BOOST_AUTO_TEST_CASE(a_mistake_creates_nothing) {
+  for (const char* options :
+       {"--schemas none.json", "--schemas new.json --provider hashicorp/aws",
+        "--provider hashicorp/aws@6", "--provider hashicorp/aws --program ./none"}) {
+    const auto result = run(std::string("tfpp init p ") + options + "; echo $?; ls");
+    BOOST_TEST(result.out == "2\nnew.json\nold.json\n",
+               options << ": " << result.out << result.err);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(an_argument_that_became_optional_is_listed_as_breaking_typed_programs) {
+  BOOST_TEST(run("tfpp schema diff --breaking old.json new.json; echo $?").out ==
+             "~ random_pet.prefix: changed from required to optional; typed classes take it in a "
+             "setter, not in braces\n1\n");
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace command_init_tests

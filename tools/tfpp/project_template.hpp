@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: BSL-1.0
+// The files that `tfpp init` writes. A line that starts with `?` is only for a project with
+// providers, and `@name@` stands for a part that depends on them.
+#pragma once
+
+#include <string_view>
+
+namespace tfpp_command {
+
+struct TemplateFile {
+  const char* name;
+  std::string_view text;
+};
+
+inline constexpr const char* project_schemas_file = "providers.tfpp-schemas";
+
+inline constexpr TemplateFile project_files[] = {
+    {"CMakeLists.txt", R"file(cmake_minimum_required(VERSION 3.24)
+project(infra LANGUAGES CXX)
+
+find_package(tfpp @version@ REQUIRED)
+add_library(configuration INTERFACE)
+target_link_libraries(configuration INTERFACE tfpp::compiled)
+target_compile_definitions(configuration INTERFACE PROJECT_DIRECTORY="${PROJECT_SOURCE_DIR}")
+# Lets settings be YAML, and lets checks and plans run functions such as regex and sha256.
+if(TARGET tfpp::functions)
+  target_link_libraries(configuration INTERFACE tfpp::functions)
+endif()
+?
+?# A typed class for each resource type: <infra/PROVIDER/TYPE.hpp>.
+?tfpp_generate(infra SCHEMA @schemas@)
+?target_link_libraries(configuration INTERFACE infra)
+?
+?# To add or upgrade a provider, change this list, build the target refresh_schemas, and commit the file.
+?find_program(TFPP_COMMAND tfpp HINTS ${tfpp_DIR}/../../../bin)
+?add_custom_target(refresh_schemas
+?  COMMAND ${TFPP_COMMAND} schema pack --output @schemas@@providers@
+?  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} VERBATIM)
+
+add_executable(generate main.cpp)
+target_link_libraries(generate PRIVATE configuration)
+target_precompile_headers(generate PRIVATE <tfpp/all.hpp>)
+
+find_package(Boost REQUIRED CONFIG COMPONENTS unit_test_framework)
+add_executable(tests test_main.cpp configuration.test.cpp)
+target_link_libraries(tests PRIVATE configuration Boost::unit_test_framework)
+target_precompile_headers(tests PRIVATE <tfpp/all.hpp> <boost/test/unit_test.hpp>)
+set_source_files_properties(test_main.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
+enable_testing()
+add_test(NAME tests COMMAND tests)
+?
+?if(TARGET tfpp::terraform AND NOT WIN32)
+?  add_executable(validate validate.cpp)
+?  target_link_libraries(validate PRIVATE configuration tfpp::terraform)
+?  add_test(NAME validate COMMAND validate)
+?  set_tests_properties(validate PROPERTIES SKIP_RETURN_CODE 77)
+?endif()
+)file"},
+
+    {"configuration.hpp", R"file(#pragma once
+
+#include <tfpp/all.hpp>
+?
+?@includes@#include <infra/providers.hpp>
+
+#include <map>
+#include <string>
+
+/// The port of each service.
+using Settings = std::map<std::string, int>;
+
+inline Settings settings() { return {{"api", 8080}, {"web", 8000}}; }
+
+?/// The schemas of the providers, as the target refresh_schemas has saved them.
+?inline const tfpp::Schemas& schemas() {
+?  static const tfpp::LoadedSchemas loaded = tfpp::load_schemas(PROJECT_DIRECTORY "/@schemas@");
+?  if (!loaded) throw tfpp::Error(loaded.diagnostics().text());
+?  return *loaded;
+?}
+?
+/// Builds one resource for each service.
+inline tfpp::Document configuration(const Settings& ports) {
+  using namespace tfpp;
+  const auto env = Variable("env").type(types::string).default_("dev");
+  Document doc;
+  doc.comment("Generated from configuration.hpp; edit that instead.");
+  doc.add(env, Locals({{"prefix", tmpl("acme-{}", env)}}));
+  for (const auto& [name, port] : ports) {
+    doc.add(Resource("terraform_data", name)
+                .set("input", {{"name", tmpl("{}-{}", local("prefix"), name)}, {"port", port}}));
+  }
+?  // Required arguments go in braces, and optional ones to setters. To find a class, run
+?  // tfpp gen --name infra --schemas @schemas@ --list
+?@examples@  infra::require_used_providers(doc);
+  return doc;
+}
+)file"},
+
+    {"main.cpp", R"file(#include "configuration.hpp"
+
+#include <iostream>
+
+int main(int argc, char** argv) {
+  // The name selects the syntax: main.tf.json is JSON, and main.tf is native syntax.
+  const char* const file = argc > 1 ? argv[1] : "main.tf.json";
+  try {
+    const tfpp::Document doc = configuration(settings());
+    const tfpp::Diagnostics found = check(doc, {@with_schemas@.directory = PROJECT_DIRECTORY});
+    std::cerr << found;
+    if (found.has_errors()) return 1;
+    doc.save(file, {.write = {.line_width = 100}});
+  } catch (const tfpp::Error& error) {
+    std::cerr << error.what() << '\n';
+    return 1;
+  }
+}
+)file"},
+
+    {"test_main.cpp", R"file(#define BOOST_TEST_MODULE infra
+#include <boost/test/unit_test.hpp>
+)file"},
+
+    {"configuration.test.cpp", R"file(#include "configuration.hpp"
+
+#include <boost/test/unit_test.hpp>
+
+using namespace tfpp::testing;
+
+static tfpp::Plan plan(const Settings& given) {
+  return plan_offline(configuration(given), {@with_schemas@.directory = PROJECT_DIRECTORY});
+}
+
+BOOST_AUTO_TEST_CASE(the_configuration_is_valid) {
+  // Lint finds mistakes that Terraform accepts, such as "${var.env}" in a C++ string. A note says
+  // that something was not checked, such as a module that `terraform init` has not installed.
+  const tfpp::CheckOptions options{@with_schemas@.directory = PROJECT_DIRECTORY,
+                                   .lint = true,
+                                   .disabled = {"unused-data", "unused-local", "unused-variable"},
+                                   .fail_on_notes = true};
+  BOOST_TEST(checks_clean(configuration(settings()), options));
+}
+
+BOOST_AUTO_TEST_CASE(a_service_gets_its_name_and_port) {
+  BOOST_TEST(creates(plan({{"api", 8080}}), "terraform_data.api",
+                     with("input.name", "acme-dev-api"), with("input.port", 8080)));
+}
+
+BOOST_AUTO_TEST_CASE(no_service_uses_a_privileged_port) {
+  const auto privileged = with("input.port", less_than(1024));
+  BOOST_TEST(none(plan(settings()), creates("terraform_data"), privileged));
+  // Try each guard on something that it must find.
+  BOOST_TEST(has(plan({{"ssh", 22}}), creates("terraform_data"), privileged));
+}
+)file"},
+
+    {"validate.cpp",
+     R"file(?// Runs the real `terraform validate`. Only the providers know which values they allow.
+?#include "configuration.hpp"
+?
+?#include <tfpp/terraform.hpp>
+?
+?#include <iostream>
+?
+?int main() {
+?  const auto verdict = tfpp::testing::accepted_by_terraform(configuration(settings()));
+?  std::cout << verdict << '\n';
+?  if (verdict.skipped()) return 77;
+?  return verdict ? 0 : 1;
+?}
+)file"},
+};
+
+}  // namespace tfpp_command
