@@ -50,7 +50,7 @@ function(tfpp_find_generator variable)
   set(${variable} ${generator} PARENT_SCOPE)
 endfunction()
 
-# tfpp_generate(NAME SCHEMA FILE... [PROVIDER SOURCE] [INCLUDE PATTERN...] [EXCLUDE PATTERN...])
+# tfpp_generate(NAME SCHEMA FILE... [PROVIDER SOURCE] [INCLUDE PATTERN...] [EXCLUDE PATTERN...] [REQUIRE SOURCE=CONSTRAINT...])
 # tfpp_generate(NAME PROVIDER SOURCE [VERSION CONSTRAINT] [INCLUDE PATTERN...] [PROGRAM tofu])
 # tfpp_generate(NAME MODULE DIRECTORY|ADDRESS [SOURCE ADDRESS] [VERSION CONSTRAINT] [SCHEMA FILE...])
 #
@@ -59,7 +59,7 @@ endfunction()
 # current source directory. See docs/typed-classes.md.
 function(tfpp_generate name)
   set(values MODULE PROGRAM PROVIDER SOURCE VERSION)
-  set(lists EXCLUDE INCLUDE SCHEMA)
+  set(lists EXCLUDE INCLUDE REQUIRE SCHEMA)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "${values}" "${lists}")
   if(arg_UNPARSED_ARGUMENTS)
     message(FATAL_ERROR "tfpp_generate(${name}): unexpected arguments: ${arg_UNPARSED_ARGUMENTS}")

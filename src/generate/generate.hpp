@@ -26,6 +26,8 @@ struct Options {
   std::string provider{};
   /// The version constraint of the provider or module.
   std::string version{};
+  /// `SOURCE` or `SOURCE=CONSTRAINT`, for providers that the schemas must have.
+  std::vector<std::string> require{};
   /// Patterns such as `aws_s3_*` and `data.aws_ami`. Without `include`, everything is included.
   std::vector<std::string> include{};
   std::vector<std::string> exclude{};

@@ -4,6 +4,8 @@
 #include <tfpp/blocks/module.hpp>
 #include <tfpp/blocks/terraform.hpp>
 #include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/language/syntax/version_constraint.hpp>
+#include <tfpp/impl/language/syntax/version_matching.hpp>
 #include <tfpp/impl/project/terraform/environment.hpp>
 #include <tfpp/impl/project/terraform/text_output.hpp>
 #include <tfpp/terraform/working_directory.hpp>
@@ -12,6 +14,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <initializer_list>
 #include <string>
 #include <string_view>
 
@@ -21,6 +24,12 @@ namespace {
 
 namespace fs = std::filesystem;
 using tfpp::detail::fail;
+
+/// Unlike `fail`, keeps the lines of a `report`.
+[[noreturn]] void fail_with_report(std::initializer_list<std::string_view> what,
+                                   const std::string& report) {
+  throw tfpp::Error(tfpp::detail::text::printable(tfpp::detail::joined(what)) + ":\n" + report);
+}
 
 /// Downloads a module into `scratch` and returns its directory.
 fs::path installed_module(const Options& options, const fs::path& scratch) {
@@ -38,8 +47,9 @@ fs::path installed_module(const Options& options, const fs::path& scratch) {
     for (const boost::json::value& entry : manifest.at("Modules").as_array())
       if (entry.at("Key") == "wanted") return scratch / entry.at("Dir").as_string().c_str();
   }
-  fail({options.module, " is not a directory, and ", options.program,
-        " cannot install it as a module:\n", tfpp::detail::printable_output(output.err)});
+  fail_with_report({options.module, " is not a directory, and ", options.program,
+                    " cannot install it as a module"},
+                   tfpp::detail::printable_output(output.err));
 }
 
 std::string escaped_for_make(std::string_view path) {
@@ -66,16 +76,43 @@ tfpp::Schemas installed_providers(const std::string& program,
   }
   directory.save("main.tf.json", tfpp::Document().add(settings));
   if (const tfpp::InitResult result = directory.init({.backend = false}); !result)
-    fail({program, " cannot install the provider ", sources, ":\n", result.diagnostics.text()});
+    fail_with_report({program, " cannot install the provider ", sources},
+                     result.diagnostics.text());
   return directory.schemas();
 }
 
-const tfpp::ProviderSchema& provider_in(const tfpp::Schemas& schemas, const std::string& source) {
-  if (const tfpp::ProviderSchema* wanted = schemas.find_provider(source)) return *wanted;
+std::vector<WantedProvider> wanted_providers(const std::vector<std::string>& entries) {
+  std::vector<WantedProvider> all;
+  for (const std::string& entry : entries) {
+    const std::size_t sign = entry.find('=');
+    const WantedProvider one{entry.substr(0, sign),
+                             sign == std::string::npos ? "" : entry.substr(sign + 1)};
+    if (one.source.empty() || one.source.find_first_of("@ ~><,") != std::string::npos ||
+        (sign != std::string::npos && !tfpp::detail::is_version_constraint(one.version)))
+      fail({"expected SOURCE or SOURCE=CONSTRAINT, such as 'hashicorp/aws=~> 6.0', but found ",
+            entry});
+    if (std::ranges::count(all, one.source, &WantedProvider::source) != 0)
+      fail({"the provider ", one.source, " is named twice; keep one"});
+    all.push_back(one);
+  }
+  return all;
+}
+
+const tfpp::ProviderSchema& provider_in(const tfpp::Schemas& schemas,
+                                        const WantedProvider& wanted) {
+  const std::string& source = wanted.source;
+  if (const tfpp::ProviderSchema* provider = schemas.find_provider(source)) {
+    if (wanted.version.empty() || provider->version().empty() ||
+        tfpp::detail::satisfies(provider->version(), wanted.version))
+      return *provider;
+    fail({"the schemas are of ", source, " ", provider->version(), ", which is not ",
+          wanted.version, "; refresh the schemas, or change the constraint"});
+  }
   std::string found;
   for (const tfpp::ProviderSchema& each : schemas.providers())
     found.append(found.empty() ? "; they contain " : ", ").append(each.source());
-  fail({"the schemas do not contain the provider ", source, found});
+  fail({"the schemas do not contain the provider ", source, found,
+        "; check the name, or refresh the schemas"});
 }
 
 /// A directory is a dependency too, because it changes when a file is added or removed.
@@ -91,7 +128,8 @@ tfpp::Schemas Inputs::schemas() {
   tfpp::Schemas all;
   for (const std::string& path : options_.schemas) {
     const tfpp::LoadedSchemas loaded = tfpp::load_schemas(path);
-    if (!loaded) fail({"cannot load the schemas from ", path, ":\n", loaded.diagnostics().text()});
+    if (!loaded)
+      fail_with_report({"cannot load the schemas from ", path}, loaded.diagnostics().text());
     all.add(*loaded);
     note_read(path);
   }
@@ -99,7 +137,7 @@ tfpp::Schemas Inputs::schemas() {
   // Together with a module, the version is the module's.
   const WantedProvider wanted{options_.provider, options_.module.empty() ? options_.version : ""};
   if (options_.schemas.empty()) all = installed_providers(options_.program, {wanted});
-  return tfpp::Schemas().add(provider_in(all, wanted.source));
+  return tfpp::Schemas().add(provider_in(all, {wanted.source}));
 }
 
 tfpp::detail::ModuleInterface Inputs::module() {
@@ -109,7 +147,7 @@ tfpp::detail::ModuleInterface Inputs::module() {
   const bool is_local = fs::is_directory(name) || name.starts_with('.') || name.starts_with('/');
   const tfpp::LoadedDirectory loaded = tfpp::load_directory(
       is_local ? name : installed_module(options_, scratch.path()).string(), {.schemas = &known});
-  if (!loaded) fail({"cannot read the module ", name, ":\n", loaded.diagnostics().text()});
+  if (!loaded) fail_with_report({"cannot read the module ", name}, loaded.diagnostics().text());
   if (loaded.files().empty()) fail({name, " contains no configuration files"});
   if (is_local) note_read(name);
   return tfpp::detail::interface_of(loaded);

@@ -21,9 +21,13 @@ struct WantedProvider {
 [[nodiscard]] tfpp::Schemas installed_providers(const std::string& program,
                                                 const std::vector<WantedProvider>& providers);
 
-/// @throws tfpp::Error if `schemas` lack the provider.
+/// Reads entries of the form `SOURCE` or `SOURCE=CONSTRAINT`.
+/// @throws tfpp::Error for another form, or for a source that is repeated.
+[[nodiscard]] std::vector<WantedProvider> wanted_providers(const std::vector<std::string>& entries);
+
+/// @throws tfpp::Error if `schemas` lack the provider, or are known to be of another version.
 [[nodiscard]] const tfpp::ProviderSchema& provider_in(const tfpp::Schemas& schemas,
-                                                      const std::string& source);
+                                                      const WantedProvider& wanted);
 
 /// Reads the schemas and the module that the options name, and asks Terraform for those that are
 /// not on disk. All members throw `tfpp::Error` with the diagnostics if that fails.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "providers.hpp"
 
+#include "inputs.hpp"
 #include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
@@ -112,8 +113,16 @@ void check_pattern(const std::string& pattern, const std::vector<Selection>& off
                       " `tfpp gen --list` shows what they offer."});
 }
 
-void add_requirements(Library& library, const std::vector<Selection>& selections,
-                      const Options& options) {
+/// Returns the constraint for a provider: the `given` one, or `~> 6.47` for a schema of 6.47.0.
+std::string constraint_for(const ProviderSchema& provider, const std::string& given) {
+  const std::string& version = provider.version();
+  if (!given.empty() || version.empty()) return given;
+  // Only an exact constraint selects a prerelease.
+  if (version.find('-') != std::string::npos) return version;
+  return "~> " + version.substr(0, version.find('.', version.find('.') + 1));
+}
+
+void add_requirements(Library& library, const std::vector<Selection>& selections) {
   Code code;
   code.line({"namespace ", library.root().scope, " {"});
   code.blank();
@@ -127,8 +136,8 @@ void add_requirements(Library& library, const std::vector<Selection>& selections
   code.open({"tfpp::require_used_providers(documents, {"});
   for (const Selection& each : selections)
     code.line({"{", string_literal(each.provider.name()), ", ",
-               string_literal(each.provider.source()), ", ",
-               string_literal(constraint_for(each.provider, options.version)), "},"});
+               string_literal(each.provider.source()), ", ", string_literal(each.constraint),
+               "},"});
   code.close("}, where);");
   code.close("}");
   code.blank();
@@ -167,19 +176,17 @@ Selection offered_by(const ProviderSchema& provider, const Package& package) {
   return out;
 }
 
-std::string constraint_for(const ProviderSchema& provider, const std::string& given) {
-  const std::string& version = provider.version();
-  if (!given.empty() || version.empty()) return given;
-  // Only an exact constraint selects a prerelease.
-  if (version.find('-') != std::string::npos) return version;
-  return "~> " + version.substr(0, version.find('.', version.find('.') + 1));
-}
-
 std::vector<Selection> select(const tfpp::Schemas& schemas, const Package& root,
                               const Options& options) {
   std::vector<Selection> out;
-  for (const ProviderSchema& provider : schemas.providers())
+  std::map<std::string_view, std::string> required;
+  for (const WantedProvider& wanted : wanted_providers(options.require))
+    required[provider_in(schemas, wanted).source()] = wanted.version;
+  for (const ProviderSchema& provider : schemas.providers()) {
     out.push_back(offered_by(provider, root / provider_package(provider)));
+    const std::string& given = required[provider.source()];
+    out.back().constraint = constraint_for(provider, given.empty() ? options.version : given);
+  }
   for (const std::string& pattern : options.include) check_pattern(pattern, out);
   for (const std::string& pattern : options.exclude) check_pattern(pattern, out);
 
@@ -203,8 +210,8 @@ std::vector<Selection> select(const tfpp::Schemas& schemas, const Package& root,
         "there is nothing to generate: the schemas are empty, or everything is excluded");
   if (!options.version.empty() && out.size() > 1)
     throw tfpp::Error(
-        "--version applies to one provider; select it with --provider, or record the version of "
-        "each with tfpp schema pack --provider-version");
+        "--version applies to one provider; select it with --provider, or give each its constraint "
+        "with --require SOURCE=CONSTRAINT");
   return out;
 }
 
@@ -245,7 +252,7 @@ void add_providers(Library& library, const std::vector<Selection>& selections,
     library.add(each.package.folder + ".hpp", {headers.begin(), headers.end()});
     add_services(library, each);
   }
-  add_requirements(library, selections, options);
+  add_requirements(library, selections);
 }
 
 }  // namespace tfpp_generate

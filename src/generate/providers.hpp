@@ -29,14 +29,12 @@ struct Selection {
   tfpp::ProviderSchema provider;
   Package package{};
   std::vector<Entry> entries{};
+  /// For `required_providers`.
+  std::string constraint{};
 };
 
 /// Names everything that a provider offers. The names do not depend on what is later selected.
 [[nodiscard]] Selection offered_by(const tfpp::ProviderSchema& provider, const Package& package);
-
-/// Returns the constraint for a provider: the `given` one, or `~> 6.47` for a schema of 6.47.0.
-[[nodiscard]] std::string constraint_for(const tfpp::ProviderSchema& provider,
-                                         const std::string& given);
 
 /// Returns what the options select from `schemas`.
 /// @throws tfpp::Error if a pattern matches nothing, or if two providers have the same name.

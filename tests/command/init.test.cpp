@@ -30,9 +30,8 @@ BOOST_AUTO_TEST_CASE(a_project_gets_the_providers_of_a_file_of_schemas) {
   const std::string all = run("tfpp init p --schemas new.json && cat p/CMakeLists.txt p/*.hpp && "
                               "tfpp schema show random_pet --schemas p/providers.tfpp-schemas")
                               .out;
-  for (const char* part :
-       {"--provider \"example.com/acme/other\"", "#include <infra/random/pet.hpp>",
-        "Pet(\"example\").prefix(", "optional"})
+  for (const char* part : {"\"example.com/acme/other\"", "#include <infra/random/pet.hpp>",
+                           "Pet(\"example\").prefix(", "optional"})
     BOOST_TEST(has(all, part), part << " in " << all);
   const std::string one = run("tfpp init p --schemas old.json --provider 'hashicorp/random=~> 3.0' "
                               "&& cat p/CMakeLists.txt p/*.hpp")

@@ -54,6 +54,7 @@ constexpr std::pair<const char*, const char*> places[] = {
      "variable v {\n  type = object({ p = optional(string, \"#\") })\n  sensitive = true\n}\n"},
     {"a.tf", "locals {\n  c = { secret_key = \"#\", x = var.none }\n}\n"},
     {"a.tf", "resource t r {\n  for_each = toset([\"https://u:#@h.test\"])\n}\n"},
+    {"a.tf", "resource t r {\n  for_each = toset([\"pg://u:a/#@h/db\"])\n}\n"},
     {"override.tf", "variable pw {\n  default = \"#\"\n}\n"},
     {"a.tf.bak", "variable v {\n  default = \"#\"\n  sensitive = true\n}\n"},
     {".env", "TF_VAR_pw=\"#\"\n"},
@@ -133,6 +134,10 @@ BOOST_AUTO_TEST_CASE(a_literal_that_is_passed_on_to_a_secret_is_one) {
         "resource t r { c = sensitive(upper(local.b)) }", "provider p { api_key = local.b }",
         "resource t r { c = \"pg://u:${local.b}@h\" }",
         "module m {\n source = \"./m\"\n for_each = local.b\n pin = each.value\n}\n",
+        "resource t r {\n for_each = local.b\n c = sensitive(each.value)\n}\n",
+        "resource t r { c = [for k, v in local.b : sensitive(v)] }",
+        "provider p {\n dynamic auth {\n for_each = local.b\n content { password = auth.value "
+        "}\n}\n}\n",
         "output o {\n value = local.b\n sensitive = true\n}\n"}) {
     for (const char* source : {"locals {\n a = \"#${var.none}\"\n b = [local.a]\n}\n",
                                "variable a { default = \"#\" }\nlocals { b = var.a }\n",
@@ -170,16 +175,28 @@ BOOST_AUTO_TEST_CASE(a_literal_that_a_template_marks_is_a_secret) {
        {"locals { t = templatefile(\"${path.module}/t.tpl\", { p = \"#\" }) }",
         "locals {\n a = \"#\"\n t = templatefile(\n\"t.tpl\", {\n p = local.a\n})\n}",
         "locals { t = templatefile(\"${lower(\"T\")}.tpl\", { p = \"#\" }) }",
+        "locals { t = templatefile(\"url.tpl\", { q = \"#\" }) }",
         "locals { t = templatefile(\"outer.tpl\", { q = \"#\" }) }",
         "locals {\n s = file(\"t.tpl\")\n t = templatestring(local.s, { p = \"#\" })\n}"}) {
     const auto files = [&](const std::string& secret) {
       Files out = module_with("a.tf", with_secret(call, secret));
       out["t.tpl"] = "${sensitive(p)}";
+      out["url.tpl"] = "pg://u:${q}@h";
       out["outer.tpl"] = "${templatefile(\"t.tpl\", { p = q })}";
       return out;
     };
     const std::string all = messages_about(files("hunter1"), files("hunter2"));
     BOOST_TEST((has(all, "out of date") && !has(all, mark)), call << '\n' << all);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(the_elements_of_for_each_may_be_secrets) {
+  for (const char* text :
+       {"resource t r {\n for_each = { a = \"#\" }\n c = sensitive(each.value)\n}\n",
+        "resource t r { for_each = toset([\"pg://h/db?user=u&password=#\"]) }"}) {
+    const std::string all = messages_about(module_with("a.tf", with_secret(text, "hunter1")),
+                                           module_with("a.tf", with_secret(text, "hunter2")));
+    BOOST_TEST((has(all, "out of date") && !has(all, mark)), all);
   }
 }
 

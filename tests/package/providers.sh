@@ -19,7 +19,7 @@ cmp first providers.tfpp-schemas || fail 'refreshing changed the schemas'
 cmake --build build
 [[ $(ctest --test-dir build --output-on-failure) == *'validate .'*Passed*'100% tests passed'* ]] || fail 'the tests fail'
 build/generate
-grep -q '"source": "hashicorp/tls"' main.tf.json || fail 'a provider is not required'
+grep -q '"version": ">= 4.0"' main.tf.json || fail 'the constraint is not required'
 [[ $(env -u TFPP_TERRAFORM PATH="$work" "$(command -v ctest)" --test-dir build) == *'validate (Skipped)'* ]] ||
   fail 'without Terraform, the test is not reported as skipped'
 

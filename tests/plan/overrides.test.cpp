@@ -188,6 +188,22 @@ BOOST_AUTO_TEST_CASE(an_unknown_member_has_only_its_own_cause) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_misspelling_that_waits_for_unmocked_data_is_a_warning) {
+  const auto plan = [](const std::string& value) {
+    return tested("",
+                  "data a_zones z {}\nresource terraform_data a {}\nlocals { c = { size = 1 } "
+                  "}\noutput o { value = " +
+                      value + " }");
+  };
+  for (const char* value : {"[for x in data.a_zones.z.names : local.c.szie]",
+                            "[for x in data.a_zones.z.names : upper(x, 1)]",
+                            "length(data.a_zones.z.names) > 0 ? local.c.szie : 0"})
+    BOOST_TEST((plan(value).ok && plan(value).diagnostics.size() == 1), value);
+  for (const char* value : {"[for x in data.a_zones.z.names : try(local.c.szie, x.a)]",
+                            "terraform_data.a.id == \"a\" ? local.c.szie : 0"})
+    BOOST_TEST(plan(value).diagnostics.text() == "", value);
+}
+
 BOOST_AUTO_TEST_CASE(instances_cannot_depend_on_an_override_for_the_apply) {
   const std::string test =
       "override_resource {\ntarget = terraform_data.a\nvalues = { id = \"x\" }\noverride_during = "

@@ -98,6 +98,12 @@ primary: *first
            {"a.yaml:1: primry: unknown key; did you mean \"primary\"?"}));
 }
 
+BOOST_AUTO_TEST_CASE(an_anchor_excuses_no_key_in_a_record) {
+  BOOST_TEST(says(
+      problems("a.yaml", "- {name: a, account_id: 1, count: &n 2}\n- {name: b, account_id: *n}"),
+      {"[0].count: unknown key"}));
+}
+
 BOOST_AUTO_TEST_CASE(all_problems_come_with_their_lines) {
   BOOST_TEST(problems("a.yaml",
                       "- name: a\n  account_id: 1\n  sise: 2\n- name: b\n  name: c\n  account_id: "
@@ -123,6 +129,7 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_read_names_its_cause) {
            {"a: 1\nb: \x01", ":2: invalid YAML"},
            {"a: *b", "no earlier value"},
            {"a: &a [*a]", "contains it"},
+           {"a: &password", "starts with &"},
            {"a: !Ref b", "tag"},
            {"a: {{ b }}", "in quotes"},
            {"a: {<<: 1}", "takes a mapping"},
@@ -178,10 +185,12 @@ BOOST_AUTO_TEST_CASE(other_forms_of_a_table_are_read) {
     BOOST_TEST((read("a.txt", text) == expected), text);
   BOOST_TEST((read("a.csv", "name,note,account_id,\na,n,01,x", {.ignore_unknown_keys = true}) ==
               expected));
+  BOOST_TEST(read("a.tsv", "name\taccount_id\n0 issue \"x\"\t1").at(0).name == "0 issue \"x\"");
+  BOOST_TEST((read("a.csv", "name,account_id,stage\na,1, prod ").at(0).stage == Stage::prod));
   using Rows = std::vector<std::map<std::string, std::string>>;
-  BOOST_TEST((read<Rows>("a.csv", "Title\nA;b\n1,5;\n") == Rows{{{"A", "1,5"}}}));
+  BOOST_TEST((read<Rows>("a.csv", "Title;\nA;b\n1,5;\n") == Rows{{{"A", "1,5"}}}));
   BOOST_TEST(says(problems<Rows>("a.csv", "a;b,c\n1;2,3"), {"sep=;"}));
-  BOOST_TEST(says(problems<Rows>("a.csv", "name\nx\na;b"), {"the only column"}));
+  BOOST_TEST(says(problems<Rows>("a.csv", "name\na;b\nc;d"), {"only one column"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_wrong_column_is_reported_once) {
@@ -198,6 +207,15 @@ BOOST_AUTO_TEST_CASE(what_is_ambiguous_in_a_table_names_its_cause) {
            {"", "expected a header"},
            {"a,1\nb,2", "expected a header with the columns name, account_id"},
            {"a,1\nname,account_id", ":1: this row is above the header"},
+           {"name\na\nname,account_id\nb,1", ":1: this row is above the header"},
+           {"a,1\nb,2\nname,account_id,size\nc,3,4", ":2: this row is above the header"},
+           {"name;account_id\na;1\nname,account_id,size\nc,3,4",
+            ":1: this row is above the header"},
+           {"name,account_id\n\xEF\xBB\xBFname,Account ID", "repeats the header"},
+           {"name,account_id\na,1.2e+011", "rounded"},
+           {"name,account_id\na,#N/A", "error of the spreadsheet"},
+           {"name,account_id,size\na,1,3.000", "thousands"},
+           {"name,account_id\na, \"1\"", "right at the separators"},
            {"name,account_id\nname,account_id", ":2: this row repeats the header"},
            {"name,account_id,NAME\na,1,b", "column 3 has the same name"},
            {"name,account_id\na,1,2", "double quotes"},

@@ -33,6 +33,16 @@ BOOST_AUTO_TEST_CASE(a_valid_document_validates_and_plans, *needs_terraform()) {
   BOOST_TEST(accepted_by_terraform(good(), options).message() == "terraform validate succeeded");
 }
 
+BOOST_AUTO_TEST_CASE(a_document_finds_its_local_modules_in_a_directory, *needs_terraform()) {
+  const tfpp_test::ScratchDirectory folder;
+  folder.write({{"m/main.tf", "variable v {}"}, {"old.tf", "not valid"}});
+  AcceptOptions options = clean();
+  options.directory = folder.path().string();
+  BOOST_TEST(accepted_by_terraform(Document().add(Module("m").source("./m").set("v", 1)), options));
+  BOOST_TEST(!accepted_by_terraform(Document().add(Module("m").source("./m")), options));
+  BOOST_TEST(std::filesystem::exists(folder.path() / "m/main.tf"));
+}
+
 BOOST_AUTO_TEST_CASE(reports_terraform_diagnostics, *needs_terraform()) {
   Document doc;
   doc.add(Resource("terraform_data", "a"), Output("o").value(expr("local.no")));

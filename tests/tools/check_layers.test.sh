@@ -26,7 +26,7 @@ tidy_tree() {
     >"$root/tools/checks/layers.txt"
   echo 'auto node = read_node(at);' >>"$root/include/tfpp/tape/tape.hpp"
   echo tape/tape.hpp >"$root/tools/checks/raw_tape_files.txt"
-  echo '| values | `tfpp/value.hpp` | `tfpp::core` |' >"$root/docs/headers.md"
+  echo '| values | `tfpp/value.hpp` (core) |' >"$root/docs/headers.md"
 }
 # expect pass|fail WORDS
 expect() {

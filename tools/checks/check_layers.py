@@ -138,7 +138,7 @@ def cycle_problems(headers):
 
 
 def core_problems(headers, page):
-    rows = [row for row in page.splitlines() if row.endswith("| `tfpp::core` |")]
+    rows = [row for row in page.splitlines() if row.endswith("(core) |")]
     promised = re.findall(r"`(tfpp/[\w/]+\.hpp)`", "".join(rows))
     if not promised:
         yield "docs/headers.md: no row assigns a header to tfpp::core"

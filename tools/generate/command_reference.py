@@ -9,6 +9,7 @@ import difflib
 import re
 import subprocess
 import sys
+from collections import Counter
 from pathlib import Path
 
 PAGE = Path(__file__).resolve().parents[2] / "docs/commands.md"
@@ -39,18 +40,37 @@ def section(manual: str, title: str) -> str:
     return manual.split(f".SH {title}\n")[1].split(".SH ")[0]
 
 
-def command_section(synopsis: str, entry: str) -> str:
-    heading, *options = (part.splitlines() for part in entry.split(".TP\n"))
-    name, description = heading
-    rows = [f"| `{plain(names)}` | {prose(meaning)} |\n" for names, meaning in options if "--help" not in plain(names)]
-    table = "\n| argument | meaning |\n|---|---|\n" + "".join(rows) if rows else ""
-    return "\n## " + name.strip('"') + f"\n\n{prose(description)}\n\n    {plain(synopsis).strip()}\n{table}"
+Option = tuple[str, str]
+
+
+def options_of(entry: str) -> list[Option]:
+    parts = (part.splitlines() for part in entry.split(".TP\n")[1:])
+    return [(f"`{plain(names)}`", prose(meaning)) for names, meaning in parts if "--help" not in plain(names)]
+
+
+def table_of(options: list[Option]) -> str:
+    rows = "".join(f"| {names} | {meaning} |\n" for names, meaning in options)
+    return "\n| argument | meaning |\n|---|---|\n" + rows if rows else ""
+
+
+def command_section(synopsis: str, entry: str, shared: list[Option]) -> str:
+    name, description = entry.split(".TP\n")[0].splitlines()
+    options = options_of(entry)
+    also = ", ".join(names.replace(" VALUE", "") for names, meaning in options if (names, meaning) in shared)
+    return ("\n## " + name.strip('"') + f"\n\n{prose(description)}\n\n    {plain(synopsis).strip()}\n"
+            + table_of([option for option in options if option not in shared])
+            + (f"\n[Shared](#shared-options): {also}.\n" if also else ""))
 
 
 def page_of(manual: str) -> str:
     synopses = section(manual, "SYNOPSIS").split(".br\n")
     entries = section(manual, "COMMANDS").split(".SS ")[1:]
-    return INTRODUCTION + "".join(map(command_section, synopses, entries))
+    uses = Counter(option for entry in entries for option in options_of(entry))
+    # Two meanings of one name could not be told apart.
+    commonest = {option[0]: option for option, count in reversed(uses.most_common()) if count > 1}
+    shared = sorted(option for option in commonest.values() if option[0].startswith("`-"))
+    commands = "".join(command_section(synopsis, entry, shared) for synopsis, entry in zip(synopses, entries))
+    return f"{INTRODUCTION}{commands}\n## Shared options\n{table_of(shared)}"
 
 
 def main() -> int:

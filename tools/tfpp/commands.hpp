@@ -29,9 +29,6 @@ struct SchemaSources {
   [[nodiscard]] bool empty() const noexcept { return paths.empty() && providers.empty(); }
   /// @throws CommandError or tfpp::Error if they cannot be read or installed.
   [[nodiscard]] tfpp::Schemas read() const;
-  /// Returns the constraint that `providers` has for one of them, or nothing.
-  [[nodiscard]] std::string constraint_of(const tfpp::Schemas& all,
-                                          const tfpp::ProviderSchema& provider) const;
 };
 
 /// Creates a new project in `directory`.

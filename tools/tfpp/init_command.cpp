@@ -73,15 +73,12 @@ std::string cmake_argument(std::string_view text) {
 void add_providers(Parts& parts, const tfpp::Schemas& schemas, const SchemaSources& sources) {
   parts["with_schemas"] = ".schemas = &schemas(), ";
   if (sources.program != SchemaSources().program)
-    parts["providers"] = " --program " + cmake_argument(sources.program);
+    parts["program"] = " --program " + cmake_argument(sources.program);
   for (const tfpp_generate::Selection& each :
-       tfpp_generate::select(schemas, {"infra", "infra"}, {})) {
-    const tfpp::ProviderSchema& provider = *schemas.find_provider(each.provider.source());
-    const std::string constraint =
-        tfpp_generate::constraint_for(provider, sources.constraint_of(schemas, provider));
+       tfpp_generate::select(schemas, {"infra", "infra"}, {.require = sources.providers})) {
+    const std::string sign = each.constraint.empty() ? "" : "=";
     parts["providers"] +=
-        "\n    --provider " +
-        cmake_argument(joined({provider.source(), constraint.empty() ? "" : "=", constraint}));
+        "\n  " + cmake_argument(joined({each.provider.source(), sign, each.constraint}));
     for (const Starter& starter : starters()) {
       const auto entry =
           std::ranges::find(each.entries, starter.type, &tfpp_generate::Entry::address);

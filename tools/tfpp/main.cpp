@@ -96,8 +96,8 @@ struct CommandLine {
   static void add_provider_options(CLI::App& command, SchemaSources& sources) {
     command
         .add_option("--provider", sources.providers,
-                    "Provider to install, or to select from the given schemas: hashicorp/aws, "
-                    "'hashicorp/aws=~> 6.0' (repeatable)")
+                    "Provider to install, or to select from the schemas: hashicorp/aws, optionally "
+                    "with = and a version constraint (repeatable)")
         ->allow_extra_args(false);
     command.add_option("--program", sources.program,
                        "Program to run instead of terraform, such as tofu");
@@ -163,6 +163,9 @@ struct CommandLine {
     add_generator_options(*gen);
     gen->add_option("--include", options.include,
                     "What to generate: aws_instance 'aws_s3_*' data.aws_ami (default: all)");
+    gen->add_option("--require", options.require,
+                    "Constraint for one of several providers: SOURCE=CONSTRAINT (repeatable)")
+        ->allow_extra_args(false);
     gen->add_option("--exclude", options.exclude, "What to leave out");
     gen->add_flag("--list", generate_arguments.lists,
                   "List the classes and their headers; write nothing");

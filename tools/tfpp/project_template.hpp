@@ -27,15 +27,17 @@ if(TARGET tfpp::functions)
   target_link_libraries(configuration INTERFACE tfpp::functions)
 endif()
 ?
-?# A typed class for each resource type: <infra/PROVIDER/TYPE.hpp>.
-?tfpp_generate(infra SCHEMA @schemas@)
-?target_link_libraries(configuration INTERFACE infra)
-?
-?# To add or upgrade a provider, change this list, build the target refresh_schemas, and commit the file.
+?# To add or upgrade a provider, change this list, build the target refresh_schemas, and commit the schemas.
+?set(providers@providers@)
+?list(TRANSFORM providers PREPEND --provider= OUTPUT_VARIABLE provider_options)
 ?find_program(TFPP_COMMAND tfpp HINTS ${tfpp_DIR}/../../../bin)
 ?add_custom_target(refresh_schemas
-?  COMMAND ${TFPP_COMMAND} schema pack --output @schemas@@providers@
+?  COMMAND ${TFPP_COMMAND} schema pack --output @schemas@ ${provider_options}@program@
 ?  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} VERBATIM)
+?
+?# A typed class for each resource type: <infra/PROVIDER/TYPE.hpp>.
+?tfpp_generate(infra SCHEMA @schemas@ REQUIRE ${providers})
+?target_link_libraries(configuration INTERFACE infra)
 
 add_executable(generate main.cpp)
 target_link_libraries(generate PRIVATE configuration)
@@ -102,7 +104,7 @@ inline tfpp::Document configuration(const Settings& ports) {
 
 int main(int argc, char** argv) {
   // The name selects the syntax: main.tf.json is JSON, and main.tf is native syntax.
-  const char* const file = argc > 1 ? argv[1] : "main.tf.json";
+  const char* const file = argc > 1 ? argv[1] : PROJECT_DIRECTORY "/main.tf.json";
   try {
     const tfpp::Document doc = configuration(settings());
     const tfpp::Diagnostics found = check(doc, {@with_schemas@.directory = PROJECT_DIRECTORY});
@@ -162,7 +164,8 @@ BOOST_AUTO_TEST_CASE(no_service_uses_a_privileged_port) {
 ?#include <iostream>
 ?
 ?int main() {
-?  const auto verdict = tfpp::testing::accepted_by_terraform(configuration(settings()));
+?  const auto verdict = tfpp::testing::accepted_by_terraform(configuration(settings()),
+?                                                            {.directory = PROJECT_DIRECTORY});
 ?  std::cout << verdict << '\n';
 ?  if (verdict.skipped()) return 77;
 ?  return verdict ? 0 : 1;

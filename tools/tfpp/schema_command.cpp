@@ -4,7 +4,6 @@
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/base/text/encoding.hpp>
-#include <tfpp/impl/language/syntax/version_constraint.hpp>
 #include <tfpp/schema_diff.hpp>
 #include <tfpp/terraform/working_directory.hpp>
 
@@ -184,25 +183,9 @@ Exit diff_schemas(const SchemaDiffArguments& arguments) {
   return text.empty() ? Exit::clean : Exit::found;
 }
 
-namespace {
-
-tfpp_generate::WantedProvider wanted_provider(const std::string& entry) {
-  const std::size_t sign = entry.find('=');
-  tfpp_generate::WantedProvider wanted{entry.substr(0, sign),
-                                       sign == std::string::npos ? "" : entry.substr(sign + 1)};
-  if (wanted.source.empty() || wanted.source.find_first_of("@ ~><,") != std::string::npos ||
-      (sign != std::string::npos && !tfpp::detail::is_version_constraint(wanted.version)))
-    throw CommandError(
-        "expected SOURCE or SOURCE=CONSTRAINT, such as 'hashicorp/aws=~> 6.0', but found " + entry);
-  return wanted;
-}
-
-}  // namespace
-
 tfpp::Schemas SchemaSources::read() const {
-  std::vector<tfpp_generate::WantedProvider> wanted;
-  wanted.reserve(providers.size());
-  for (const std::string& entry : providers) wanted.push_back(wanted_provider(entry));
+  const std::vector<tfpp_generate::WantedProvider> wanted =
+      tfpp_generate::wanted_providers(providers);
   if (paths.empty()) {
     if (!wanted.empty()) return tfpp_generate::installed_providers(program, wanted);
     return tfpp::WorkingDirectory(tfpp::TerraformProgram(program), ".").schemas();
@@ -210,16 +193,8 @@ tfpp::Schemas SchemaSources::read() const {
   tfpp::Schemas all = read_schemas(paths);
   if (wanted.empty()) return all;
   tfpp::Schemas selected;
-  for (const auto& each : wanted) selected.add(tfpp_generate::provider_in(all, each.source));
+  for (const auto& each : wanted) selected.add(tfpp_generate::provider_in(all, each));
   return selected;
-}
-
-std::string SchemaSources::constraint_of(const tfpp::Schemas& all,
-                                         const tfpp::ProviderSchema& provider) const {
-  for (const std::string& entry : providers)
-    if (const auto wanted = wanted_provider(entry); all.find_provider(wanted.source) == &provider)
-      return wanted.version;
-  return {};
 }
 
 Exit pack_schemas(const SchemaPackArguments& arguments) {

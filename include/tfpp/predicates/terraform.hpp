@@ -73,6 +73,9 @@ struct AcceptOptions {
   Object variables{};
   /// Of this process's `TF_` variables, only those for downloads and logs are inherited.
   RunOptions run{};
+  /// The directory with the local modules and files that the document uses. Terraform sees links to
+  /// them, but not its configuration, variable files and states, nor anything above it.
+  std::string directory{};
 };
 
 }  // namespace testing

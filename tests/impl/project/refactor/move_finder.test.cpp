@@ -349,6 +349,17 @@ BOOST_AUTO_TEST_CASE(saving_many_moves_takes_linear_time) {
       8);
 }
 
+BOOST_AUTO_TEST_CASE(a_new_automatic_value_may_replace_one_from_the_environment) {
+  const tfpp_test::ScratchDirectory folder;
+  const std::string text = "variable n {}\nresource terraform_data a { count = var.n }";
+  folder.write({{"a/main.tf", text}, {"b/main.tf", text}, {"b/z.auto.tfvars", "n = 1"}});
+  const LoadedDirectory without = load_directory(folder.path() / "a");
+  const LoadedDirectory with_value = load_directory(folder.path() / "b");
+  BOOST_TEST(testing::keeps_addresses(without, with_value).undecided());
+  BOOST_TEST(testing::keeps_addresses(with_value, without).undecided());
+  BOOST_TEST(suggest_moves(without, with_value).unknown.size() == 1U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace refactor_move_finder_tests

@@ -15,7 +15,10 @@ namespace detail {
 /// return at the end of a line even inside quotes.
 class CsvRecords {
  public:
-  explicit CsvRecords(std::string_view csv, char separator = ',') : separator_(separator) {
+  /// @param takes_bare_quotes whether a quote inside a field without quotes is text, as in
+  /// spreadsheets
+  explicit CsvRecords(std::string_view csv, char separator = ',', bool takes_bare_quotes = false)
+      : separator_(separator), takes_bare_quotes_(takes_bare_quotes) {
     for (std::size_t i = 0; i < csv.size(); ++i)
       if (csv[i] != '\r' || (i + 1 != csv.size() && csv[i + 1] != '\n')) text_ += csv[i];
     text_ += '\n';
@@ -49,6 +52,9 @@ class CsvRecords {
   std::string plain_field() {
     const char ends[] = {separator_, '\n', '"', '\0'};
     const std::size_t begin = std::exchange(at_, text_.find_first_of(ends, at_));
+    // After only spaces or `=`, the quote was meant to start the field.
+    if (takes_bare_quotes_ && text_[at_] == '"' && text_.find_first_not_of(" =", begin) != at_)
+      at_ = text_.find_first_of(ends, at_, 2);
     if (text_[at_] == '"') problem_ = "a field that contains a quote must be in quotes";
     if (begin == 0 && text_.starts_with("\xEF\xBB\xBF\""))
       problem_ = "the text starts with a byte order mark; save the file without it";
@@ -74,6 +80,7 @@ class CsvRecords {
   }
 
   char separator_;
+  bool takes_bare_quotes_;
   /// Ends with a line feed.
   std::string text_{};
   std::size_t at_ = 0;

@@ -57,8 +57,11 @@ class OpenScalar {
           {"the spreadsheet has rounded a long number, as in 1.23457E+11; format the column as "
            "text, and enter it again"});
     }
+    if (format_ != DataFormat::yaml && is_formula_error())
+      fail({"the cell holds an error of the spreadsheet, such as #N/A; correct it there"});
     if (wanted == ScalarKind::string) return word_;
-    if (wanted != ScalarKind::boolean) return number(digits());
+    if (wanted == ScalarKind::enumerator) return without_blanks(word_);
+    if (wanted != ScalarKind::boolean) return number(digits(wanted));
     const std::string word = in_lower_case(without_blanks(word_));
     for (const std::string_view yes : {"true", "yes", "y", "on", "1"})
       if (word == yes) return true;
@@ -73,15 +76,24 @@ class OpenScalar {
 
   /// Spreadsheets save a number of twelve digits or more as they show it.
   [[nodiscard]] bool is_rounded() const noexcept {
-    const std::size_t sign = word_.find("E+");
-    return sign != npos && sign != 0 && word_.size() == sign + 4 &&
-           word_.substr(sign + 2) >= "11" && (sign == 1 || word_[1] == '.' || word_[1] == ',') &&
-           word_.find_first_not_of("0123456789.,") == sign &&
-           word_.find_first_not_of(decimal_digits, sign + 2) == npos;
+    const std::size_t mark = word_.find_first_not_of("0123456789.,");
+    if (mark == npos || mark == 0 || (mark != 1 && word_[1] != '.' && word_[1] != ','))
+      return false;
+    const std::string_view rest = word_.substr(mark);
+    const std::string_view exponent = rest.substr(
+        rest.size() == 5 && rest[2] == '0' ? 3 : (std::min)(rest.size(), std::size_t{2}));
+    return (rest.starts_with("E+") || rest.starts_with("e+")) && exponent.size() == 2 &&
+           exponent >= "11" && exponent.find_first_not_of(decimal_digits) == npos;
+  }
+
+  [[nodiscard]] bool is_formula_error() const noexcept {
+    return word_.starts_with('#') &&
+           (grammar::has_word("#N/A #REF! #VALUE! #DIV/0! #NAME? #NUM! #NULL! #ERROR!", word_) ||
+            (word_.size() > 3 && word_.find_first_not_of('#') == npos));
   }
 
   /// Returns the number in the spelling of JSON.
-  [[nodiscard]] std::string digits() const {
+  [[nodiscard]] std::string digits(ScalarKind wanted) const {
     std::string_view word = without_blanks(word_);
     const std::string sign = word.starts_with('-') ? "-" : "";
     if (word.starts_with('-') || word.starts_with('+')) word.remove_prefix(1);
@@ -91,7 +103,7 @@ class OpenScalar {
       if (rest.starts_with("0x") || rest.starts_with("0o")) return sign + prefixed(rest);
     }
     const std::size_t whole = (std::min)(rest.find_first_not_of(decimal_digits), rest.size());
-    check_separators(rest, whole);
+    check_separators(rest, whole, wanted);
     if (whole > 1 && rest[0] == '0' && whole == rest.size() && format_ == DataFormat::yaml)
       fail({"a number with a leading zero may be octal; drop the zero, or write it like 0o755"});
     if (whole + 1 == rest.size() && rest.back() == '.') rest.pop_back();
@@ -102,16 +114,17 @@ class OpenScalar {
     return sign + rest;
   }
 
-  void check_separators(std::string_view word, std::size_t whole) const {
+  void check_separators(std::string_view word, std::size_t whole, ScalarKind wanted) const {
     if (whole == 0 || word.find_first_not_of("0123456789.,' ") != npos) return;
     if (word.find_first_of(",' ") != npos) {
       fail({"the number has a decimal comma or separates thousands; write it like 1234.5"});
     }
-    if (format_ == DataFormat::semicolon_table && whole <= 3 && word[0] != '0' &&
-        word.size() == whole + 4)
+    const bool may_group = format_ == DataFormat::semicolon_table ||
+                           (format_ == DataFormat::table && wanted == ScalarKind::integer);
+    if (may_group && whole <= 3 && word[0] != '0' && word.size() == whole + 4)
       fail(
-          {"in a file with semicolons, this point may separate thousands; drop it, or add a fourth "
-           "decimal"});
+          {"the point may separate thousands; drop it if it does, and otherwise write more or "
+           "fewer than three decimals"});
   }
 
   static std::string prefixed(std::string_view word) {

@@ -84,7 +84,16 @@ class DataText final : public DataFile {
 
   /// Makes `maxSize`, `max-size`, `Max Size` and `MAX_SIZE` the same.
   static std::string folded(std::string_view name) {
-    std::string out = in_lower_case(name);
+    std::string out;
+    for (std::size_t at = 0; at < name.size(); ++at) {
+      // A space that does not break, and the byte order mark of a file that was appended.
+      const std::string_view rest = name.substr(at);
+      const std::size_t skipped =
+          rest.starts_with("\xC2\xA0") ? 2 : text::byte_order_mark_length(rest);
+      if (skipped == 0) out += name[at];
+      at += skipped == 0 ? 0 : skipped - 1;
+    }
+    out = in_lower_case(out);
     std::erase_if(out, [](char c) { return c == '_' || c == '-' || c == ' ' || c == '\n'; });
     return out;
   }
@@ -129,7 +138,9 @@ class DataText final : public DataFile {
     if (scalar.is_string()) return OpenScalar(scalar.as_string(), format_).as(wanted);
     if (scalar.kind() == ValueKind::number)
       return OpenScalar(scalar.as_number_text(), format_).as(wanted);
-    if (scalar.kind() != ValueKind::boolean || wanted != ScalarKind::string) return std::nullopt;
+    if (scalar.kind() != ValueKind::boolean ||
+        (wanted != ScalarKind::string && wanted != ScalarKind::enumerator))
+      return std::nullopt;
     const auto word = spellings_.find(tape_.offset_of(scalar.node()));
     return word == spellings_.end() ? scalar.json() : word->second;
   }

@@ -37,7 +37,7 @@ class TableData {
       text.erase(0, 5);
     }
     if (!find_header(separators)) return;
-    CsvRecords records(text, header_.separator);
+    CsvRecords records(text, header_.separator, /*takes_bare_quotes=*/true);
     out_.open(Tag::list, header_.start);
     for (Row row; !file_.is_full() && records.read(row);) {
       if (records.start() == header_.start) {
@@ -48,11 +48,7 @@ class TableData {
       }
     }
     out_.close();
-    if (!records.problem().empty()) file_.report_syntax(records.start(), records.problem());
-    if (members_.size == 0 && has_title_ && name_bytes_ == 0)
-      file_.report_line(header_.start,
-                        "this may be a header below a title, or a cell of the only column; remove "
-                        "the title, or put the cell in double quotes");
+    if (!records.problem().empty()) report_quotes(records.start(), records.problem());
   }
 
  private:
@@ -80,13 +76,15 @@ class TableData {
   }
 
   /// Without members, the header is the first row with several cells, or else the first row.
-  Header best_header(CsvRecords& records, char separator) const {
+  Header best_header(CsvRecords& records, char separator) {
     Header best{separator};
     Row row;
     for (std::size_t count = 0; count < first_rows && records.read(row);
          count += filled(row) != 0 ? 1U : 0U) {
-      if (const std::size_t score = score_of(row); score > best.score)
-        best = {separator, records.start(), row.size(), score};
+      const std::size_t score = score_of(row);
+      if (score > best.score) best = {separator, records.start(), row.size(), score};
+      if (score != 0 && members_.size != 0)
+        first_names_ = (std::min)(first_names_, records.start());
       if (members_.size == 0 && best.score > 1) break;
     }
     return best;
@@ -96,7 +94,7 @@ class TableData {
     std::pair<std::size_t, std::string_view> problem;
     bool is_ambiguous = false;
     for (const char separator : separators) {
-      CsvRecords records(file_.contents(), separator);
+      CsvRecords records(file_.contents(), separator, /*takes_bare_quotes=*/true);
       const Header found = best_header(records, separator);
       if (problem.second.empty() || records.start() > problem.first)
         problem = {records.start(), records.problem()};
@@ -111,7 +109,7 @@ class TableData {
           header_.start,
           "the header has several kinds of separators; add a first line such as sep=;");
     } else if (header_.score == 0 && !problem.second.empty()) {
-      file_.report_syntax(problem.first, problem.second);
+      report_quotes(problem.first, problem.second);
     } else if (header_.score == 0) {
       file_.report_syntax(
           0, joined({"expected a header", members_.size == 0 ? "" : " with the columns ",
@@ -120,13 +118,40 @@ class TableData {
     return file_.has_value();
   }
 
-  /// A spreadsheet fills a title's row with empty cells.
+  void report_quotes(std::size_t start, std::string_view problem) {
+    file_.report_syntax(start, joined({problem,
+                                       "; a cell in quotes must start and end with one, right at "
+                                       "the separators, and each quote in it must be doubled"}));
+  }
+
+  /// Skips a row above the header, unless it may be data or another header.
   void check_title(const Row& row, std::size_t start) {
-    has_title_ = true;
-    if (filled(row) == 1 || row.size() < header_.size) return;
-    file_.report_line(start,
-                      joined({"this row is above the header on line ", file_.line_of(header_.start),
-                              ", but has several cells; move it below, or delete it"}));
+    constexpr std::size_t most_titles = 4;
+    const bool is_first = titles_++ == 0;
+    // A spreadsheet fills a title's row with empty cells.
+    bool is_title = titles_ <= most_titles && start != first_names_ &&
+                    (filled(row) == 1 || (is_first && row.size() < header_.size));
+    if (members_.size == 0) {
+      const bool is_apart = file_.contents().substr(header_.start - 2, 2) == "\n\n";
+      is_title =
+          is_first && (is_apart || (row.size() == header_.size && header_.score == header_.size));
+    }
+    if (is_title) return;
+    file_.report_line(
+        start, joined({"this row is above the header on line ", file_.line_of(header_.start),
+                       ", but may be no title; move it below, or delete it",
+                       members_.size == 0
+                           ? "; if the file has only one column, put its cells in double quotes"
+                           : ""}));
+  }
+
+  [[nodiscard]] bool repeats_header(const Row& row) const {
+    const auto are_alike = [](const std::string& a, const std::string& b) {
+      return DataText::folded(a) == DataText::folded(b);
+    };
+    if (row.size() == 1) return row == header_row_;
+    return std::ranges::equal(row, header_row_, are_alike) ||
+           (members_.size != 0 && header_.score > 1 && score_of(row) >= header_.score);
   }
 
   void read_header(const Row& row) {
@@ -153,7 +178,7 @@ class TableData {
 
   /// Returns why the cells of a row cannot be given to the columns, or nothing.
   [[nodiscard]] std::string problem_of(const Row& row) const {
-    if (row == header_row_) return "this row repeats the header; delete it";
+    if (repeats_header(row)) return "this row repeats the header; delete it";
     for (std::size_t i = 0; i < (std::max)(row.size(), columns_.size()); ++i) {
       const bool has_name = i < columns_.size() && !columns_[i].empty();
       if (i < row.size() ? has_name || without_blanks(row[i]).empty() : !has_name) continue;
@@ -195,7 +220,9 @@ class TableData {
   Row header_row_{};
   /// Whether a space follows each separator, as in a file that was typed.
   bool has_padding_ = false;
-  bool has_title_ = false;
+  std::size_t titles_ = 0;
+  /// The start of the first row that names a member, with any separator.
+  std::size_t first_names_ = std::string::npos;
   Row columns_{};
   std::vector<bool> is_read_{};
   std::size_t name_bytes_ = 0;

@@ -138,12 +138,15 @@ class YamlData {
   void append(std::size_t written, std::size_t level) {
     const std::size_t node = links_[written].target;
     if (!admits(node, level)) return;
+    if (is_bare_anchor(node))
+      return reject(node,
+                    "an anchor has no value; if it is a text that starts with &, put it in quotes");
     if (events_[node].kind == Kind::scalar) return append_scalar(events_[node], place_of(written));
     const bool is_mapping = events_[node].kind == Kind::mapping;
     out_.open(is_mapping ? Tag::object : Tag::list, place_of(written));
     if (is_mapping) {
       for (const auto& [key, value] : entries_of(node, level)) {
-        if (exists_for_anchors(value)) file_.excuse_next();
+        if (level == 0 && exists_for_anchors(value)) file_.excuse_next();
         out_.append_key(events_[links_[key].target].text, place_of(key));
         append(value, level + 1);
       }
@@ -151,6 +154,12 @@ class YamlData {
       for (const std::size_t element : parts_of(node)) append(element, level + 1);
     }
     out_.close();
+  }
+
+  [[nodiscard]] bool is_bare_anchor(std::size_t node) const {
+    const YamlEvent& event = events_[node];
+    return event.kind == Kind::scalar && event.anchor != 0 && !links_[node].has_alias &&
+           event.text.empty() && event.style == YamlEvent::Style::plain;
   }
 
   /// Stores what a `Value` gets. Other members read the text again.

@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/system.hpp>
+#include <tfpp/impl/language/diagnostic/secrets.hpp>
 
 #include <cstddef>
 #include <map>
@@ -16,7 +17,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Finds the calls of templates that may pass their variables to `sensitive`.
+/// Finds the calls of templates that may pass their variables to `sensitive`, or into a password.
 class SecretTemplates {
  public:
   struct Call {
@@ -59,7 +60,8 @@ class SecretTemplates {
   }
 
   static bool may_mark(std::string_view text) noexcept {
-    return text.find("sensitive(") != npos || text.find(file_call) != npos;
+    return text.find("sensitive(") != npos || text.find(file_call) != npos ||
+           has_password_in_url(text);
   }
 
   static std::optional<bool> marks_on_disk(const std::string& path) {

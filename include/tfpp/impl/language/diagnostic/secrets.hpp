@@ -9,6 +9,7 @@
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/language/grammar/provider_habits.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -73,15 +74,27 @@ inline bool names_credential_in(std::string_view block, std::string_view name) n
          names_credential(name);
 }
 
-/// Returns the user and password of the first URL in `source` that has a password, or an empty
-/// view. Over HTTP, the user may be a token.
+/// Returns the user and password of the first URL in `source` that has a password, or such a
+/// parameter of its query; or an empty view. Over HTTP, the user may be a token.
 inline std::string_view password_in_url(std::string_view source) noexcept {
-  for (std::size_t at = 0; (at = source.find("://", at)) != std::string_view::npos;) {
+  constexpr std::size_t npos = std::string_view::npos;
+  constexpr std::size_t longest = 2048;
+  for (std::size_t at = 0; (at = source.find("://", at)) != npos;) {
     const bool is_http = source.substr(0, at).ends_with("https");
     at += 3;
     const std::string_view host = source.substr(at, source.find_first_of("/\" \n", at) - at);
-    if (host.find('@') != std::string_view::npos && (is_http || host.find(':') < host.rfind('@')))
-      return host.substr(0, host.rfind('@') + 1);
+    if (host.find('@') != npos && (is_http || host.find(':') < host.rfind('@')))
+      return host.substr(0, (std::max)(host.rfind('@'), std::size_t{1}));
+    std::string_view url = source.substr(at, longest);
+    url = url.substr(0, url.find_first_of("\" \n"));
+    // A password may have a slash that nobody escaped. A port or an interpolation is none.
+    const std::size_t colon = host.find(':');
+    if (colon != npos && url.find('@') != npos && host.find_first_of("$[") == npos &&
+        host.find_first_not_of("0123456789", colon + 1) != npos)
+      return url.substr(0, url.rfind('@'));
+    for (const std::string_view name : {"password=", "pwd=", "secret=", "token="})
+      if (const std::size_t start = url.find(name); start != npos)
+        return url.substr(start, url.find_first_of("&;\\", start) - start);
   }
   return {};
 }
@@ -95,7 +108,7 @@ inline std::string without_passwords(std::string_view message) {
   std::string out;
   for (std::string_view found; !(found = password_in_url(message)).empty();) {
     const auto start = static_cast<std::size_t>(found.data() - message.data());
-    out.append(message.substr(0, start)).append(hidden_text) += '@';
+    out.append(message.substr(0, start)).append(hidden_text);
     message.remove_prefix(start + found.size());
   }
   return out.append(message);

@@ -36,14 +36,15 @@ class SecretNames {
     for (const ArgumentView& local : document.locals())
       add_sources(joined({"local.", local.name}), local.value.json());
     for (const BlockView& call : document.blocks(grammar::module_block.name)) add_call(call);
-    for (const BlockView& provider : document.blocks(grammar::provider_block.name))
-      add_credentials(provider);
+    for (const BlockView& block : document.blocks()) {
+      const bool is_provider = &block.row() == &grammar::provider_block;
+      if (is_provider || block.node().may_hold_text("sensitive(") ||
+          block.node().may_hold_text("://"))
+        add_arguments(block, block.address(), is_provider);
+    }
     const std::string& source = DocumentAccess::source(document).text;
     add_marked(source);
-    for (std::string_view rest = source, found; !(found = password_in_url(rest)).empty();) {
-      add_sources({}, found.substr(found.find(':') + 1));
-      rest.remove_prefix(static_cast<std::size_t>(found.data() - rest.data()));
-    }
+    add_passwords(source);
     return *this;
   }
 
@@ -58,6 +59,7 @@ class SecretNames {
 
   /// Returns whether the block or local value at `address` may pass a literal on to a secret.
   [[nodiscard]] bool has_source(const std::string& address) const {
+    if (addresses_.contains("for_each." + address)) return true;
     return addresses_.contains(address) && !address.starts_with("output.") &&
            (!address.starts_with("var.") || others_.contains(address));
   }
@@ -82,6 +84,10 @@ class SecretNames {
   /// Returns whether `source` may give a literal to a secret variable or a credential.
   [[nodiscard]] bool are_set_in(std::string_view source) const {
     if (calls_secret_template(source)) return true;
+    const auto iterated = addresses_.lower_bound("for_each.");
+    if (iterated != addresses_.end() && iterated->starts_with("for_each.") &&
+        source.find("for_each") != source.npos)
+      return true;
     const auto is_secret = [&](std::string_view name) {
       return has_variable(name) || names_credential(name);
     };
@@ -181,10 +187,35 @@ class SecretNames {
     }
   }
 
-  void add_credentials(const BlockView& body) {
-    for (const ArgumentView& setting : body.arguments())
-      if (names_provider_credential(setting.name)) add_sources({}, setting.value.json());
-    for (const BlockView& nested : body.blocks()) add_credentials(nested);
+  /// Returns whether there is any.
+  bool add_passwords(std::string_view source) {
+    const std::size_t size = source.size();
+    for (std::string_view found; !(found = password_in_url(source)).empty();) {
+      add_sources({}, found.substr(found.find(':') + 1));
+      source.remove_prefix(static_cast<std::size_t>(found.data() - source.data()));
+    }
+    return source.size() != size;
+  }
+
+  /// Adds what the secrets in `body` come from. Returns whether one may come from an iterator.
+  bool add_arguments(const BlockView& body, const std::string& address, bool is_provider) {
+    bool iterates = false;
+    for (const ArgumentView& argument : body.arguments()) {
+      const std::string value = argument.value.json();
+      const bool is_credential = is_provider && names_provider_credential(argument.name);
+      const bool has_password = add_passwords(value);
+      if (!add_marked(value) && !has_password && !is_credential) continue;
+      // A loop variable hides where the secret comes from.
+      if (is_credential || value.find("for ") != std::string::npos) add_sources({}, value);
+      iterates = iterates || value.find(".value") != std::string::npos;
+    }
+    for (const BlockView& nested : body.blocks())
+      iterates = add_arguments(nested, address, is_provider) || iterates;
+    if (const ValueReader each = body.get("for_each"); each && iterates) {
+      add_sources({}, each.json());
+      mark("for_each." + address);
+    }
+    return iterates;
   }
 
   void mark(std::string address) {
@@ -202,14 +233,17 @@ class SecretNames {
     sources_[receiver].push_back(std::move(source));
   }
 
-  /// Adds what follows a call of `sensitive` on its line.
-  void add_marked(std::string_view source) {
+  /// Adds what follows a call of `sensitive` on its line. Returns whether there is any.
+  bool add_marked(std::string_view source) {
+    bool has_call = false;
     for (std::size_t at = 0; (at = source.find("sensitive(", at)) != std::string_view::npos; ++at) {
       if (at != 0 && text::may_start_identifier(source[at - 1])) continue;
       const std::string_view line = source.substr(at, source.find('\n', at) - at);
       add_sources({}, line);
       at += line.size() - 1;
+      has_call = true;
     }
+    return has_call;
   }
 
   /// Adds the variables, local values, outputs and files that `value` refers to.
@@ -244,6 +278,7 @@ class SecretNames {
 
   /// Returns whether `name` holds a secret in the block at `address`, or in a file of values.
   [[nodiscard]] bool is_secret_in(const std::string& address, std::string_view name) const {
+    if (name == "for_each" && addresses_.contains("for_each." + address)) return true;
     if (addresses_.contains(address) && !address.starts_with("module."))
       return name == "default" || name == "value";
     const std::string_view block = std::string_view(address).substr(0, address.find_first_of(".["));

@@ -83,6 +83,8 @@ class TreeEvaluator {
   Outcome attempt(const SyntaxNode& node);
   /// Like `attempt`, for the argument of `try` or `can`, where errors are intended.
   Outcome attempt_expecting_errors(const SyntaxNode& node);
+  /// Turns the misspellings in a part that Terraform may evaluate into warnings.
+  void warn_of_slips(const Problems& problems);
 
   /// Terraform drops the marks of an unknown value in a few places. An input variable is known when
   /// Terraform plans, so its marks will arrive. Returns them if `node` is such a variable.

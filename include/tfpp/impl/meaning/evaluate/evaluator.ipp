@@ -160,6 +160,16 @@ TFPP_INLINE TreeEvaluator::Outcome TreeEvaluator::attempt_expecting_errors(const
   return outcome;
 }
 
+TFPP_INLINE void TreeEvaluator::warn_of_slips(const Problems& problems) {
+  for (const EvaluationProblem& problem : problems) {
+    // A condition often guards against the others, such as a null or a missing index.
+    if (problem.violates(rules::unsupported_attribute, rules::too_few_arguments,
+                         rules::too_many_arguments, rules::unknown_function) &&
+        (latent_.empty() || latent_.back().begin != problem.begin))
+      latent_.push_back(problem);
+  }
+}
+
 TFPP_INLINE EvaluationProblem& TreeEvaluator::report(SyntaxPlace place, const Rule& rule,
                                                      std::string detail) {
   // Errors use memory, so they count against the budget.

@@ -40,6 +40,7 @@ class LoopEvaluator {
           "A for expression cannot iterate over null; expected a list, set, map, tuple or object.");
       return {};
     }
+    if (!all.is_known() && evaluator_.scope().may_be_known(all)) find_slips();
     if (all.type().is_dynamic())
       return EvaluatedValue().with_marks(TreeEvaluator::lasting_marks(*collection_, all));
     marks_ = all.marks();
@@ -113,6 +114,14 @@ class LoopEvaluator {
     set_variables(variables, {}, EvaluatedValue::unknown(collection.element()));
     for (const std::optional<SyntaxNode>& part : {key_, result_, condition_})
       if (part) evaluator_.attempt(*part);
+  }
+
+  /// Terraform evaluates the loop with elements that tfpp does not know.
+  void find_slips() {
+    TreeEvaluator::Variables variables(evaluator_);
+    set_variables(variables, {}, {});
+    for (const std::optional<SyntaxNode>& part : {key_, result_, condition_})
+      if (part) evaluator_.warn_of_slips(evaluator_.attempt(*part).problems);
   }
 
   void iterate(EvaluatedValue key, EvaluatedValue element) {

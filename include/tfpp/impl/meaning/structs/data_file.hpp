@@ -15,7 +15,7 @@ inline namespace v1 {
 namespace detail {
 
 /// What a member needs of a scalar.
-enum class ScalarKind : std::uint8_t { string, boolean, integer, number };
+enum class ScalarKind : std::uint8_t { string, enumerator, boolean, integer, number };
 
 /// A parsed settings file, which collects the problems that `StructReader` finds in it. The load
 /// layer implements it, so that `structs.hpp` needs no parser.

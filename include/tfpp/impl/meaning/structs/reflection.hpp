@@ -188,12 +188,14 @@ template <class E, class List>
 struct Candidates;
 template <class E, int... Offsets>
 struct Candidates<E, std::integer_sequence<int, Offsets...>> {
+  static constexpr std::size_t count = sizeof...(Offsets);
   static constexpr int lowest = std::is_signed_v<std::underlying_type_t<E>> ? -128 : 0;
   static constexpr const char* signatures[] = {signature<static_cast<E>(lowest + Offsets)>()...};
   static constexpr unsigned long long values[] = {number_of(static_cast<E>(lowest + Offsets))...};
 };
 template <class E, template <class...> class List, class... Described>
 struct Candidates<E, List<Described...>> {
+  static constexpr std::size_t count = sizeof...(Described) + 1;
   static constexpr const char* signatures[] = {Described::name..., ""};
   static constexpr unsigned long long values[] = {number_of(Described::value)..., 0};
 };
@@ -201,7 +203,7 @@ struct Candidates<E, List<Described...>> {
 template <class E, class List>
 const Enumerators& enumerators_among() {
   using All = Candidates<E, List>;
-  constexpr std::size_t count = std::extent_v<decltype(All::signatures)>;
+  constexpr std::size_t count = All::count;
   static std::string_view names[count];
   static const Enumerators found{find_names(All::signatures, count, names), All::values,
                                  std::is_signed_v<std::underlying_type_t<E>>};

@@ -101,7 +101,7 @@ TFPP_INLINE double StructReader::read_real(const ValueReader& value, bool is_flo
 
 TFPP_INLINE unsigned long long StructReader::read_enum(const ValueReader& value,
                                                        const Enumerators& all) const {
-  const std::string wanted = read_string(value);
+  const std::string wanted = Scalar(*this, value, ScalarKind::enumerator)->as_string();
   for (std::size_t i = 0; i < all.names.size && !wanted.empty(); ++i)
     if (all.names.first[i] == wanted) return all.values[i];
   // A reader does not know whether its value is sensitive.

@@ -122,6 +122,11 @@ class PlanScope final : public InstanceScope {
       lacking_.emplace_back(operation);
   }
 
+  bool may_be_known(const EvaluatedValue& unknown) override {
+    const Causes causes = plan_.inputs.notes.narrowed(causes_, unknown);
+    return causes.has(Causes::offline) && !causes.has(Causes::new_id | Causes::late);
+  }
+
   void leaves_unknown(std::string_view function) override {
     CauseNotes& notes = plan_.inputs.notes;
     lacks_file_ = lacks_file_ || std::exchange(has_unread_file_, false);

@@ -2,11 +2,13 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/project/refactor/root_version.hpp>
 #include <tfpp/predicates/terraform.hpp>
 
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <system_error>
 #include <utility>
 
 namespace tfpp {
@@ -21,6 +23,7 @@ class TerraformTrial {
       : run_(options.run), directory_(WorkingDirectory::in_scratch(program, temporary_)) {
     run_.arguments.clear();  // The extra flags are not meant for `init`.
     directory_.save(options.file, document, options.save);
+    if (!options.directory.empty()) link_entries_of(options.directory);
   }
 
   [[nodiscard]] WorkingDirectory& directory() noexcept { return directory_; }
@@ -57,6 +60,18 @@ class TerraformTrial {
   }
 
  private:
+  void link_entries_of(const std::string& folder) {
+    namespace fs = std::filesystem;
+    std::error_code error;
+    for (const fs::directory_entry& entry : fs::directory_iterator(fs::absolute(folder), error)) {
+      const std::string name = entry.path().filename().native();
+      if (FileName(name).suffixes == nullptr && !is_working_file(name) &&
+          !fs::exists(directory_.path() / name) && !error)
+        fs::create_symlink(entry.path(), directory_.path() / name, error);
+    }
+    if (error) fail({"cannot use the files of ", folder, ": ", error.message()});
+  }
+
   TemporaryDirectory temporary_{};
   RunOptions run_;
   WorkingDirectory directory_;

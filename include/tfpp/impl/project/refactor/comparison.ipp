@@ -63,6 +63,12 @@ inline Losses losses_of(const Inventory& before, const Inventory& after, const O
   return out;
 }
 
+/// A variable that a directory gives no value may have any value in a deployment.
+inline RootVersion as_deployed(RootVersion root, bool borrows) {
+  if (!borrows) root.values = automatic_values_in(*root.directory);
+  return root;
+}
+
 TFPP_INLINE Losses find_losses(const ComparedVersion& before, const ComparedVersion& after,
                                const std::optional<Target>& target, const ObjectFilter& filter) {
   const RootVersion last =
@@ -71,7 +77,9 @@ TFPP_INLINE Losses find_losses(const ComparedVersion& before, const ComparedVers
       RootVersion{&after.root, target}.borrow_values(before.root, !after.is_whole_directory);
   MoveSuggestions said;
   Losses out = losses_of(Inventory(last), Inventory(next), filter, said);
-  const PossibleLosses possible(last, next);
+  const RootVersion old_values = as_deployed(last, !before.is_whole_directory);
+  const RootVersion new_values = as_deployed(next, !after.is_whole_directory);
+  const PossibleLosses possible(old_values, new_values);
   const bool is_counted = out.selected != 0;
   for (const auto& [address, entry] : possible.entries()) {
     if (!is_counted && is_selected_by(filter, entry.item)) ++out.selected;
@@ -102,7 +110,8 @@ TFPP_INLINE MoveSuggestions find_moves(const ComparedVersion& before, const Comp
     const Inventory new_objects(next);
     const MoveFinder finder(old_objects, new_objects, {});
     MoveSuggestions out = finder.suggestions();
-    PossibleLosses(last, next, finder.added_after({})).add_to(out);
+    PossibleLosses(as_deployed(last, for_old), as_deployed(next, for_new), finder.added_after({}))
+        .add_to(out);
     return out;
   };
   MoveSuggestions found = compare(!before.is_whole_directory, !after.is_whole_directory);

@@ -253,8 +253,9 @@ class PossibleLosses {
         }
       };
       const VariableSources olds = old_values.of(name);
-      // A new automatic file outranks the environment, which a default does not.
+      // An automatic file outranks the environment, which a default does not.
       if (after_.values.contains(name) && !before_.values.contains(name)) add({}, news.at(""));
+      if (before_.values.contains(name) && !after_.values.contains(name)) add(olds.at(""), {});
       for (const auto& [path, old_value] : olds) {
         const ValueReader value = news.at(successor_of(path, olds, news));
         if (old_value && value && old_value.json() != value.json() &&
