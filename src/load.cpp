@@ -5,6 +5,7 @@
 #include <tfpp/impl/files/load/json_value.ipp>
 #include <tfpp/impl/files/load/load.ipp>
 #include <tfpp/impl/files/load/loaded_value.ipp>
+#include <tfpp/impl/files/load/open_data.ipp>
 #include <tfpp/impl/files/load/verify.ipp>
 
 // A build that compiles only the files of this folder gets the others from here.

@@ -116,3 +116,8 @@ template <detail::PlainStruct T>
 
 }  // namespace v1
 }  // namespace tfpp
+
+#define TFPP_HAS_STRUCTS
+#ifdef TFPP_HAS_LOADED_VALUE
+#include <tfpp/impl/files/load/open_data.hpp>
+#endif

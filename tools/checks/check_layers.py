@@ -31,6 +31,8 @@ ALL_DEFINITIONS = "tfpp/src.hpp"
 # These add the predicates to the declarations of their layer, so they are in no layer themselves.
 WITH_PREDICATES = {"tfpp/plan.hpp", "tfpp/refactor.hpp", "tfpp/project.hpp", "tfpp/terraform.hpp"}
 WITHOUT_TESTING = {"tfpp/plan", "tfpp/refactor", "tfpp/project", "tfpp/terraform"}
+# This takes effect only in a file that has included the higher layer already.
+LATE_INCLUDE = ("tfpp/structs.hpp", "tfpp/impl/files/load/open_data.hpp")
 MOST_RAW_FILES = 35
 RAW_ACCESS = re.compile(
     r"\b(?:(?:read|write)_(?:node\w*|static_node|head)|after_(?:item|value)|value_of_argument|type_of_block|text_bytes"
@@ -59,9 +61,10 @@ def is_own_definition(header, included):
 
 
 def without_definitions(headers):
-    """Drops the include from each NAME.hpp to its NAME.ipp."""
+    """Drops the include from each NAME.hpp to its NAME.ipp, and the late one."""
     return {
-        header: {name: line for name, line in includes.items() if not is_own_definition(header, name)}
+        header: {name: line for name, line in includes.items()
+                 if not is_own_definition(header, name) and (header, name) != LATE_INCLUDE}
         for header, includes in headers.items()
     }
 

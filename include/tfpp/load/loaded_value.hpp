@@ -21,37 +21,17 @@ struct StructOptions {
 
 namespace detail {
 
-class DataFile;
-class DataText;
-struct MemberNames;
 /// Reads a `T` from a `DataFile`. Defined by structs.hpp.
 template <class T>
 struct DataTarget;
-
-/// Owns a parsed settings file.
-class OpenData {
- public:
-  /// @param columns the members of a row, if the file may be a table of structs
-  /// @throws Error if the syntax is invalid.
-  OpenData(const Source& source, const StructOptions& options, const MemberNames* columns);
-  OpenData(const OpenData&) = delete;
-  OpenData& operator=(const OpenData&) = delete;
-  ~OpenData();
-
-  [[nodiscard]] DataFile& file() const noexcept;
-  /// @throws Error if any problem has been reported.
-  void throw_problems() const;
-
- private:
-  DataText* text_;
-};
 
 /// Returns the text that a document was loaded from. Throws `Error` if it could not be read.
 const Source& loaded_source(const Document& document, const Diagnostics& diagnostics);
 
 template <class T>
 T read_data_as(const Source& source, const StructOptions& options) {
-  const OpenData data(source, options, DataTarget<T>::columns());
+  const typename DataTarget<T>::File data(source, options.ignore_unknown_keys,
+                                          DataTarget<T>::columns());
   T value = DataTarget<T>::read(data.file());
   data.throw_problems();
   return value;
@@ -95,4 +75,9 @@ class LoadedValue {
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/files/load/loaded_value.ipp>
+#endif
+
+#define TFPP_HAS_LOADED_VALUE
+#ifdef TFPP_HAS_STRUCTS
+#include <tfpp/impl/files/load/open_data.hpp>
 #endif

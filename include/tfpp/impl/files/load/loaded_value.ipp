@@ -3,57 +3,14 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/read_file.hpp>
-#include <tfpp/impl/files/load/data_parser.hpp>
-#include <tfpp/impl/files/load/table_data.hpp>
-#include <tfpp/impl/files/load/yaml_data.hpp>
 #include <tfpp/load/loaded_value.hpp>
 
-#include <memory>
 #include <string>
 #include <utility>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-inline std::unique_ptr<DataText> parsed_data(const Source& source, const StructOptions& options,
-                                             const MemberNames* columns) {
-  const auto open = [&](DataFormat format) {
-    return std::make_unique<DataText>(source.name, source.text, format,
-                                      options.ignore_unknown_keys);
-  };
-  const DataFormat format = data_format_of(source.name);
-  std::unique_ptr<DataText> file = open(format == DataFormat::yaml ? format : DataFormat::typed);
-  if (source.syntax == Syntax::native) {
-    DataParser(*file).parse_native();
-    return file;
-  }
-  // JSON is read as JSON under any name.
-  DataParser(*file).parse_json();
-  if (file->has_value() || format == DataFormat::typed) return file;
-  std::unique_ptr<DataText> other = open(format);
-  if (!other->check_encoding()) return other;
-  if (format == DataFormat::yaml) {
-    YamlData(*other).parse();
-  } else {
-    TableData(*other, columns != nullptr ? *columns : MemberNames()).parse();
-  }
-  const bool is_broken_json = format == DataFormat::table && file->starts_like_json();
-  return is_broken_json && !other->has_value() ? std::move(file) : std::move(other);
-}
-
-TFPP_INLINE OpenData::OpenData(const Source& source, const StructOptions& options,
-                               const MemberNames* columns) {
-  std::unique_ptr<DataText> file = parsed_data(source, options, columns);
-  if (!file->has_value()) file->throw_problems();
-  text_ = file.release();
-}
-
-TFPP_INLINE OpenData::~OpenData() { delete text_; }  // NOLINT(cppcoreguidelines-owning-memory)
-
-TFPP_INLINE DataFile& OpenData::file() const noexcept { return *text_; }
-
-TFPP_INLINE void OpenData::throw_problems() const { text_->throw_problems(); }
 
 TFPP_INLINE const Source& loaded_source(const Document& document, const Diagnostics& diagnostics) {
   const Source& source = DocumentAccess::source(document);

@@ -135,8 +135,12 @@ T read_as(StructReader& reader, const ValueReader& value) {
   }
 }
 
+class OpenData;
+
 template <class T>
 struct DataTarget {
+  using File = OpenData;
+
   /// Returns the names that the header of a table is compared with.
   static const MemberNames* columns() {
     if constexpr (Range<T> && !KeyedRange<T>) {

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/document.hpp>
+
+/// The parsers of settings. Only a file that includes both load.hpp and structs.hpp can call them,
+/// so the later of the two includes this header.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+class DataFile;
+class DataText;
+struct MemberNames;
+
+/// Owns a parsed settings file.
+class OpenData {
+ public:
+  /// @param columns the members of a row, if the file may be a table of structs
+  /// @throws Error if the syntax is invalid.
+  OpenData(const Source& source, bool ignores_unknown_keys, const MemberNames* columns);
+  OpenData(const OpenData&) = delete;
+  OpenData& operator=(const OpenData&) = delete;
+  ~OpenData();
+
+  [[nodiscard]] DataFile& file() const noexcept;
+  /// @throws Error if any problem has been reported.
+  void throw_problems() const;
+
+ private:
+  DataText* text_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/files/load/open_data.ipp>
+#endif

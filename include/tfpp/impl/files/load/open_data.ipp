@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/files/load/data_parser.hpp>
+#include <tfpp/impl/files/load/open_data.hpp>
+#include <tfpp/impl/files/load/table_data.hpp>
+#include <tfpp/impl/files/load/yaml_data.hpp>
+
+#include <memory>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+inline std::unique_ptr<DataText> parsed_data(const Source& source, bool ignores_unknown_keys,
+                                             const MemberNames* columns) {
+  const auto open = [&](DataFormat format) {
+    return std::make_unique<DataText>(source.name, source.text, format, ignores_unknown_keys);
+  };
+  const DataFormat format = data_format_of(source.name);
+  std::unique_ptr<DataText> file = open(format == DataFormat::yaml ? format : DataFormat::typed);
+  if (source.syntax == Syntax::native) {
+    DataParser(*file).parse_native();
+    return file;
+  }
+  // JSON is read as JSON under any name.
+  DataParser(*file).parse_json();
+  if (file->has_value() || format == DataFormat::typed) return file;
+  std::unique_ptr<DataText> other = open(format);
+  if (!other->check_encoding()) return other;
+  if (format == DataFormat::yaml) {
+    YamlData(*other).parse();
+  } else {
+    TableData(*other, columns != nullptr ? *columns : MemberNames()).parse();
+  }
+  const bool is_broken_json = format == DataFormat::table && file->starts_like_json();
+  return is_broken_json && !other->has_value() ? std::move(file) : std::move(other);
+}
+
+TFPP_INLINE OpenData::OpenData(const Source& source, bool ignores_unknown_keys,
+                               const MemberNames* columns) {
+  std::unique_ptr<DataText> file = parsed_data(source, ignores_unknown_keys, columns);
+  if (!file->has_value()) file->throw_problems();
+  text_ = file.release();
+}
+
+TFPP_INLINE OpenData::~OpenData() { delete text_; }  // NOLINT(cppcoreguidelines-owning-memory)
+
+TFPP_INLINE DataFile& OpenData::file() const noexcept { return *text_; }
+
+TFPP_INLINE void OpenData::throw_problems() const { text_->throw_problems(); }
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
