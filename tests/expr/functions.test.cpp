@@ -233,6 +233,11 @@ BOOST_AUTO_TEST_CASE(terraform_1_11_has_no_other_functions,
   }
 }
 
+BOOST_AUTO_TEST_CASE(merge_takes_an_object_in_braces) {
+  BOOST_TEST(to_native(fn::merge(var("t"), {{"Name", "a"}})) == R"(merge(var.t, { Name = "a" }))");
+  BOOST_TEST(to_native(fn::merge({{"Name", "a"}}, var("t"))) == R"(merge({ Name = "a" }, var.t))");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace expr_functions_tests

@@ -135,6 +135,9 @@ BOOST_AUTO_TEST_CASE(a_literal_that_is_passed_on_to_a_secret_is_one) {
         "resource t r { c = \"pg://u:${local.b}@h\" }",
         "module m {\n source = \"./m\"\n for_each = local.b\n pin = each.value\n}\n",
         "resource t r {\n for_each = local.b\n c = sensitive(each.value)\n}\n",
+        "resource t r { c = format(\"pg://u:%s@h\", local.b) }",
+        "output o { value = local.b }\nprovider p { token = "
+        "data.terraform_remote_state.s.outputs.o }",
         "resource t r { c = [for k, v in local.b : sensitive(v)] }",
         "provider p {\n dynamic auth {\n for_each = local.b\n content { password = auth.value "
         "}\n}\n}\n",

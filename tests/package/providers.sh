@@ -27,7 +27,7 @@ grep -q '"version": ">= 4.0"' main.tf.json || fail 'the constraint is not requir
 sed -i 's/ED25519/ED2/' configuration.hpp
 cmake --build build --target validate
 output=$(build/validate) && fail 'a value that the provider refuses went unnoticed'
-[[ $output == *'configuration.hpp:'*algorithm* ]] || fail "$output"
+[[ $output == *algorithm*'configuration.hpp:'* ]] || fail "$output"
 sed -i 's/"ED2"})/&.set("bitz", 1)/' configuration.hpp
 cmake --build build --target generate
 build/generate other.tf.json && fail 'the generator saved an unknown argument'

@@ -180,7 +180,7 @@ BOOST_AUTO_TEST_CASE(other_forms_of_a_table_are_read) {
   std::string wide = "\xFF\xFE";
   for (const char c : std::string("name\taccount_id\r\na\t01\r\n")) wide += {c, '\0'};
   for (const std::string& text :
-       std::vector<std::string>{wide, "sep=|\nname|account_id\na|01", "name, account_id\na, 01",
+       std::vector<std::string>{wide, "sep=|\nname|account_id\na|01", "name, account_id\na, \"01\"",
                                 "name,account_id\ra,01\r", "name,account_id,,\na,01,,\n"})
     BOOST_TEST((read("a.txt", text) == expected), text);
   BOOST_TEST((read("a.csv", "name,note,account_id,\na,n,01,x", {.ignore_unknown_keys = true}) ==
@@ -188,9 +188,11 @@ BOOST_AUTO_TEST_CASE(other_forms_of_a_table_are_read) {
   BOOST_TEST(read("a.tsv", "name\taccount_id\n0 issue \"x\"\t1").at(0).name == "0 issue \"x\"");
   BOOST_TEST((read("a.csv", "name,account_id,stage\na,1, prod ").at(0).stage == Stage::prod));
   using Rows = std::vector<std::map<std::string, std::string>>;
-  BOOST_TEST((read<Rows>("a.csv", "Title;\nA;b\n1,5;\n") == Rows{{{"A", "1,5"}}}));
+  BOOST_TEST((read<Rows>("a.csv", "Title;\n;\nA;b\n1,5;\n") == Rows{{{"A", "1,5"}}}));
   BOOST_TEST(says(problems<Rows>("a.csv", "a;b,c\n1;2,3"), {"sep=;"}));
-  BOOST_TEST(says(problems<Rows>("a.csv", "name\na;b\nc;d"), {"only one column"}));
+  for (const char* text :
+       {"name\na;b\nc;d", ",owner\nweb,a\ndb,b", "Accounts, prod\n\nid,owner\n1,b"})
+    BOOST_TEST(says(problems<Rows>("a.csv", text), {"title"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_wrong_column_is_reported_once) {
@@ -215,7 +217,12 @@ BOOST_AUTO_TEST_CASE(what_is_ambiguous_in_a_table_names_its_cause) {
            {"name,account_id\na,1.2e+011", "rounded"},
            {"name,account_id\na,#N/A", "error of the spreadsheet"},
            {"name,account_id,size\na,1,3.000", "thousands"},
-           {"name,account_id\na, \"1\"", "right at the separators"},
+           {"name,account_id\na,=\"1\"", "right at the separators"},
+           {"name,account_id\na,#BEZUG!", "error of the spreadsheet"},
+           {"name,account_id,size\na,1,1.23457E+08", "rounded"},
+           {"name,account_id\na,1\n,\nExported by us,", ":4: this row may be a note"},
+           {"name,account_id\n# old,1", "no comments"},
+           {"www,\nmail,\nname,account_id", ":2: this row is above the header"},
            {"name,account_id\nname,account_id", ":2: this row repeats the header"},
            {"name,account_id,NAME\na,1,b", "column 3 has the same name"},
            {"name,account_id\na,1,2", "double quotes"},

@@ -150,6 +150,18 @@ def print_example(name, results):
 NAMESPACE_ENDS = "}  // namespace fn\n}  // namespace v1\n}  // namespace tfpp"
 
 
+# A template cannot deduce braces, and an object in braces is the usual argument of merge.
+MERGE_WITH_BRACES = """\
+/// Merges two objects, of which either may be in braces. For more, write `Object{{...}}`.
+///
+///     fn::merge(var("tags"), {{"Name", "web"}})   // merge(var.tags, { Name = "web" })
+template <class = void>
+[[nodiscard]] Expr merge(const ValueView& first, const ValueView& second) {
+  return detail::call_variadic("merge", {&first, &second});
+}
+"""
+
+
 def is_variadic(name: str) -> bool:
     return "variadic_parameter" in functions[name]
 
@@ -239,6 +251,8 @@ for name in sorted(functions):
     print_example(name, example_results)
     head, body = wrapper(name)
     print(f"template <class... More>\n[[nodiscard]] {head} {body}\n" if is_variadic(name) else f"[[nodiscard]] {head};\n")
+    if name == "merge":
+        print(MERGE_WITH_BRACES)
 print(f"""{NAMESPACE_ENDS}
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -80,6 +80,13 @@ inline Settings settings() { return {{"api", 8080}, {"web", 8000}}; }
 ?  return *loaded;
 ?}
 ?
+/// Lint finds mistakes that Terraform accepts, such as "${var.env}" in a C++ string.
+inline tfpp::CheckOptions check_options() {
+  return {@with_schemas@.directory = PROJECT_DIRECTORY,
+          .lint = true,
+          .disabled = {"unused-data", "unused-local", "unused-variable"}};
+}
+
 /// Builds one resource for each service.
 inline tfpp::Document configuration(const Settings& ports) {
   using namespace tfpp;
@@ -107,7 +114,7 @@ int main(int argc, char** argv) {
   const char* const file = argc > 1 ? argv[1] : PROJECT_DIRECTORY "/main.tf.json";
   try {
     const tfpp::Document doc = configuration(settings());
-    const tfpp::Diagnostics found = check(doc, {@with_schemas@.directory = PROJECT_DIRECTORY});
+    const tfpp::Diagnostics found = check(doc, check_options());
     std::cerr << found;
     if (found.has_errors()) return 1;
     doc.save(file, {.write = {.line_width = 100}});
@@ -133,12 +140,9 @@ static tfpp::Plan plan(const Settings& given) {
 }
 
 BOOST_AUTO_TEST_CASE(the_configuration_is_valid) {
-  // Lint finds mistakes that Terraform accepts, such as "${var.env}" in a C++ string. A note says
-  // that something was not checked, such as a module that `terraform init` has not installed.
-  const tfpp::CheckOptions options{@with_schemas@.directory = PROJECT_DIRECTORY,
-                                   .lint = true,
-                                   .disabled = {"unused-data", "unused-local", "unused-variable"},
-                                   .fail_on_notes = true};
+  tfpp::CheckOptions options = check_options();
+  // A note says what was not checked, such as a module that `terraform init` has not installed.
+  options.fail_on_notes = true;
   BOOST_TEST(checks_clean(configuration(settings()), options));
 }
 

@@ -527,6 +527,14 @@ template <class... More>
   return detail::call_variadic("merge", {}, maps...);
 }
 
+/// Merges two objects, of which either may be in braces. For more, write `Object{{...}}`.
+///
+///     fn::merge(var("tags"), {{"Name", "web"}})   // merge(var.tags, { Name = "web" })
+template <class = void>
+[[nodiscard]] Expr merge(const ValueView& first, const ValueView& second) {
+  return detail::call_variadic("merge", {&first, &second});
+}
+
 /// Takes one or more numbers and returns the smallest number from the set.
 ///
 ///     fn::min(2, 3, 1)   // evaluates to 1

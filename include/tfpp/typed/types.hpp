@@ -116,7 +116,8 @@ enum Flag : unsigned {
 template <const char* Name, class Expected, class Found>
 TFPP_UNAVAILABLE("Terraform cannot convert this value to the argument's type", void wrong_type());
 template <const char* Name>
-TFPP_UNAVAILABLE("this argument is required; pass it to the constructor", void missing());
+TFPP_UNAVAILABLE("this argument is required; pass it to the constructor, in alphabetical order",
+                 void missing());
 template <const char* Name>
 TFPP_UNAVAILABLE("a required argument cannot be null or optional", void not_nullable());
 template <const char* Name>

@@ -259,8 +259,8 @@ class BuiltLint {
   void report_discarded(NodeRef node, std::string_view path) {
     report(rules::discarded_elements, node, path,
            {"The setter replaced ", path,
-            ", so elements from an earlier call are lost. Pass them all in one call, or erase the "
-            "earlier ones first."});
+            ", so elements from an earlier call are lost. Pass them all in one call, add to a map "
+            "with merge(name, members), or erase the earlier ones first."});
   }
 
   void report(const Rule& rule, NodeRef node, std::string_view path,

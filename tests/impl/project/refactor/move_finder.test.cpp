@@ -109,7 +109,7 @@ BOOST_AUTO_TEST_CASE(variable_files_on_one_side_count_for_both_only_with_a_warni
   const Versions shrunk({{"main.tf", counted}, {"terraform.tfvars", "env = 2"}},
                         {{"main.tf", counted}});
   BOOST_TEST(says(shrunk.moves(), {"a[1] would be destroyed"}));
-  BOOST_TEST(shrunk.complaint() == "a[1] would be destroyed");
+  BOOST_TEST(shrunk.complaint().starts_with("a[1] would be destroyed\ncannot tell whether a[0]"));
 }
 
 BOOST_AUTO_TEST_CASE(providers_are_followed_through_module_calls) {

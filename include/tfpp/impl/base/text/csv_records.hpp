@@ -15,8 +15,8 @@ namespace detail {
 /// return at the end of a line even inside quotes.
 class CsvRecords {
  public:
-  /// @param takes_bare_quotes whether a quote inside a field without quotes is text, as in
-  /// spreadsheets
+  /// @param takes_bare_quotes whether a quote inside a field without quotes is text, and spaces may
+  /// precede a field in quotes
   explicit CsvRecords(std::string_view csv, char separator = ',', bool takes_bare_quotes = false)
       : separator_(separator), takes_bare_quotes_(takes_bare_quotes) {
     for (std::size_t i = 0; i < csv.size(); ++i)
@@ -31,6 +31,9 @@ class CsvRecords {
     if (at_ == std::string::npos) return false;
     start_ = at_;
     do {
+      if (takes_bare_quotes_ && separator_ != ' ' &&
+          text_[text_.find_first_not_of(' ', at_)] == '"')
+        at_ = text_.find('"', at_);
       fields.push_back(text_[at_] == '"' ? quoted_field() : plain_field());
       if (!problem_.empty()) return false;
     } while (text_[at_++] == separator_);
@@ -52,7 +55,7 @@ class CsvRecords {
   std::string plain_field() {
     const char ends[] = {separator_, '\n', '"', '\0'};
     const std::size_t begin = std::exchange(at_, text_.find_first_of(ends, at_));
-    // After only spaces or `=`, the quote was meant to start the field.
+    // After `=`, the quote belongs to a formula.
     if (takes_bare_quotes_ && text_[at_] == '"' && text_.find_first_not_of(" =", begin) != at_)
       at_ = text_.find_first_of(ends, at_, 2);
     if (text_[at_] == '"') problem_ = "a field that contains a quote must be in quotes";

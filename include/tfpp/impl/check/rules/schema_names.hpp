@@ -57,10 +57,13 @@ class SchemaNameCheck : public RuleCheck {
     const SchemaItem schema = provider->find(*kind, block.label(0));
     const std::string_view noun = row_of(*kind).noun;
     if (!schema) {
+      const std::string advice = suggest_type(*provider, *kind, block.label(0));
       problems_.add(
           {rules::unknown_type, joined({"Invalid ", noun}),
            joined({"The provider ", provider->source(), " has no ", noun, " \"", block.label(0),
-                   "\".", suggest_type(*provider, *kind, block.label(0))})},
+                   "\".",
+                   advice.empty() ? " If it has, refresh the schemas, which are old or partial."
+                                  : advice})},
           part_of(block, DocumentPart::first_label));
     } else if (schema.is_deprecated()) {
       problems_.add({rules::deprecated, "Deprecated Resource", deprecation_text(noun, schema)},

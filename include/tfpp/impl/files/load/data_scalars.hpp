@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar.hpp>
 #include <tfpp/impl/meaning/structs/data_file.hpp>
 #include <tfpp/text/number.hpp>
 
@@ -52,7 +51,8 @@ class OpenScalar {
   OpenScalar(std::string_view word, DataFormat format) noexcept : word_(word), format_(format) {}
 
   [[nodiscard]] Value as(ScalarKind wanted) const {
-    if (format_ != DataFormat::yaml && wanted != ScalarKind::number && is_rounded()) {
+    if (format_ != DataFormat::yaml && wanted != ScalarKind::number &&
+        is_rounded(wanted == ScalarKind::integer ? "05" : "11")) {
       fail(
           {"the spreadsheet has rounded a long number, as in 1.23457E+11; format the column as "
            "text, and enter it again"});
@@ -74,8 +74,9 @@ class OpenScalar {
   static constexpr std::size_t npos = std::string_view::npos;
   static constexpr std::string_view decimal_digits = "0123456789";
 
-  /// Spreadsheets save a number of twelve digits or more as they show it.
-  [[nodiscard]] bool is_rounded() const noexcept {
+  /// Spreadsheets save a number as they show it, which rounds twelve digits, or fewer in a narrow
+  /// column.
+  [[nodiscard]] bool is_rounded(std::string_view least_exponent) const noexcept {
     const std::size_t mark = word_.find_first_not_of("0123456789.,");
     if (mark == npos || mark == 0 || (mark != 1 && word_[1] != '.' && word_[1] != ','))
       return false;
@@ -83,13 +84,17 @@ class OpenScalar {
     const std::string_view exponent = rest.substr(
         rest.size() == 5 && rest[2] == '0' ? 3 : (std::min)(rest.size(), std::size_t{2}));
     return (rest.starts_with("E+") || rest.starts_with("e+")) && exponent.size() == 2 &&
-           exponent >= "11" && exponent.find_first_not_of(decimal_digits) == npos;
+           exponent >= least_exponent && exponent.find_first_not_of(decimal_digits) == npos;
   }
 
+  /// Each language has its own words, such as `#REF!`, `#NOM?`, `#N/D` and `#NV`.
   [[nodiscard]] bool is_formula_error() const noexcept {
-    return word_.starts_with('#') &&
-           (grammar::has_word("#N/A #REF! #VALUE! #DIV/0! #NAME? #NUM! #NULL! #ERROR!", word_) ||
-            (word_.size() > 3 && word_.find_first_not_of('#') == npos));
+    if (word_.starts_with("Err:5")) return word_.size() == 7;
+    if (!word_.starts_with('#') || word_.size() < 3 ||
+        word_.find_first_of(" abcdefghijklmnopqrstuvwxyz123456789") != npos)
+      return false;
+    return word_.ends_with('!') || word_.ends_with('?') || word_.find('/') != npos ||
+           word_ == "#NV" || (word_.size() > 3 && word_.find_first_not_of('#') == npos);
   }
 
   /// Returns the number in the spelling of JSON.

@@ -42,9 +42,10 @@ class TableData {
     for (Row row; !file_.is_full() && records.read(row);) {
       if (records.start() == header_.start) {
         read_header(row);
+      } else if (filled(row) != 0 && records.start() < header_.start) {
+        check_title(row, records.start());
       } else if (filled(row) != 0) {
-        records.start() < header_.start ? check_title(row, records.start())
-                                        : append(row, records.start());
+        append(row, records.start());
       }
     }
     out_.close();
@@ -124,25 +125,37 @@ class TableData {
                                        "the separators, and each quote in it must be doubled"}));
   }
 
+  static bool has_words(const Row& row) {
+    return std::ranges::any_of(row, [](const std::string& cell) {
+      return without_blanks(cell).find(' ') != std::string_view::npos;
+    });
+  }
+
+  [[nodiscard]] bool follows_empty_row(std::size_t start) const {
+    const char blanks[] = {header_.separator, ' ', '"', '\0'};
+    const std::string& text = file_.contents();
+    const std::size_t before =
+        start < 2 ? std::string::npos : text.find_last_not_of(blanks, start - 2);
+    return before != std::string::npos && text[before] == '\n';
+  }
+
   /// Skips a row above the header, unless it may be data or another header.
   void check_title(const Row& row, std::size_t start) {
     constexpr std::size_t most_titles = 4;
     const bool is_first = titles_++ == 0;
-    // A spreadsheet fills a title's row with empty cells.
-    bool is_title = titles_ <= most_titles && start != first_names_ &&
-                    (filled(row) == 1 || (is_first && row.size() < header_.size));
-    if (members_.size == 0) {
-      const bool is_apart = file_.contents().substr(header_.start - 2, 2) == "\n\n";
-      is_title =
-          is_first && (is_apart || (row.size() == header_.size && header_.score == header_.size));
-    }
+    // A second title of one word is more likely the start of a table that was sorted.
+    const bool is_like_title =
+        filled(row) == 1 ? is_first || has_words(row) : is_first && row.size() < header_.size;
+    const bool is_title = members_.size == 0
+                              ? is_first && follows_empty_row(header_.start)
+                              : is_like_title && titles_ <= most_titles && start != first_names_;
     if (is_title) return;
-    file_.report_line(
-        start, joined({"this row is above the header on line ", file_.line_of(header_.start),
-                       ", but may be no title; move it below, or delete it",
-                       members_.size == 0
-                           ? "; if the file has only one column, put its cells in double quotes"
-                           : ""}));
+    file_.report_line(start,
+                      joined({"this row is above the header on line ", file_.line_of(header_.start),
+                              ", but may be no title; move it below, or delete it",
+                              members_.size == 0 ? "; if it is the header, name each column, and "
+                                                   "quote the cells that have a separator"
+                                                 : ""}));
   }
 
   [[nodiscard]] bool repeats_header(const Row& row) const {
@@ -177,7 +190,15 @@ class TableData {
   }
 
   /// Returns why the cells of a row cannot be given to the columns, or nothing.
-  [[nodiscard]] std::string problem_of(const Row& row) const {
+  [[nodiscard]] std::string problem_of(const Row& row, std::size_t start) const {
+    if (columns_.size() > 1 && follows_empty_row(start)) {
+      if (members_.size == 0 && name_bytes_ == 0 && titles_ == 0)
+        return "the row above may be a title, and this one the header; delete the title or the "
+               "empty row";
+      if (filled(row) == 1 && has_words(row))
+        return "this row may be a note; delete it, or else the empty row above it";
+    }
+    if (row[0].starts_with("# ")) return "a table has no comments; delete this row";
     if (repeats_header(row)) return "this row repeats the header; delete it";
     for (std::size_t i = 0; i < (std::max)(row.size(), columns_.size()); ++i) {
       const bool has_name = i < columns_.size() && !columns_[i].empty();
@@ -197,7 +218,7 @@ class TableData {
   }
 
   void append(const Row& row, std::size_t start) {
-    if (const std::string problem = problem_of(row); !problem.empty())
+    if (const std::string problem = problem_of(row, start); !problem.empty())
       return file_.report_line(start, problem);
     out_.open(Tag::object, start);
     for (std::size_t i = 0; i < columns_.size() && file_.has_value(); ++i) {

@@ -205,8 +205,10 @@ class SecretNames {
       const bool is_credential = is_provider && names_provider_credential(argument.name);
       const bool has_password = add_passwords(value);
       if (!add_marked(value) && !has_password && !is_credential) continue;
-      // A loop variable hides where the secret comes from.
-      if (is_credential || value.find("for ") != std::string::npos) add_sources({}, value);
+      // A loop variable or a format hides where the secret comes from.
+      if (is_credential || value.find("for ") != std::string::npos ||
+          value.find("format(") != std::string::npos)
+        add_sources({}, value);
       iterates = iterates || value.find(".value") != std::string::npos;
     }
     for (const BlockView& nested : body.blocks())
@@ -257,6 +259,12 @@ class SecretNames {
       if (value.substr(at).starts_with('.'))
         add_source(receiver,
                    joined({"output", value.substr(at, text::identifier_end(value, at + 1) - at)}));
+    }
+    // Another root may be in the same project.
+    for (std::size_t at = 0; (at = value.find(".outputs.", at)) != std::string_view::npos;) {
+      at = value.find('.', at + 1);
+      add_source(receiver,
+                 joined({"output", value.substr(at, text::identifier_end(value, at + 1) - at)}));
     }
     for (const std::string_view root : {"var.", "local."}) {
       for (std::size_t at = 0; (at = value.find(root, at)) != std::string_view::npos;) {
