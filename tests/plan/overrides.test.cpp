@@ -204,6 +204,24 @@ BOOST_AUTO_TEST_CASE(a_misspelling_that_waits_for_unmocked_data_is_a_warning) {
     BOOST_TEST(plan(value).diagnostics.text() == "", value);
 }
 
+BOOST_AUTO_TEST_CASE(what_no_data_can_make_right_fails_without_a_mock) {
+  const auto plans = [](const std::string& value) {
+    return tested("",
+                  "data terraform_remote_state s { backend = \"local\" }\nresource terraform_data "
+                  "a {}\n"
+                  "locals { d = data.terraform_remote_state.s.outputs }\noutput o { value = " +
+                      value + " }")
+        .ok;
+  };
+  for (const char* value : {"merge(local.d.m, [{}])", "concat(local.d.l, \"a\")",
+                            "alltrue([local.d.b, false]) ? 1 : [][0]"})
+    BOOST_TEST(!plans(value), value);
+  for (const char* value : {"merge(local.d.m, {}, null)", "concat(local.d.l, [1])",
+                            "merge(terraform_data.a.output, [{}])",
+                            "alltrue([terraform_data.a.output, false]) ? 1 : [][0]"})
+    BOOST_TEST(plans(value), value);
+}
+
 BOOST_AUTO_TEST_CASE(instances_cannot_depend_on_an_override_for_the_apply) {
   const std::string test =
       "override_resource {\ntarget = terraform_data.a\nvalues = { id = \"x\" }\noverride_during = "

@@ -7,7 +7,7 @@ run() { LC_ALL=C.UTF-8 gdb -nx -batch "$@" 2>&1; }
 run -ex 'python import sys' -ex run "$1" | grep -q 'exited normally' ||
   { echo 'gdb is missing, lacks Python, or cannot run a program here'; exit 77; }
 
-commands=("source $root/tools/gdb/tfpp_printers.py" 'break main' run 'print doc' 'break inspect' continue
+commands=("source $root/src/tfpp_printers.py" 'break main' run 'print doc' 'break inspect' continue
   'break tfpp::v1::detail::debug_text' backtrace 'print given' up)
 for name in name tags typed all view team; do commands+=("echo $name:" "print $name"); done
 arguments=()

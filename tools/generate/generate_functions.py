@@ -152,7 +152,7 @@ NAMESPACE_ENDS = "}  // namespace fn\n}  // namespace v1\n}  // namespace tfpp"
 
 # A template cannot deduce braces, and an object in braces is the usual argument of merge.
 MERGE_WITH_BRACES = """\
-/// Merges two objects, of which either may be in braces. For more, write `Object{{...}}`.
+/// Merges `first` and `second`, of which either may be in braces. For more, write `Object{{...}}`.
 ///
 ///     fn::merge(var("tags"), {{"Name", "web"}})   // merge(var.tags, { Name = "web" })
 template <class = void>

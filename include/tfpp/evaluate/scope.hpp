@@ -139,8 +139,9 @@ class EvaluationScope {
   }
   /// Internal. Called if a built-in function has known arguments, but no wholly known result.
   virtual void leaves_unknown(std::string_view /*function*/) {}
-  /// Internal. Returns whether Terraform may know an unknown value, and evaluate what waits for it.
-  virtual bool may_be_known(const EvaluatedValue& /*unknown*/) { return false; }
+  /// Internal. Returns true if Terraform certainly knows this unknown value, and so goes on with
+  /// it.
+  virtual bool terraform_knows(const EvaluatedValue& /*unknown*/) { return false; }
   /// Internal. Passes the bytes of a file that is too large for `file_at` to `use`, if it can.
   virtual void with_large_file(std::string_view /*path*/,
                                detail::FunctionRef<void(std::string_view)> /*use*/) {}

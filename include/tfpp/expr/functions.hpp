@@ -527,7 +527,7 @@ template <class... More>
   return detail::call_variadic("merge", {}, maps...);
 }
 
-/// Merges two objects, of which either may be in braces. For more, write `Object{{...}}`.
+/// Merges `first` and `second`, of which either may be in braces. For more, write `Object{{...}}`.
 ///
 ///     fn::merge(var("tags"), {{"Name", "web"}})   // merge(var.tags, { Name = "web" })
 template <class = void>

@@ -22,6 +22,7 @@ struct Causes {
   struct Note {
     std::string text{};
     bool is_about_library = false;
+    bool is_unmocked_data = false;
 
     friend bool operator<(const Note& a, const Note& b) noexcept { return a.text < b.text; }
   };
@@ -47,6 +48,8 @@ struct Causes {
   /// It comes from a root that is applied before, so the origins of its parts no longer hold.
   static constexpr unsigned applied = 512U;
 
+  static constexpr std::size_t most_notes = 4;
+
   unsigned flags = 0;
   /// The first few notes. They belong to a `CauseNotes`.
   std::vector<const Note*> notes{};
@@ -57,6 +60,13 @@ struct Causes {
     return has(new_id | late) && !has(other | offline | error);
   }
 
+  /// Returns whether the unknown parts are certain to be known in a real plan.
+  [[nodiscard]] bool are_only_unmocked_data() const noexcept {
+    return flags == (other | offline) && !notes.empty() && notes.size() < most_notes &&
+           std::all_of(notes.begin(), notes.end(),
+                       [](const Note* note) { return note->is_unmocked_data; });
+  }
+
   /// @pre `bind_terraform()`
   [[nodiscard]] const char* late_source() const {
     return has(new_id) ? "the id of a resource that does not exist yet"
@@ -65,12 +75,11 @@ struct Causes {
   }
 
   void add(const Causes& more) {
-    constexpr std::size_t most = 4;
     flags |= more.flags;
     for (const Note* note : more.notes) {
       if (std::find(notes.begin(), notes.end(), note) != notes.end()) continue;
       notes.insert(note->is_about_library ? notes.begin() : notes.end(), note);
-      if (notes.size() > most) notes.pop_back();
+      if (notes.size() > most_notes) notes.pop_back();
     }
   }
 
@@ -101,6 +110,12 @@ class CauseNotes {
   /// Returns a cause that Terraform does not have.
   Causes offline(std::string text, bool is_about_library = false) {
     return cause(Causes::other | Causes::offline, std::move(text), is_about_library);
+  }
+
+  /// Returns the cause for a data source that Terraform reads when it plans.
+  Causes unmocked_data(std::string text) {
+    return {Causes::other | Causes::offline,
+            {&*notes_.insert({std::move(text), false, true}).first}};
   }
 
   /// Gives an unknown value its causes as its origin.

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/expr/expr.hpp>
-#include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/document/expr/marks.hpp>
 #include <tfpp/impl/language/syntax/lexer.hpp>
 
 #include <cstddef>
@@ -15,9 +15,6 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-/// The number of loops that this thread is currently building.
-TFPP_VISIBLE inline constinit thread_local std::size_t open_loops = 0;
 
 /// Returns whether `text` uses `name` as a free or bound variable, as opposed to an attribute name,
 /// an object key or a function name.

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/compiler.hpp>
 
+#include <cstddef>
 #include <string_view>
 
 /// Names that stand in expressions for a while, and must not reach a file.
@@ -19,6 +20,8 @@ inline constexpr std::string_view loop_mark = "__tfpp_loop_";
 /// Whether this binary has used a scope or a loop. Other programs do not pay for the search. Access
 /// is atomic.
 TFPP_VISIBLE inline constinit bool has_marks = false;
+/// The number of loops that this thread is currently building.
+TFPP_VISIBLE inline constinit thread_local std::size_t open_loops = 0;
 
 }  // namespace detail
 }  // namespace v1

@@ -12,7 +12,8 @@ namespace detail {
 /// so its blocks are always searched.
 inline void check_unmarked(BlockRef block, bool may_have_marks = TFPP_ATOMIC_LOAD(has_marks)) {
   if ((!may_have_marks && !block.is_foreign()) || !block.may_hold_text(any_mark)) return;
-  if (block.may_hold_text(loop_mark))
+  // A lambda may print what it has built so far.
+  if (open_loops == 0 && block.may_hold_text(loop_mark))
     fail({describe_with_place(block),
           " uses a loop variable outside its loop; use it only in what the lambda returns"});
   if (!block.may_hold_text(scope_mark)) return;
@@ -27,7 +28,7 @@ inline void check_unmarked(const Document& document) {
       check_unmarked(block, true);
   }
   for (const ItemRef item : document.header().items())
-    if (item.may_hold_text(scope_mark) || item.may_hold_text(loop_mark))
+    if (item.may_hold_text(scope_mark) || (open_loops == 0 && item.may_hold_text(loop_mark)))
       fail(
           {"a file's own values cannot use Scope::inner, Scope::outer or a loop variable outside "
            "its loop"});

@@ -186,6 +186,7 @@ class TableData {
       is_read_.push_back(is_read);
       columns_.push_back(std::move(name));
     }
+    while (!columns_.empty() && columns_.back().empty()) columns_.pop_back();
     file_.set_header(header_.start, columns_, members_, header_.separator == ';');
   }
 
@@ -203,14 +204,14 @@ class TableData {
     for (std::size_t i = 0; i < (std::max)(row.size(), columns_.size()); ++i) {
       const bool has_name = i < columns_.size() && !columns_[i].empty();
       if (i < row.size() ? has_name || without_blanks(row[i]).empty() : !has_name) continue;
-      if (i < row.size() && i < columns_.size()) {
+      if (i < row.size() && i < header_row_.size()) {
         if (file_.ignores_unknown_keys()) continue;
         return joined(
             {"column ", std::to_string(i + 1), " has a value, but no name in the header"});
       }
       return joined({"this row has ", std::to_string(row.size()),
                      row.size() == 1 ? " cell" : " cells", ", but the header has ",
-                     std::to_string(columns_.size()),
+                     std::to_string(header_row_.size()),
                      i < row.size() ? "; put a cell that contains the separator in double quotes"
                                     : "; add a separator for each empty cell"});
     }

@@ -45,6 +45,8 @@ struct FunctionTraits {
   /// The function runs even if an argument's type is unknown. Other functions return an unknown
   /// result without checking their remaining arguments.
   bool takes_unknown_type = false;
+  /// An argument that the function refuses alone is refused among any others.
+  bool checks_each_argument = false;
   /// The first argument is the path of a file to look up.
   bool reads_file = false;
   /// The function renders a template, which must not call such a function itself.

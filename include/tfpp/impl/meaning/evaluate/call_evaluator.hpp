@@ -343,6 +343,9 @@ class CallEvaluator {
     }
     if (!evaluator_.budget().spend(cost::collection)) return {};
     const EvaluatedMarks marks = inherited_marks(traits.marks, values);
+    if (has_dynamic && traits.checks_each_argument &&
+        !has_valid_rest(signature, traits, behavior, values))
+      return {};
     if (has_dynamic && !traits.takes_unknown_type) return EvaluatedValue().with_marks(marks);
     functions::CallResult result = run(signature.name, traits, behavior, values, marks);
     if (result.problem) return fail_call(signature, *result.problem);
@@ -355,6 +358,25 @@ class CallEvaluator {
       result.value = EvaluatedValue::unknown(type_of_text(signature.result)).with_marks(marks);
     if (result.value->is_known() || traits.may_be_null) return std::move(*result.value);
     return result.value->never_null();
+  }
+
+  /// Terraform does not stop checking at an argument that only tfpp does not know.
+  bool has_valid_rest(const FunctionSignature& signature, const FunctionTraits& traits,
+                      const functions::Behavior& behavior,
+                      const std::vector<EvaluatedValue>& values) {
+    for (const EvaluatedValue& one : values)
+      if (!one.is_known() && !evaluator_.scope().terraform_knows(one)) return true;
+    for (std::size_t i = 0; i < values.size(); ++i) {
+      if (!values[i].has_content()) continue;
+      functions::CallResult alone =
+          run(signature.name, traits, behavior, {values[i]}, EvaluatedMarks::none);
+      if (!alone.problem) continue;
+      if (alone.problem->argument != functions::CallProblem::no_argument)
+        alone.problem->argument = i;
+      fail_call(signature, *alone.problem);
+      return false;
+    }
+    return true;
   }
 
   /// @param marks those that the result of a rule gets

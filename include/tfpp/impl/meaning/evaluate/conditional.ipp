@@ -67,7 +67,7 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::conditional(const SyntaxNode& node) {
   }
   const EvaluatedMarks marks = choice.marks() | branch_marks;
   if (!choice.is_known()) {
-    if (scope_.may_be_known(choice))
+    if (scope_.terraform_knows(choice))
       for (const Outcome* branch : {&yes, &no}) warn_of_slips(branch->problems);
     // Terraform may know a value that tfpp does not compute, and stop here with an error.
     if (!converted(choice, EvaluatedType::boolean()).ok())

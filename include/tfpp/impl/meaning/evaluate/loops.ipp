@@ -40,7 +40,7 @@ class LoopEvaluator {
           "A for expression cannot iterate over null; expected a list, set, map, tuple or object.");
       return {};
     }
-    if (!all.is_known() && evaluator_.scope().may_be_known(all)) find_slips();
+    if (!all.is_known() && evaluator_.scope().terraform_knows(all)) find_slips();
     if (all.type().is_dynamic())
       return EvaluatedValue().with_marks(TreeEvaluator::lasting_marks(*collection_, all));
     marks_ = all.marks();

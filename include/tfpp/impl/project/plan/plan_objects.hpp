@@ -155,7 +155,7 @@ class PlanObject {
     if (object_.waits != 0)
       return notes.cause(name.empty() ? Causes::other : object_.waits,
                          what + " is read during apply, because it waits for a new resource");
-    if (block_.is_data()) return notes.offline(what + " is not mocked (use Mocks::data)");
+    if (block_.is_data()) return notes.unmocked_data(what + " is not mocked (use Mocks::data)");
     // The older plugin SDK, whose `id` is optional, never plans one.
     const bool has_new_id = block_.schema["id"] && !is_imported() &&
                             (block_.schema["id"].is_optional() || ObjectShape::is_built_in(block_));

@@ -122,9 +122,8 @@ class PlanScope final : public InstanceScope {
       lacking_.emplace_back(operation);
   }
 
-  bool may_be_known(const EvaluatedValue& unknown) override {
-    const Causes causes = plan_.inputs.notes.narrowed(causes_, unknown);
-    return causes.has(Causes::offline) && !causes.has(Causes::new_id | Causes::late);
+  bool terraform_knows(const EvaluatedValue& unknown) override {
+    return plan_.inputs.notes.narrowed(causes_, unknown).are_only_unmocked_data();
   }
 
   void leaves_unknown(std::string_view function) override {

@@ -153,7 +153,7 @@ inline CallResult truth_of(const FunctionCall& call, bool of_all) {
   bool is_open = false;
   for (const EvaluatedValue& one : list.elements()) {
     is_open = is_open || !one.is_known();
-    if (is_open && of_all) break;
+    if (of_all && !one.is_known() && !call.evaluator.scope().terraform_knows(one)) break;
     if (one.is_known() && (!one.is_null() && one.as_bool()) != of_all) return known_bool(!of_all);
   }
   return is_open ? CallResult() : known_bool(of_all);
