@@ -86,7 +86,7 @@ class SecretNames {
     if (calls_secret_template(source)) return true;
     const auto iterated = addresses_.lower_bound("for_each.");
     if (iterated != addresses_.end() && iterated->starts_with("for_each.") &&
-        source.find("for_each") != source.npos)
+        source.find("for_each") != std::string_view::npos)
       return true;
     const auto is_secret = [&](std::string_view name) {
       return has_variable(name) || names_credential(name);
@@ -154,7 +154,9 @@ class SecretNames {
   static constexpr std::size_t most_compared = 1000;
 
   [[nodiscard]] bool calls_secret_template(std::string_view source) const {
-    const auto has = [&](std::string_view part) { return source.find(part) != source.npos; };
+    const auto has = [&](std::string_view part) {
+      return source.find(part) != std::string_view::npos;
+    };
     return has("template") &&
            (template_keys_.size() > most_compared || std::ranges::any_of(template_keys_, has));
   }
