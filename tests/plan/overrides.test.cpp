@@ -217,8 +217,8 @@ BOOST_AUTO_TEST_CASE(what_no_data_can_make_right_fails_without_a_mock) {
                             "alltrue([local.d.b, false]) ? 1 : [][0]"})
     BOOST_TEST(!plans(value), value);
   for (const char* value : {"merge(local.d.m, {}, null)", "concat(local.d.l, [1])",
-                            "merge(terraform_data.a.output, [{}])",
-                            "alltrue([terraform_data.a.output, false]) ? 1 : [][0]"})
+                            "merge(jsondecode(terraform_data.a.id), [{}])",
+                            "alltrue([terraform_data.a.id == \"a\", false]) ? 1 : [][0]"})
     BOOST_TEST(plans(value), value);
 }
 

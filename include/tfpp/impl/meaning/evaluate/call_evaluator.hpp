@@ -364,8 +364,11 @@ class CallEvaluator {
   bool has_valid_rest(const FunctionSignature& signature, const FunctionTraits& traits,
                       const functions::Behavior& behavior,
                       const std::vector<EvaluatedValue>& values) {
-    for (const EvaluatedValue& one : values)
-      if (!one.is_known() && !evaluator_.scope().terraform_knows(one)) return true;
+    for (const EvaluatedValue& one : values) {
+      // A null has no type in Terraform either.
+      if (one.type().is_dynamic() && (one.is_known() || !evaluator_.scope().terraform_knows(one)))
+        return true;
+    }
     for (std::size_t i = 0; i < values.size(); ++i) {
       if (!values[i].has_content()) continue;
       functions::CallResult alone =
