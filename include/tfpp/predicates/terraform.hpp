@@ -89,7 +89,7 @@ namespace testing {
 ///
 /// The failure message shows Terraform's diagnostics and the C++ lines that built the blocks.
 /// @throws TerraformError if Terraform cannot be run.
-/// @throws Error if the document cannot be written.
+/// @throws Error if the document cannot be written, or `options.directory` cannot be read.
 TerraformVerdict accepted_by_terraform(const Document& document, const AcceptOptions& options = {});
 
 /// Passes if `terraform plan` succeeds from an empty local state. The document's backend is

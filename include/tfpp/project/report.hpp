@@ -54,7 +54,7 @@ struct SaveReport {
   std::string diff{};
   /// The states that `copy` left out, by the paths of their sources.
   std::vector<std::string> skipped{};
-  /// A sentence for each two roots that may have the same state.
+  /// One message for each pair of roots that may share a state.
   std::vector<std::string> warnings{};
 
   /// Returns whether any file is written or removed.

@@ -83,7 +83,7 @@ TFPP_INLINE void check_apply_setup(const Project& project, const ApplySetup& set
   if (project.roots().size() > 1) ApplyCheck(project.roots(), setup).run();
 }
 
-/// Throws if two roots have the same state. Returns a warning for each two that may have.
+/// Throws if two roots have the same state. Returns a warning for each pair that might.
 inline std::vector<std::string> require_own_states(const std::vector<RootBackend>& backends,
                                                    const std::string& folder) {
   const SharedStates shared(locations_of(backends, folder));

@@ -127,8 +127,8 @@ class CauseNotes {
     traced.value.set_origin(at->second);
   }
 
-  /// Returns those of the causes `all` that `value` has. They are all if it is large, or if a part
-  /// has no origin.
+  /// Narrows `all` to the causes of `value`. Returns `all` if the value is large, or if one of its
+  /// parts has no origin.
   [[nodiscard]] Causes narrowed(const Causes& all, const EvaluatedValue& value) const {
     Causes own{all.flags & (Causes::partial | Causes::secret | Causes::error)};
     std::size_t steps = 256;

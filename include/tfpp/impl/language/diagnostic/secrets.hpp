@@ -87,7 +87,7 @@ inline std::string_view password_in_url(std::string_view source) noexcept {
       return host.substr(0, (std::max)(host.rfind('@'), std::size_t{1}));
     std::string_view url = source.substr(at, longest);
     url = url.substr(0, url.find_first_of("\" \n"));
-    // A password may have a slash that nobody escaped. A port or an interpolation is none.
+    // The password may contain an unescaped slash. Do not mistake a port or `${...}` for one.
     const std::size_t colon = host.find(':');
     if (colon != npos && url.find('@') != npos && host.find_first_of("$[") == npos &&
         host.find_first_not_of("0123456789", colon + 1) != npos)
