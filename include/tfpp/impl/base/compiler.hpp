@@ -67,6 +67,8 @@
 /// Keeps the optimizer from knowing the value of a variable.
 #define TFPP_HIDE_VALUE(variable) __asm__("" : "+r"(variable))
 #define TFPP_UNREACHABLE() __builtin_unreachable()
+/// Unlike the standard function, this leaves no dead branch to compile without optimization.
+#define TFPP_IS_CONSTANT_EVALUATED() __builtin_is_constant_evaluated()
 #else
 #define TFPP_NOINLINE
 #define TFPP_COLD
@@ -85,6 +87,7 @@
 #define TFPP_IS(trait, ...) std::is_##trait##_v<__VA_ARGS__>
 #define TFPP_HIDE_VALUE(variable) static_cast<void>(variable)
 #define TFPP_UNREACHABLE() static_cast<void>(0)
+#define TFPP_IS_CONSTANT_EVALUATED() std::is_constant_evaluated()
 #endif
 
 /// Marks a function of a hot path that the optimizer must inline. Without optimization, inlining
@@ -94,6 +97,9 @@
 #else
 #define TFPP_ALWAYS_INLINE
 #endif
+
+/// Marks a one-line member of a template, whose code is less work for the compiler than a function.
+#define TFPP_ACCESSOR TFPP_INLINE_EVEN_UNOPTIMIZED
 
 /// Marks what the shared libraries of a program should have once, whatever their visibility.
 #if defined(TFPP_HAS_EXTENSIONS) && !defined(_WIN32)

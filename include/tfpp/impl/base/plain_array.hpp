@@ -23,6 +23,17 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+/// Returns `items`, of `item_size` bytes each, with twice the `capacity` or with `least`.
+TFPP_NOINLINE inline void* grown(void* items, std::size_t& capacity, std::size_t least,
+                                 std::size_t item_size) {
+  const std::size_t count = least < capacity * 2 ? capacity * 2 : least;
+  void* const out = std::realloc(items, count * item_size);
+  if (out == nullptr) throw std::bad_alloc();
+  system::prefer_huge_pages(out, count * item_size);
+  capacity = count;
+  return out;
+}
+
 /// A growable array of trivially copyable elements. It replaces `std::vector`, which is slow to
 /// instantiate for each element type.
 template <class T>
@@ -31,10 +42,10 @@ class PlainArray {
   // The standard trait would instantiate 17 classes for each element type.
   static_assert(TFPP_IS(trivially_copyable, T));
 
-  constexpr PlainArray() noexcept = default;
+  TFPP_ACCESSOR constexpr PlainArray() noexcept = default;
   /// Creates an array with `size` copies of `item`.
   constexpr PlainArray(std::size_t size, const T& item) {
-    allocate(size);
+    if (size != 0) grow(size);
     while (size_ != size) data_[size_++] = item;
   }
   constexpr PlainArray(const PlainArray& other) { append(other.data_, other.size_); }
@@ -43,77 +54,69 @@ class PlainArray {
     swap(other);
     return *this;
   }
-  constexpr ~PlainArray() { release(); }
+  constexpr ~PlainArray() {
+    if (TFPP_IS_CONSTANT_EVALUATED()) {
+      delete[] data_;  // NOLINT(cppcoreguidelines-owning-memory)
+    } else {
+      std::free(static_cast<void*>(data_));
+    }
+  }
 
   constexpr void swap(PlainArray& other) noexcept {
-    swap_values(data_, other.data_);
+    T* const data = data_;
+    data_ = other.data_;
+    other.data_ = data;
     swap_values(size_, other.size_);
     swap_values(capacity_, other.capacity_);
   }
 
-  [[nodiscard]] constexpr std::size_t size() const noexcept { return size_; }
-  [[nodiscard]] constexpr bool empty() const noexcept { return size_ == 0; }
-  [[nodiscard]] constexpr T* data() noexcept { return data_; }
-  [[nodiscard]] constexpr const T* data() const noexcept { return data_; }
-  [[nodiscard]] constexpr T* begin() noexcept { return data_; }
-  [[nodiscard]] constexpr T* end() noexcept { return data_ + size_; }
-  [[nodiscard]] constexpr const T* begin() const noexcept { return data_; }
-  [[nodiscard]] constexpr const T* end() const noexcept { return data_ + size_; }
-  [[nodiscard]] constexpr T& operator[](std::size_t i) noexcept { return data_[i]; }
-  [[nodiscard]] constexpr const T& operator[](std::size_t i) const noexcept { return data_[i]; }
-  [[nodiscard]] constexpr const T& front() const noexcept { return data_[0]; }
-  [[nodiscard]] constexpr T& back() noexcept { return data_[size_ - 1]; }
+  [[nodiscard]] TFPP_ACCESSOR constexpr std::size_t size() const noexcept { return size_; }
+  [[nodiscard]] TFPP_ACCESSOR constexpr bool empty() const noexcept { return size_ == 0; }
+  [[nodiscard]] TFPP_ACCESSOR constexpr T* data() noexcept { return data_; }
+  [[nodiscard]] TFPP_ACCESSOR constexpr const T* data() const noexcept { return data_; }
+  [[nodiscard]] TFPP_ACCESSOR constexpr T* begin() noexcept { return data_; }
+  [[nodiscard]] TFPP_ACCESSOR constexpr T* end() noexcept { return data_ + size_; }
+  [[nodiscard]] TFPP_ACCESSOR constexpr const T* begin() const noexcept { return data_; }
+  [[nodiscard]] TFPP_ACCESSOR constexpr const T* end() const noexcept { return data_ + size_; }
+  [[nodiscard]] TFPP_ACCESSOR constexpr T& operator[](std::size_t i) noexcept { return data_[i]; }
+  [[nodiscard]] TFPP_ACCESSOR constexpr const T& operator[](std::size_t i) const noexcept {
+    return data_[i];
+  }
+  [[nodiscard]] TFPP_ACCESSOR constexpr const T& front() const noexcept { return data_[0]; }
+  [[nodiscard]] TFPP_ACCESSOR constexpr T& back() noexcept { return data_[size_ - 1]; }
 
   constexpr void push_back(T item) {
     if (size_ == capacity_) [[unlikely]]
-      grow();
+      grow(8);
     data_[size_++] = item;
   }
-  constexpr void pop_back() noexcept { --size_; }
+  TFPP_ACCESSOR constexpr void pop_back() noexcept { --size_; }
   /// Keeps only the first `size` items.
-  constexpr void truncate(std::size_t size) noexcept { size_ = size; }
-  constexpr void clear() noexcept { size_ = 0; }
+  TFPP_ACCESSOR constexpr void truncate(std::size_t size) noexcept { size_ = size; }
+  TFPP_ACCESSOR constexpr void clear() noexcept { size_ = 0; }
   /// Appends `count` items. `items` must not point into this array.
   constexpr void append(const T* items, std::size_t count) {
     if (count == 0) return;
-    if (size_ + count > capacity_) allocate(larger(size_ + count, capacity_ * 2));
-    copy(data_ + size_, items, count);
+    if (size_ + count > capacity_) grow(size_ + count);
+    if (TFPP_IS_CONSTANT_EVALUATED()) {
+      for (std::size_t i = 0; i != count; ++i) data_[size_ + i] = items[i];
+    } else {
+      std::memcpy(static_cast<void*>(data_ + size_), items, count * sizeof(T));
+    }
     size_ += count;
   }
 
  private:
-  static constexpr std::size_t larger(std::size_t a, std::size_t b) noexcept {
-    return a < b ? b : a;
-  }
-  static constexpr void copy(T* to, const T* from, std::size_t count) noexcept {
-    if (std::is_constant_evaluated()) {
-      while (count-- != 0) to[count] = from[count];
-    } else {
-      std::memcpy(static_cast<void*>(to), from, count * sizeof(T));
-    }
-  }
-
-  /// Kept out of line so that `push_back` stays small enough to be inlined.
-  TFPP_NOINLINE constexpr void grow() { allocate(capacity_ == 0 ? 8 : capacity_ * 2); }
-  constexpr void allocate(std::size_t capacity) {
-    if (std::is_constant_evaluated()) {
-      T* data = new T[capacity]{};  // NOLINT(cppcoreguidelines-owning-memory)
-      copy(data, data_, size_);
-      release();
+  /// Doubles the capacity, or raises it to `least`.
+  TFPP_ACCESSOR constexpr void grow(std::size_t least) {
+    if (TFPP_IS_CONSTANT_EVALUATED()) {
+      capacity_ = capacity_ * 2 + least;
+      T* data = new T[capacity_]{};  // NOLINT(cppcoreguidelines-owning-memory)
+      for (std::size_t i = 0; i != size_; ++i) data[i] = data_[i];
+      delete[] data_;  // NOLINT(cppcoreguidelines-owning-memory)
       data_ = data;
     } else {
-      void* data = std::realloc(static_cast<void*>(data_), capacity * sizeof(T));
-      if (data == nullptr) throw std::bad_alloc();
-      system::prefer_huge_pages(data, capacity * sizeof(T));
-      data_ = static_cast<T*>(data);
-    }
-    capacity_ = capacity;
-  }
-  constexpr void release() noexcept {
-    if (std::is_constant_evaluated()) {
-      delete[] data_;  // NOLINT(cppcoreguidelines-owning-memory)
-    } else {
-      std::free(static_cast<void*>(data_));
+      data_ = static_cast<T*>(grown(static_cast<void*>(data_), capacity_, least, sizeof(T)));
     }
   }
 

@@ -62,10 +62,11 @@ BOOST_AUTO_TEST_CASE(returns_tokens_in_order) {
   BOOST_TEST(tokens("{\"\\\"}\\\\\":-1.5e+3}") == "{n\"\\\"}\\\\\"d-1.5e+3}");
   const JsonScan scan = scan_json(R"( {"a": 12})");
   BOOST_TEST(scan.problems.empty());
-  BOOST_TEST((scan.tokens == std::vector<JsonToken>{{JsonTokenType::object_begin, 1, 2},
-                                                    {JsonTokenType::name, 2, 5},
-                                                    {JsonTokenType::number, 7, 9},
-                                                    {JsonTokenType::object_end, 9, 10}}));
+  BOOST_TEST((std::vector(scan.tokens.begin(), scan.tokens.end()) ==
+              std::vector<JsonToken>{{JsonTokenType::object_begin, 1, 2},
+                                     {JsonTokenType::name, 2, 5},
+                                     {JsonTokenType::number, 7, 9},
+                                     {JsonTokenType::object_end, 9, 10}}));
 }
 
 BOOST_AUTO_TEST_CASE(returns_tokens_up_to_the_first_problem) {
@@ -197,7 +198,7 @@ struct Handler {
   using Error = boost::system::error_code;
 
   std::string_view text;
-  std::vector<JsonToken> tokens;
+  tfpp::detail::PlainArray<JsonToken> tokens;
   std::size_t at = 0;
   std::string content{};
   bool ok = true;

@@ -28,7 +28,7 @@ class NodeRange {
     Iterator() = default;
     Iterator(const char* at, const char* end) noexcept : at_(at), end_(end) { skip_others(); }
 
-    Ref operator*() const noexcept { return Ref(NodeBytes{at_}); }
+    TFPP_ACCESSOR Ref operator*() const noexcept { return Ref(NodeBytes{at_}); }
     Iterator& operator++() noexcept {
       at_ = Ref::after(at_);
       skip_others();
@@ -39,7 +39,7 @@ class NodeRange {
       ++*this;
       return before;
     }
-    bool operator==(const Iterator& other) const noexcept { return at_ == other.at_; }
+    TFPP_ACCESSOR bool operator==(const Iterator& other) const noexcept { return at_ == other.at_; }
 
    private:
     void skip_others() noexcept {
@@ -53,7 +53,7 @@ class NodeRange {
   };
 
   NodeRange() = default;
-  NodeRange(const char* first, const char* end) noexcept : first_(first), end_(end) {}
+  TFPP_ACCESSOR NodeRange(const char* first, const char* end) noexcept : first_(first), end_(end) {}
 
   [[nodiscard]] Iterator begin() const noexcept { return {first_, end_}; }
   [[nodiscard]] Iterator end() const noexcept { return {end_, end_}; }

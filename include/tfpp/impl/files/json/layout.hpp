@@ -20,7 +20,7 @@ class JsonLayout {
   static constexpr Id none = UINT32_MAX;
 
   /// Builds the tree from the tokens of `text`, in linear time.
-  JsonLayout(std::string_view text, std::vector<JsonToken> tokens);
+  JsonLayout(std::string_view text, PlainArray<JsonToken> tokens);
 
   [[nodiscard]] std::string_view text() const noexcept { return text_; }
   /// Returns the number of values.
@@ -97,7 +97,7 @@ class JsonLayout {
   [[nodiscard]] std::size_t line_of(std::size_t at) const noexcept;
 
   std::string_view text_;
-  std::vector<JsonToken> tokens_;
+  PlainArray<JsonToken> tokens_;
   std::vector<Node> nodes_{};
   /// The offset of each line.
   std::vector<std::size_t> lines_{};

@@ -15,7 +15,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-TFPP_INLINE JsonLayout::JsonLayout(std::string_view text, std::vector<JsonToken> tokens)
+TFPP_INLINE JsonLayout::JsonLayout(std::string_view text, PlainArray<JsonToken> tokens)
     : text_(text), tokens_(std::move(tokens)) {
   lines_.push_back(0);
   for (std::size_t at = text.find('\n'); at != std::string_view::npos; at = text.find('\n', at + 1))

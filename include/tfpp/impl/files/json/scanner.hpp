@@ -12,6 +12,7 @@
 // Follows https://github.com/hashicorp/hcl/blob/main/json/parser.go
 
 #include <tfpp/diagnostic/finding.hpp>
+#include <tfpp/impl/base/plain_array.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -53,7 +54,7 @@ struct JsonProblem : Finding {
 
 struct JsonScan {
   /// The tokens before the first error, one per event of `boost::json::basic_parser`.
-  std::vector<JsonToken> tokens{};
+  PlainArray<JsonToken> tokens{};
   /// The errors, in the order in which Terraform finds them.
   std::vector<JsonProblem> problems{};
 };

@@ -79,7 +79,7 @@ class BlockLoader {
   /// Returns label number `i` of the next block in the innermost body.
   LoadedLabel& label(std::size_t i) {
     const std::size_t at = (state_.bodies().size() - 1) * max_labels + i;
-    while (labels_.size() <= at) labels_.emplace_back();
+    while (labels_.size() <= at) labels_.push();
     return labels_[at];
   }
 
@@ -130,7 +130,7 @@ class BlockLoader {
   LoadReporter& reporter_;
   DeclarationCheck declarations_;
   /// `max_labels` entries for each open body.
-  std::vector<LoadedLabel> labels_{};
+  ReusedStack<LoadedLabel> labels_{};
 };
 
 }  // namespace detail

@@ -4,7 +4,7 @@
 #include <tfpp/impl/base/compiler.hpp>
 
 #include <cstddef>
-#include <vector>
+#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -14,6 +14,11 @@ namespace detail {
 template <class T>
 class ReusedStack {
  public:
+  ReusedStack() = default;
+  ReusedStack(const ReusedStack&) = delete;
+  ReusedStack& operator=(const ReusedStack&) = delete;
+  ~ReusedStack() { delete[] elements_; }  // NOLINT(cppcoreguidelines-owning-memory)
+
   [[nodiscard]] bool empty() const noexcept { return size_ == 0; }
   [[nodiscard]] std::size_t size() const noexcept { return size_; }
   T& top() noexcept { return *top_; }
@@ -25,7 +30,7 @@ class ReusedStack {
   T& push() {
     if (size_ == constructed_) [[unlikely]]
       grow();
-    top_ = elements_.data() + size_++;
+    top_ = elements_ + size_++;
     return *top_;
   }
   void pop() noexcept {
@@ -35,12 +40,15 @@ class ReusedStack {
 
  private:
   TFPP_NOINLINE void grow() {
-    elements_.emplace_back();
-    ++constructed_;
+    T* const more = new T[size_ * 2 + 4]();  // NOLINT(cppcoreguidelines-owning-memory)
+    for (std::size_t i = 0; i != size_; ++i) more[i] = std::move(elements_[i]);
+    delete[] elements_;  // NOLINT(cppcoreguidelines-owning-memory)
+    elements_ = more;
+    constructed_ = size_ * 2 + 4;
   }
 
-  std::vector<T> elements_{};
-  /// Caches `elements_.size()`, which costs a division.
+  /// A `std::vector` would add 70 functions to a header-only program for each `T`.
+  T* elements_ = nullptr;
   std::size_t constructed_ = 0;
   std::size_t size_ = 0;
   T* top_ = nullptr;

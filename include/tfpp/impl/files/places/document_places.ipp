@@ -42,7 +42,7 @@ TFPP_INLINE DocumentPlaces::DocumentPlaces(const Document& document)
       native_(DocumentAccess::source(document).syntax == Syntax::native
                   ? std::optional<HclItems>(document)
                   : std::nullopt),
-      layout_(text_, native_ ? std::vector<JsonToken>() : scan_json(text_).tokens) {}
+      layout_(text_, native_ ? PlainArray<JsonToken>() : scan_json(text_).tokens) {}
 
 TFPP_INLINE std::optional<TextSpan> DocumentPlaces::find(const DocumentPart& part) const {
   if (native_) return find_native(*native_, part);

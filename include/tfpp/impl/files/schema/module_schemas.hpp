@@ -10,10 +10,8 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 
 namespace tfpp {
 inline namespace v1 {
@@ -127,9 +125,9 @@ class ModuleSchemas {
   const ProviderSchema& built_in_;
   std::optional<Schemas> schemas_{};
   std::map<std::string, const ProviderSchema*, std::less<>> providers_{};
-  std::set<const ProviderSchema*> withheld_{};
+  PlainArray<const ProviderSchema*> withheld_{};
   /// The local names that `provider` arguments choose instead of the implied name, by block.
-  std::unordered_map<std::string, std::string> chosen_{};
+  std::map<std::string, std::string> chosen_{};
 };
 
 /// Records the schemas with which a text is loaded.

@@ -29,8 +29,9 @@ TFPP_INLINE ModuleSchemas::ModuleSchemas(const Document& module, const Schemas* 
     if (entry["source"]) providers_[std::string(name)] = provider_at(text_in(entry["source"]));
   });
   for_each_version_constraint(module, [&](std::string_view name, const ValueReader& constraint) {
-    if (versions == Versions::enforced && rules_out(name, text_in(constraint)))
-      withheld_.insert(offered(name));
+    if (versions == Versions::enforced && rules_out(name, text_in(constraint)) &&
+        provider(name) != nullptr)
+      withheld_.push_back(offered(name));
   });
   add_blocks(module);
 }
@@ -51,7 +52,9 @@ TFPP_INLINE const ProviderSchema* ModuleSchemas::offered(std::string_view local_
 
 TFPP_INLINE const ProviderSchema* ModuleSchemas::provider(std::string_view local_name) const {
   const ProviderSchema* found = offered(local_name);
-  return withheld_.contains(found) ? nullptr : found;
+  for (const ProviderSchema* other : withheld_)
+    if (other == found) return nullptr;
+  return found;
 }
 
 TFPP_INLINE bool ModuleSchemas::rules_out(std::string_view local_name,

@@ -7,7 +7,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -126,7 +125,8 @@ class SecretNames {
                has_password_in_url(value) || calls_secret_template(value);
       };
       if (shows_secret(change.before) || shows_secret(change.after)) {
-        secrets.insert({change.before, change.after});
+        secrets.insert(change.before);
+        secrets.insert(change.after);
         if (end != 0 && end < change.path.size()) {
           change.kind = ChangeKind::changed;
           change.path.resize(end);
@@ -223,18 +223,20 @@ class SecretNames {
   }
 
   void mark(std::string address) {
-    for (std::vector pending{std::move(address)}; !pending.empty();) {
-      const auto marked = addresses_.insert(std::move(pending.back())).first;
-      pending.pop_back();
-      const std::vector<std::string> sources = std::exchange(sources_[*marked], {});
-      pending.insert(pending.end(), sources.begin(), sources.end());
+    std::set<std::string> pending;
+    for (pending.insert(std::move(address)); !pending.empty();) {
+      const std::string start = *addresses_.insert(*pending.begin()).first + '\0';
+      pending.erase(pending.begin());
+      for (auto at = sources_.lower_bound(start); at != sources_.end() && at->starts_with(start);
+           at = sources_.erase(at))
+        pending.insert(at->substr(start.size()));
     }
   }
 
   /// Without a receiver, the source is secret in any case.
   void add_source(const std::string& receiver, std::string source) {
     if (receiver.empty() || addresses_.contains(receiver)) return mark(std::move(source));
-    sources_[receiver].push_back(std::move(source));
+    sources_.insert(receiver + '\0' + source);
   }
 
   /// Adds what follows a call of `sensitive` on its line. Returns whether there is any.
@@ -301,8 +303,8 @@ class SecretNames {
   std::set<std::string> addresses_{};
   std::set<std::string> others_{};
   std::set<std::string> template_keys_{};
-  /// What is passed to the addresses that are not secret so far.
-  std::map<std::string, std::vector<std::string>> sources_{};
+  /// Each address that is not secret so far, a zero, and one thing that is passed to it.
+  std::set<std::string> sources_{};
 };
 
 }  // namespace detail
