@@ -167,9 +167,12 @@ BOOST_AUTO_TEST_CASE(a_table_reads_the_same_however_it_is_saved, *tfpp_test::ran
     Accounts expected(random.between<std::size_t>(0, 4));
     for (Account& account : expected) {
       account = {random.pick(words), random.pick(words), random.between(1, 3)};
+      // After an empty row, one with a name or without a number may start a second table.
+      if (random.flip() && account.size != 1 && account.name != "Name" &&
+          account.account_id != "Name")
+        text += end;
       add_row({account.name, account.account_id,
                account.size == 1 ? "" : std::to_string(account.size)});
-      if (random.flip()) text += end;
     }
     BOOST_TEST((read("a.CSV", text) == expected), text);
   }
@@ -179,9 +182,10 @@ BOOST_AUTO_TEST_CASE(other_forms_of_a_table_are_read) {
   const Accounts expected{{"a", "01"}};
   std::string wide = "\xFF\xFE";
   for (const char c : std::string("name\taccount_id\r\na\t01\r\n")) wide += {c, '\0'};
-  for (const std::string& text :
-       std::vector<std::string>{wide, "sep=|\nname|account_id\na|01", "name, account_id\na, \"01\"",
-                                "name,account_id\ra,01\r", "name,account_id,,\na,01,,\n"})
+  for (const std::string& text : std::vector<std::string>{
+           wide, "sep=|\nname|account_id\na|01", "name, account_id\na, \"01\"",
+           "name,account_id\ra,01\r", "Accounts, prod\nname,account_id,size\na,01,",
+           "Accounts,2026\n\nname,account_id,size\na,01,", "name,account_id,,\na,01,,\n"})
     BOOST_TEST((read("a.txt", text) == expected), text);
   BOOST_TEST((read("a.csv", "name,note,account_id,\na,n,01,x", {.ignore_unknown_keys = true}) ==
               expected));
@@ -190,8 +194,8 @@ BOOST_AUTO_TEST_CASE(other_forms_of_a_table_are_read) {
   using Rows = std::vector<std::map<std::string, std::string>>;
   BOOST_TEST((read<Rows>("a.csv", "Title;\n;\nA;b\n1,5;\n") == Rows{{{"A", "1,5"}}}));
   BOOST_TEST(says(problems<Rows>("a.csv", "a;b,c\n1;2,3"), {"sep=;"}));
-  for (const char* text :
-       {"name\na;b\nc;d", ",owner\nweb,a\ndb,b", "Accounts, prod\n\nid,owner\n1,b"})
+  for (const char* text : {"name\na;b\nc;d", ",owner\nweb,a\ndb,b",
+                           "Accounts, prod\n\nid,owner\n1,b", "Accounts, prod\nid,owner\n1,b"})
     BOOST_TEST(says(problems<Rows>("a.csv", text), {"title"}));
 }
 
@@ -210,7 +214,9 @@ BOOST_AUTO_TEST_CASE(what_is_ambiguous_in_a_table_names_its_cause) {
            {"a,1\nb,2", "expected a header with the columns name, account_id"},
            {"a,1\nname,account_id", ":1: this row is above the header"},
            {"name\na\nname,account_id\nb,1", ":1: this row is above the header"},
-           {"a,1\nb,2\nname,account_id,size\nc,3,4", ":2: this row is above the header"},
+           {"a,1\nname,account_id,size\nc,3,4", ":1: this row is above the header"},
+           {"name,account_id\na,1\n\nregion,zone\neu,a", ":4: this row may start a second table"},
+           {"name,account_id\na,b\n,\nZone,Name\neu,a", ":4: this row may start a second table"},
            {"name;account_id\na;1\nname,account_id,size\nc,3,4",
             ":1: this row is above the header"},
            {"name,account_id\n\xEF\xBB\xBFname,Account ID", "repeats the header"},

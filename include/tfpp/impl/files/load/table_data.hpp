@@ -131,6 +131,31 @@ class TableData {
     });
   }
 
+  /// Returns whether a space follows each separator, as in a sentence or a table that was typed.
+  static bool is_padded(const Row& row) {
+    return row.size() > 1 && std::all_of(row.begin() + 1, row.end(), [](const std::string& cell) {
+             return cell.starts_with(' ');
+           });
+  }
+
+  static bool has_digit(const std::string& cell) {
+    return cell.find_first_of("0123456789") != std::string::npos;
+  }
+
+  /// Returns whether a row names a column, or has only words where all rows so far had numbers.
+  [[nodiscard]] bool is_like_header(const Row& row) const {
+    const bool has_digits = std::ranges::any_of(row, has_digit);
+    for (std::size_t i = 0; i < row.size(); ++i) {
+      const std::string name = DataText::folded(row[i]);
+      if (name.empty()) continue;
+      if (by_folded_.contains(name) ||
+          (i < columns_.size() && name == DataText::folded(columns_[i])))
+        return true;
+      if (!has_digits && i < has_numbers_.size() && has_numbers_[i]) return true;
+    }
+    return false;
+  }
+
   [[nodiscard]] bool follows_empty_row(std::size_t start) const {
     const char blanks[] = {header_.separator, ' ', '"', '\0'};
     const std::string& text = file_.contents();
@@ -144,8 +169,10 @@ class TableData {
     constexpr std::size_t most_titles = 4;
     const bool is_first = titles_++ == 0;
     // A second title of one word is more likely the start of a table that was sorted.
-    const bool is_like_title =
-        filled(row) == 1 ? is_first || has_words(row) : is_first && row.size() < header_.size;
+    const bool is_like_title = filled(row) == 1
+                                   ? is_first || has_words(row)
+                                   : is_first && row.size() < header_.size &&
+                                         (is_padded(row) || follows_empty_row(header_.start));
     const bool is_title = members_.size == 0
                               ? is_first && follows_empty_row(header_.start)
                               : is_like_title && titles_ <= most_titles && start != first_names_;
@@ -169,9 +196,8 @@ class TableData {
 
   void read_header(const Row& row) {
     header_row_ = row;
-    has_padding_ = row.size() > 1 &&
-                   std::all_of(row.begin() + 1, row.end(),
-                               [](const std::string& cell) { return cell.starts_with(' '); });
+    has_padding_ = is_padded(row);
+    has_numbers_.assign(row.size(), true);
     std::set<std::string> seen;
     for (const std::string& cell : row) {
       std::string name(without_blanks(cell));
@@ -192,15 +218,20 @@ class TableData {
 
   /// Returns why the cells of a row cannot be given to the columns, or nothing.
   [[nodiscard]] std::string problem_of(const Row& row, std::size_t start) const {
-    if (columns_.size() > 1 && follows_empty_row(start)) {
-      if (members_.size == 0 && name_bytes_ == 0 && titles_ == 0)
-        return "the row above may be a title, and this one the header; delete the title or the "
-               "empty row";
-      if (filled(row) == 1 && has_words(row))
-        return "this row may be a note; delete it, or else the empty row above it";
-    }
-    if (row[0].starts_with("# ")) return "a table has no comments; delete this row";
     if (repeats_header(row)) return "this row repeats the header; delete it";
+    const bool is_set_off = columns_.size() > 1 && follows_empty_row(start);
+    if (members_.size == 0 && rows_ == 0 && titles_ == 0 &&
+        (is_set_off || (has_padding_ && !is_padded(row))))
+      return is_set_off ? "the row above may be a title, and this one the header; delete the title "
+                          "or the empty row"
+                        : "the row above may be a title, and this one the header; delete the "
+                          "title, or else the spaces after its separators";
+    if (is_set_off && filled(row) == 1 && has_words(row))
+      return "this row may be a note; delete it, or else the empty row above it";
+    if (is_set_off && rows_ != 0 && is_like_header(row))
+      return "this row may start a second table; move that to a file of its own, or else delete "
+             "the empty row above it";
+    if (row[0].starts_with("# ")) return "a table has no comments; delete this row";
     for (std::size_t i = 0; i < (std::max)(row.size(), columns_.size()); ++i) {
       const bool has_name = i < columns_.size() && !columns_[i].empty();
       if (i < row.size() ? has_name || without_blanks(row[i]).empty() : !has_name) continue;
@@ -219,8 +250,11 @@ class TableData {
   }
 
   void append(const Row& row, std::size_t start) {
-    if (const std::string problem = problem_of(row, start); !problem.empty())
-      return file_.report_line(start, problem);
+    const std::string problem = problem_of(row, start);
+    ++rows_;
+    if (!problem.empty()) return file_.report_line(start, problem);
+    for (std::size_t i = 0; i < has_numbers_.size(); ++i)
+      has_numbers_[i] = has_numbers_[i] && i < row.size() && has_digit(row[i]);
     out_.open(Tag::object, start);
     for (std::size_t i = 0; i < columns_.size() && file_.has_value(); ++i) {
       if (columns_[i].empty() || !is_read_[i] || without_blanks(row[i]).empty()) continue;
@@ -240,9 +274,11 @@ class TableData {
   std::map<std::string, std::string_view> by_folded_{};
   Header header_{};
   Row header_row_{};
-  /// Whether a space follows each separator, as in a file that was typed.
   bool has_padding_ = false;
   std::size_t titles_ = 0;
+  std::size_t rows_ = 0;
+  /// For each column, whether every cell so far has a digit.
+  std::vector<bool> has_numbers_{};
   /// The start of the first row that names a member, with any separator.
   std::size_t first_names_ = std::string::npos;
   Row columns_{};

@@ -122,8 +122,7 @@ class YamlData {
     const std::uint64_t bytes = 32 + events_[node].text.size();
     if (level > most_levels) reject(node, too_deep());
     if (bytes > bytes_left_)
-      reject(node,
-             "the aliases repeat too much data; at most 64 MiB and 64 times the file are allowed");
+      reject(node, "the aliases repeat too much data; the limit is 64 MiB plus 64 times the file");
     bytes_left_ -= (std::min)(bytes, bytes_left_);
     return file_.has_value();
   }
