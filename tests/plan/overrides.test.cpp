@@ -178,10 +178,12 @@ BOOST_AUTO_TEST_CASE(an_unknown_member_has_only_its_own_cause) {
     }
     resource terraform_data b {
       for_each = toset()";
-  for (const char* id : {"[local.both.inner.id]", "[local.alias[\"id\"]]", "[local.mixed.id]",
-                         "[local.again.ID]", "[lookup(local.mixed, \"id\")]"})
+  for (const char* id :
+       {"[local.both.inner.id]", "[local.alias[\"id\"]]", "[local.mixed.id]", "[local.again.ID]",
+        "[lookup(local.mixed, \"id\")]", "[[data.a_zones.z.names[0], terraform_data.a.id][1]]"})
     BOOST_TEST(has_diagnostic(tested("", start + id + ")\n}"), "invalid-for-each-argument"), id);
-  for (const char* names : {"local.alias.names", "local.mixed.names", "local.again.NAMES"}) {
+  for (const char* names : {"local.alias.names", "local.mixed.names", "local.again.NAMES",
+                            "[[terraform_data.a.id, data.a_zones.z.names[0]][1]]"}) {
     const std::string text = tested("", start + names + ")\n}").diagnostics.text();
     BOOST_TEST(says(text, {"warning", "data.a_zones.z.names is not mocked"}));
     BOOST_TEST(text.find("terraform_data.a") == std::string::npos, text);

@@ -20,7 +20,7 @@ inline std::size_t stack_used_since(std::uintptr_t start) noexcept {
 }
 
 /// Returns the lowest address of this thread's stack, or 0 if it is not known.
-inline std::uintptr_t stack_end() noexcept {
+inline std::uintptr_t find_stack_end() noexcept {
 #if defined(__linux__)
   ::pthread_attr_t attributes;
   void* end = nullptr;
@@ -37,6 +37,16 @@ inline std::uintptr_t stack_end() noexcept {
 #endif
 }
 
+inline std::uintptr_t stack_end() noexcept {
+  thread_local const std::uintptr_t end = find_stack_end();
+  return end;
+}
+
+/// Returns whether this thread's stack is known to have a megabyte left.
+inline bool has_ample_stack() noexcept {
+  return stack_end() != 0 && stack_position() > stack_end() + (std::size_t{1} << 20U);
+}
+
 /// The kilobytes that may be needed below a level of recursion, to convert the deepest value or to
 /// parse the deepest expression.
 enum class StackRoom : std::uint16_t { for_value = 96, for_parser = 288 };
@@ -45,8 +55,7 @@ enum class StackRoom : std::uint16_t { for_value = 96, for_parser = 288 };
 inline bool lacks_stack(std::size_t depth, StackRoom room) noexcept {
   constexpr std::size_t ordinary_depth = 16;
   if (depth < ordinary_depth) return false;
-  thread_local const std::uintptr_t end = stack_end();
-  return stack_position() - end < std::size_t{1024} * static_cast<std::size_t>(room);
+  return stack_position() - stack_end() < std::size_t{1024} * static_cast<std::size_t>(room);
 }
 
 }  // namespace detail

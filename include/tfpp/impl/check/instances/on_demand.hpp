@@ -31,7 +31,7 @@ class OnDemand {
   }
 
  private:
-  /// What waiting computations may take. The innermost one comes on top of that.
+  /// What waiting computations may take of a small stack. The innermost one comes on top of that.
   static constexpr std::size_t most_bytes = std::size_t{48} << 10U;
 
   struct Postponed {};
@@ -50,7 +50,7 @@ class OnDemand {
         waiting == 0 || (open_.back().attempts > 1 && used < most_bytes / 2);
     state = State::open;
     open_.push_back({&state, std::move(compute)});
-    if (used > most_bytes) throw Postponed();
+    if (used > most_bytes && (used > 8 * most_bytes || !has_ample_stack())) throw Postponed();
     if (!shields_caller) return finish_last();
     while (open_.size() != waiting) {
       try {

@@ -103,6 +103,8 @@ struct LoadedFolders {
   std::unordered_map<std::string, const ModuleFolder*> paths{};
   std::unordered_map<std::string, const ModuleFolder*> known{};
   std::unordered_map<const CheckedModule*, const ModuleFolder*> modules{};
+  /// Where a source leads from a directory, which takes dozens of system calls to find out.
+  std::unordered_map<std::string, std::string> sources{};
 };
 
 /// Loads and caches the directories of local modules, and of those that `init` has installed.

@@ -125,7 +125,8 @@ TFPP_INLINE CalledFolder ModuleFolders::follow(const CheckedModule& parent, cons
   origin.prefix.reset();
   if (!key.empty() && manifest_->has_entry_below(key + '.')) origin.prefix = key + '.';
   if (is_local(source)) {
-    const std::string path = path_of(parent.folder(), source);
+    std::string& path = loaded_.sources[joined({parent.folder(), "\n", source})];
+    if (path.empty()) path = path_of(parent.folder(), source);
     return {path, load(path, std::move(origin)), {}};
   }
   const ValueReader version = parent.merged_block(call).get("version");

@@ -11,6 +11,7 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -48,9 +49,11 @@ class NullSearch {
 
   /// Returns the names of the arguments and members in `block`, at any depth, that it `finds`, and
   /// the types of its dynamic blocks, which may generate none. Later calls reuse its answers.
-  std::vector<std::string_view> nullable_names(const BlockView& block, const TestedModule& module) {
+  /// @param known The arguments of `block` itself that need no search.
+  std::vector<std::string_view> nullable_names(const BlockView& block, const TestedModule& module,
+                                               const std::set<std::string_view>& known) {
     std::vector<std::string_view> names;
-    add_nullable(block, {block, &module}, names);
+    add_nullable(block, {block, &module}, names, known);
     return names;
   }
 
@@ -78,11 +81,13 @@ class NullSearch {
     return is_found;
   }
 
-  void add_nullable(const BlockView& body, const Site& site, std::vector<std::string_view>& names) {
-    for (const ArgumentView& one : body.arguments()) add_nullable(one.name, one.value, site, names);
+  void add_nullable(const BlockView& body, const Site& site, std::vector<std::string_view>& names,
+                    const std::set<std::string_view>& known) {
+    for (const ArgumentView& one : body.arguments())
+      if (!known.contains(one.name)) add_nullable(one.name, one.value, site, names);
     for (const BlockView& nested : body.blocks()) {
       if (&nested.row() == &grammar::dynamic_block) names.push_back(nested.label(0));
-      add_nullable(nested, site, names);
+      add_nullable(nested, site, names, {});
     }
   }
   void add_nullable(std::string_view name, const ValueReader& value, const Site& site,

@@ -75,13 +75,17 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::steps(EvaluatedValue at, const Steps& 
   for (SyntaxNode::Iterator step = all.first; step != all.end;) {
     const SyntaxNode current = *step;
     ++step;
+    // A part of an unknown value is unknown for the same reason.
+    const std::uint32_t origin = at.origin();
     switch (current.kind()) {
       case SyntaxKind::attribute:
         at = attribute(current, at);
+        if (origin != 0) at.set_origin(origin);
         break;
       case SyntaxKind::index: {
         const EvaluatedValue key = value(*current.begin());
         at = index(current, at, key);
+        if (origin != 0 && key.is_wholly_known()) at.set_origin(origin);
         break;
       }
       default: {

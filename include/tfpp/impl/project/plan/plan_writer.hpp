@@ -132,13 +132,19 @@ struct PlanWriter {
   }
 
   /// Asks the search that guards on documents use, so that a plan gives the same answer.
-  std::vector<std::string_view> nullable_arguments(const BlockInstances& block) const {
+  std::vector<std::string_view> nullable_arguments(BlockInstances& block) const {
     for (std::size_t i = tested.size(); i < plan.modules().size(); ++i) {
       const ModuleInstance& module = plan.modules()[i];
       TestedModule& own = tested[&module] = {&module.facts.module.merged()};
       if (module.call != nullptr) tested[&module.call->module].add_call(module.call->block, own);
     }
-    return nulls.nullable_names(block.block, tested[&block.module]);
+    const std::vector<PlannedObject>& objects = plan.planned(block).objects;
+    std::set<std::string_view> known;
+    for (const PlannedAttribute& one : objects.front().attributes) known.insert(one.name);
+    for (const PlannedObject& object : objects)
+      for (const PlannedAttribute& one : object.attributes)
+        if (has_unknown_part(one)) known.erase(one.name);
+    return nulls.nullable_names(block.block, tested[&block.module], known);
   }
 
   /// Returns whether `value` holds a whole object with an argument that may have a default.
