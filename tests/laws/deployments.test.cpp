@@ -32,6 +32,7 @@ constexpr const char* sources[] = {
     "var.@keys",
     "var.@given",
     "var.@inherited",
+    "var.@shared",
     "[for k, v in var.@given : tostring(k)]",
     R"(jsondecode(templatefile("@t.tftpl", { env = var.env })))",
     R"((var.env == "prod" ? var.@keys : []))",
@@ -86,7 +87,7 @@ struct Part {
     if (kind == 9) is_in_module = !is_in_module;
   }
 
-  void write(Files& app, Files& net) const {
+  void write(Files& app, Files& net, Files& beside) const {
     const auto add = [&](Files& files, const std::string& path, const std::string& text) {
       files[with_text(path, '@', prefix)] += with_text(with_text(text, '@', prefix), '~', keys);
     };
@@ -96,6 +97,8 @@ struct Part {
             "locals {\n@keys = ~\n@is_on = var.env == \"" +
             env + "\"\n}\n");
     add(app, "prod.tfvars", "@given = ~\n");
+    add(app, "@main.tf", "variable @shared { default = [] }\n");
+    add(beside, "env/prod.tfvars", "@shared = ~\n");
     add(app, "@main.tf", "variable @inherited {\ntype = list(string)\ndefault = []\n}\n");
     add(app, "terraform.tfvars", is_pinned ? "@inherited = []\n" : "");
     add(app, "@prod.json", "~");
@@ -125,13 +128,14 @@ Project project_of(const std::vector<Part>& parts, const std::string& path) {
   Files app_files{{"main.tf", "variable env { default = \"dev\" }\n"},
                   {"prod.tfvars", "env = \"prod\"\n"}};
   Files net_files;
-  for (const Part& part : parts) part.write(app_files, net_files);
+  Files beside;
+  for (const Part& part : parts) part.write(app_files, net_files, beside);
   const Root net = Root("net").file("main.tf", net_files["main.tf"]);
   Root app(path);
   app.backend("local", {{"path", "../app.tfstate"}, {"workspace_dir", "../workspaces"}});
   app.add(Output("read").value(app.read(net)));
   for (const auto& [name, text] : app_files) app.file(name, text);
-  return Project().add(net, app);
+  return Project().add(net, app).file("env/prod.tfvars", beside["env/prod.tfvars"]);
 }
 
 /// The default workspace with the defaults, and two others with a file and with a variable.
@@ -142,6 +146,7 @@ RunOptions deployment(int number) {
   for (std::size_t i = 0; i < parts_per_round; ++i)
     run.environment.push_back({"TF_VAR_r" + std::to_string(i) + "_inherited", R"(["x", "y"])"});
   run.arguments = {number == 1 ? "-var-file=prod.tfvars" : "-var=env=prod"};
+  if (number == 1) run.arguments.emplace_back("-var-file=../env/prod.tfvars");
   return run;
 }
 

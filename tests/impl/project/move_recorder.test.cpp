@@ -128,6 +128,20 @@ BOOST_AUTO_TEST_CASE(an_edit_by_hand_is_reported_once_if_it_can_change_an_addres
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_trigger_that_is_edited_by_hand_is_reported_once) {
+  const Root root = Root("a").add(
+      Variable("n"), Variable("m"),
+      Resource("terraform_data", "x").set("triggers_replace", var("n")).set("input", var("m")));
+  const Folder out;
+  out.write({{"a/terraform.tfvars", "n = 1\nm = 1"}});
+  save(root, out);
+  out.write({{"a/terraform.tfvars", "n = 1\nm = 2"}});
+  BOOST_TEST(save(root, out).moves.empty());
+  out.write({{"a/terraform.tfvars", "n = 2\nm = 2"}});
+  BOOST_TEST(says(save(root, out).text(), {"terraform_data.x", "outside a save with moves"}));
+  BOOST_TEST(save(root, out).moves.empty());
+}
+
 BOOST_AUTO_TEST_CASE(the_unknown_start_of_a_path_may_lead_to_a_shared_file) {
   const Root root = Root("a").add(
       Variable("n"),

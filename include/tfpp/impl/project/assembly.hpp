@@ -27,7 +27,6 @@ namespace detail {
 inline constexpr std::string_view remote_state_file = "remote_state.tf.json";
 inline constexpr std::string_view shared_outputs_file = "shared_outputs.tf.json";
 inline constexpr std::string_view moved_file = "moved.tf.json";
-inline constexpr std::string_view manifest_file = ".tfpp-manifest.json";
 inline constexpr std::string_view journal_file = ".tfpp-journal";
 
 using FileContents = std::map<std::string, FileContent, std::less<>>;

@@ -127,9 +127,7 @@ class FolderPreview {
   }
 
   void note_if_shared(const std::string& path) {
-    for (std::size_t end = 0; (end = path.find('/', end + 1)) != std::string::npos;)
-      if (folders_.contains(path.substr(0, end))) return;
-    shared_.insert(path);
+    if (!is_in_any(path, folders_)) shared_.insert(path);
   }
 
   /// Recognizes the output of `plan -out` and of `show -json`.

@@ -125,8 +125,9 @@ class MoveRecorder {
         has_other_edits_ = true;
         found_[root].unknown.push_back(
             {block.first,
-             "its address, or what decides its instances, was changed outside a save with moves; "
-             "add a moved block if it has moved, and read the plan"});
+             "its address, or what decides or replaces its instances, was changed outside a save "
+             "with "
+             "moves; add a moved block if it has moved, and read the plan"});
       }
     }
     for (const auto& [root, digests] : saved) {

@@ -35,7 +35,7 @@ struct InventoryItem {
   bool has_state = false;
   /// What decides the unknown keys in `place`, and the version of an unread module.
   std::vector<std::string> unknowns{};
-  /// The `triggers_replace` of a `terraform_data`, if it is known.
+  /// The `triggers_replace` of a `terraform_data` if it is known; in a deployment, what decides it.
   std::optional<std::string> trigger{};
 
   [[nodiscard]] bool is_object() const { return has_state && !has_key(place, absent_key); }
@@ -172,10 +172,10 @@ class Inventory final : private OpenContents {
     if (is_call)
       item.unknowns.push_back(joined(
           {text_in(block.get("version")), is_open() ? item.kind + content_of(block, scope) : ""}));
-    if (!is_open() && item.kind == "resource terraform_data" &&
-        !block.block("lifecycle").get("ignore_changes")) {
+    if (item.kind == "resource terraform_data" && !block.block("lifecycle").get("ignore_changes")) {
       const EvaluatedValue trigger = value_of(block.get("triggers_replace"), scope);
-      if (!has_mark(trigger.deep_marks(), ValueSymbol::mark)) item.trigger = text_of_value(trigger);
+      if (is_open() ? !trigger.is_null() : !has_mark(trigger.deep_marks(), ValueSymbol::mark))
+        item.trigger = text_of_value(trigger);
     }
     if (is_call || has_key(place, unknown_key)) {
       InstanceAddress pattern = place;

@@ -97,7 +97,7 @@ inline std::string described_output(const RootVersion& version, std::string_view
 }
 
 /// Returns for each block that may have objects a text that changes with their addresses, and with
-/// what decides them.
+/// what decides them or is known to replace them.
 inline std::map<std::string, std::string> digests_of_addresses(const RootVersion& version) {
   Deployment any;
   if (const std::vector<BlockView> all = (*version.directory)->variables(); !all.empty()) {
@@ -112,7 +112,7 @@ inline std::map<std::string, std::string> digests_of_addresses(const RootVersion
   for (const InventoryItem& item : inventory.items()) {
     if (!item.is_object()) continue;
     std::string& digest = out[item.place.without_keys().text()];
-    digest += item.address;
+    digest += item.address + item.trigger.value_or("");
     for (const std::string& unknown : item.unknowns) digest += unknown;
     digest = fingerprint(digest);
   }
