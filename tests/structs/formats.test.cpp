@@ -133,6 +133,7 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_read_names_its_cause) {
            {"a: !Ref b", "tag"},
            {"a: {{ b }}", "in quotes"},
            {"a: {<<: 1}", "takes a mapping"},
+           {"a:\n- al\n - bo\n- cy", ":2: the next line is indented too far"},
            {"a: &a {}\nb: {<<: *a, <<: *a}", "duplicate key"},
            {"a: " + std::string(100'000, '['), "256 deep"},
            {repeats, "repeat too much"},
@@ -167,10 +168,8 @@ BOOST_AUTO_TEST_CASE(a_table_reads_the_same_however_it_is_saved, *tfpp_test::ran
     Accounts expected(random.between<std::size_t>(0, 4));
     for (Account& account : expected) {
       account = {random.pick(words), random.pick(words), random.between(1, 3)};
-      // After an empty row, one with a name or without a number may start a second table.
-      if (random.flip() && account.size != 1 && account.name != "Name" &&
-          account.account_id != "Name")
-        text += end;
+      // After an empty row, the name of a column may start a second table.
+      if (random.flip() && account.name != "Name" && account.account_id != "Name") text += end;
       add_row({account.name, account.account_id,
                account.size == 1 ? "" : std::to_string(account.size)});
     }
@@ -184,7 +183,8 @@ BOOST_AUTO_TEST_CASE(other_forms_of_a_table_are_read) {
   for (const char c : std::string("name\taccount_id\r\na\t01\r\n")) wide += {c, '\0'};
   for (const std::string& text : std::vector<std::string>{
            wide, "sep=|\nname|account_id\na|01", "name, account_id\na, \"01\"",
-           "name,account_id\ra,01\r", "Accounts, prod\nname,account_id,size\na,01,",
+           "name,account_id\ra,01\r", "Staff list\nInternal\nname,account_id\na,01",
+           "Accounts, prod\nname,account_id,size\na,01,",
            "Accounts,2026\n\nname,account_id,size\na,01,", "name,account_id,,\na,01,,\n"})
     BOOST_TEST((read("a.txt", text) == expected), text);
   BOOST_TEST((read("a.csv", "name,note,account_id,\na,n,01,x", {.ignore_unknown_keys = true}) ==
@@ -215,7 +215,11 @@ BOOST_AUTO_TEST_CASE(what_is_ambiguous_in_a_table_names_its_cause) {
            {"a,1\nname,account_id", ":1: this row is above the header"},
            {"name\na\nname,account_id\nb,1", ":1: this row is above the header"},
            {"a,1\nname,account_id,size\nc,3,4", ":1: this row is above the header"},
-           {"name,account_id\na,1\n\nregion,zone\neu,a", ":4: this row may start a second table"},
+           {"name,account_id,size\na,1,2\nname,account_id,\nb,2,",
+            ":3: this row may start a second"},
+           {"name,account_id\na,1\n,\nOutbound,\nb,2", ":4: this row may be a note"},
+           {"name,account_id\na,1\n#b,2", ":3: only some rows start with #"},
+           {"sep=;\nname,size,account_id", "as the line sep= says"},
            {"name,account_id\na,b\n,\nZone,Name\neu,a", ":4: this row may start a second table"},
            {"name;account_id\na;1\nname,account_id,size\nc,3,4",
             ":1: this row is above the header"},

@@ -124,8 +124,7 @@ class OpenScalar {
     if (word.find_first_of(",' ") != npos) {
       fail({"the number has a decimal comma or separates thousands; write it like 1234.5"});
     }
-    const bool may_group = format_ == DataFormat::semicolon_table ||
-                           (format_ == DataFormat::table && wanted == ScalarKind::integer);
+    const bool may_group = format_ == DataFormat::semicolon_table || wanted == ScalarKind::integer;
     if (may_group && whole <= 3 && word[0] != '0' && word.size() == whole + 4)
       fail(
           {"the point may separate thousands; drop it if it does, and otherwise write more or "

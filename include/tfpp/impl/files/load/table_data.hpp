@@ -114,7 +114,9 @@ class TableData {
     } else if (header_.score == 0) {
       file_.report_syntax(
           0, joined({"expected a header", members_.size == 0 ? "" : " with the columns ",
-                     list_of_names(members_), ", separated by commas, semicolons or tabs"}));
+                     list_of_names(members_), ", separated ",
+                     separators.size() == 1 ? "as the line sep= says"
+                                            : "by commas, semicolons or tabs"}));
     }
     return file_.has_value();
   }
@@ -138,22 +140,16 @@ class TableData {
            });
   }
 
-  static bool has_digit(const std::string& cell) {
-    return cell.find_first_of("0123456789") != std::string::npos;
-  }
-
-  /// Returns whether a row names a column, or has only words where all rows so far had numbers.
-  [[nodiscard]] bool is_like_header(const Row& row) const {
-    const bool has_digits = std::ranges::any_of(row, has_digit);
+  /// Returns how many different columns or members the cells of a row name.
+  [[nodiscard]] std::size_t names_in(const Row& row) const {
+    std::set<std::string> names;
     for (std::size_t i = 0; i < row.size(); ++i) {
       const std::string name = DataText::folded(row[i]);
-      if (name.empty()) continue;
       if (by_folded_.contains(name) ||
-          (i < columns_.size() && name == DataText::folded(columns_[i])))
-        return true;
-      if (!has_digits && i < has_numbers_.size() && has_numbers_[i]) return true;
+          (!name.empty() && i < columns_.size() && name == DataText::folded(columns_[i])))
+        names.insert(name);
     }
-    return false;
+    return names.size();
   }
 
   [[nodiscard]] bool follows_empty_row(std::size_t start) const {
@@ -169,12 +165,14 @@ class TableData {
     constexpr std::size_t most_titles = 4;
     const bool is_first = titles_++ == 0;
     // A second title of one word is more likely the start of a table that was sorted.
-    const bool is_like_title = filled(row) == 1
-                                   ? is_first || has_words(row)
-                                   : is_first && row.size() < header_.size &&
-                                         (is_padded(row) || follows_empty_row(header_.start));
+    const bool is_apart = follows_empty_row(header_.start);
+    const bool is_short = row.size() < header_.size;
+    const bool is_like_title =
+        filled(row) == 1
+            ? is_first || has_words(row) || is_short || is_apart || follows_empty_row(start)
+            : is_first && is_short && (is_padded(row) || is_apart);
     const bool is_title = members_.size == 0
-                              ? is_first && follows_empty_row(header_.start)
+                              ? is_first && is_apart
                               : is_like_title && titles_ <= most_titles && start != first_names_;
     if (is_title) return;
     file_.report_line(start,
@@ -197,7 +195,6 @@ class TableData {
   void read_header(const Row& row) {
     header_row_ = row;
     has_padding_ = is_padded(row);
-    has_numbers_.assign(row.size(), true);
     std::set<std::string> seen;
     for (const std::string& cell : row) {
       std::string name(without_blanks(cell));
@@ -226,12 +223,14 @@ class TableData {
                           "or the empty row"
                         : "the row above may be a title, and this one the header; delete the "
                           "title, or else the spaces after its separators";
-    if (is_set_off && filled(row) == 1 && has_words(row))
+    if (is_set_off && filled(row) == 1 && (has_words(row) || (rows_ != 0 && !has_lone_cells_)))
       return "this row may be a note; delete it, or else the empty row above it";
-    if (is_set_off && rows_ != 0 && is_like_header(row))
-      return "this row may start a second table; move that to a file of its own, or else delete "
-             "the empty row above it";
+    if (names_in(row) > (is_set_off && rows_ != 0 ? 0U : 1U))
+      return "this row may start a second table; move that to a file of its own";
     if (row[0].starts_with("# ")) return "a table has no comments; delete this row";
+    if (rows_ != 0 && row[0].starts_with('#') != starts_with_mark_ && !row[0].empty())
+      return "only some rows start with #, but a table has no comments; delete them, or else put "
+             "another column first";
     for (std::size_t i = 0; i < (std::max)(row.size(), columns_.size()); ++i) {
       const bool has_name = i < columns_.size() && !columns_[i].empty();
       if (i < row.size() ? has_name || without_blanks(row[i]).empty() : !has_name) continue;
@@ -251,10 +250,9 @@ class TableData {
 
   void append(const Row& row, std::size_t start) {
     const std::string problem = problem_of(row, start);
-    ++rows_;
+    if (rows_++ == 0) starts_with_mark_ = problem.empty() && row[0].starts_with('#');
     if (!problem.empty()) return file_.report_line(start, problem);
-    for (std::size_t i = 0; i < has_numbers_.size(); ++i)
-      has_numbers_[i] = has_numbers_[i] && i < row.size() && has_digit(row[i]);
+    has_lone_cells_ = has_lone_cells_ || filled(row) == 1;
     out_.open(Tag::object, start);
     for (std::size_t i = 0; i < columns_.size() && file_.has_value(); ++i) {
       if (columns_[i].empty() || !is_read_[i] || without_blanks(row[i]).empty()) continue;
@@ -277,8 +275,9 @@ class TableData {
   bool has_padding_ = false;
   std::size_t titles_ = 0;
   std::size_t rows_ = 0;
-  /// For each column, whether every cell so far has a digit.
-  std::vector<bool> has_numbers_{};
+  /// Whether the first row starts with `#`, and whether any so far has only one cell.
+  bool starts_with_mark_ = false;
+  bool has_lone_cells_ = false;
   /// The start of the first row that names a member, with any separator.
   std::size_t first_names_ = std::string::npos;
   Row columns_{};

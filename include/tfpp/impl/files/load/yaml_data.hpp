@@ -140,6 +140,10 @@ class YamlData {
     if (is_bare_anchor(node))
       return reject(node,
                     "an anchor has no value; if it is a text that starts with &, put it in quotes");
+    if (swallows_item(events_[node]))
+      return reject(node,
+                    "the next line is indented too far, so it continues this text; line it up, or "
+                    "put the text in quotes");
     if (events_[node].kind == Kind::scalar) return append_scalar(events_[node], place_of(written));
     const bool is_mapping = events_[node].kind == Kind::mapping;
     out_.open(is_mapping ? Tag::object : Tag::list, place_of(written));
@@ -159,6 +163,21 @@ class YamlData {
     const YamlEvent& event = events_[node];
     return event.kind == Kind::scalar && event.anchor != 0 && !links_[node].has_alias &&
            event.text.empty() && event.style == YamlEvent::Style::plain;
+  }
+
+  /// Returns whether a text without quotes goes on with a line that looks like an item of a list.
+  [[nodiscard]] bool swallows_item(const YamlEvent& event) const {
+    const std::string_view word = event.text;
+    if (event.kind != Kind::scalar || event.style != YamlEvent::Style::plain ||
+        event.line >= lines_.size() || word.find(" - ") == std::string_view::npos)
+      return false;
+    const std::string_view text = file_.contents();
+    const std::size_t next = offset_of(event.line + 1);
+    const std::size_t end = event.line + 1 < lines_.size() ? lines_[event.line + 1] : text.size();
+    const std::string_view item = without_blanks(text.substr(next, end - next));
+    const std::size_t at = item.starts_with("- ") ? word.find(item.substr(0, item.find(" #"))) : 0;
+    return at != 0 && at != std::string_view::npos &&
+           without_blanks(text.substr(0, next)).ends_with(word.substr(0, at - 1));
   }
 
   /// Stores what a `Value` gets. Other members read the text again.
