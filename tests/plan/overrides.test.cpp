@@ -167,6 +167,34 @@ BOOST_AUTO_TEST_CASE(instances_from_a_resource_need_override_during) {
   BOOST_TEST(plan("", "{ key = terraform_data.a.id }").diagnostics.empty());
 }
 
+BOOST_AUTO_TEST_CASE(an_import_that_terraform_may_refuse_has_a_warning) {
+  const auto text = [](const std::string& test, const std::string& to, const std::string& id) {
+    const std::string blocks = "resource terraform_data b {}\nresource terraform_data c {}\n";
+    const std::string root = blocks + "resource other_thing a {}\nmodule m { source = \"./m\" }\n" +
+                             "import {\nto = " + to + "\nid = " + id + "\n}";
+    return plan_of_files({{"main.tf", root}, {"m/main.tf", blocks}}, {.mocks = mocks_in(test)})
+        .diagnostics.text();
+  };
+  BOOST_TEST(says(text("", "terraform_data.b", "other_thing.a.id"), {"id is unknown"}));
+  BOOST_TEST(says(text("", "terraform_data.b", "terraform_data.c.id"),
+                  {"error", "terraform_data.c.id comes"}));
+  BOOST_TEST(says(text("override_resource {\ntarget = terraform_data.c\nvalues = { id = \"a\" }\n}",
+                       "terraform_data.b", "terraform_data.c.id"),
+                  {"cannot plan an import"}));
+  BOOST_TEST(
+      says(text("override_module { target = module.m }", "module.m.terraform_data.b", "\"a\""),
+           {"module that is mocked"}));
+}
+
+BOOST_AUTO_TEST_CASE(an_alias_in_the_root_does_not_bring_the_mock_of_a_default_provider) {
+  const auto plan = [](const std::string& provider) {
+    return tested("mock_provider a {\nmock_data a_zones {\ndefaults = { names = [] }\n}\n}",
+                  "module m { source = \"./m\" }\n" + provider);
+  };
+  BOOST_TEST(plan("provider a {}").diagnostics.text() == "");
+  BOOST_TEST(!plan("provider a { alias = \"x\" }").diagnostics.empty());
+}
+
 BOOST_AUTO_TEST_CASE(an_unknown_member_has_only_its_own_cause) {
   const std::string start = R"(data a_zones z {}
     resource terraform_data a {}

@@ -70,8 +70,7 @@ struct Causes {
   /// @pre `bind_terraform()`
   [[nodiscard]] const char* late_source() const {
     return has(new_id) ? "the id of a resource that does not exist yet"
-                       : "a value that is known only after apply, such as the result of a data "
-                         "source that waits for a new resource, or of timestamp";
+                       : "a value that is known only after apply";
   }
 
   void add(const Causes& more) {

@@ -21,7 +21,9 @@ namespace detail {
 /// @pre `causes.bind_terraform()`
 inline Finding needed_early(const Rule& rule, const ValueReader& source, const Causes& causes) {
   return {rule, joined({"Terraform needs ", source.place().name, " to plan, but it depends on ",
-                        causes.late_source(), ". Derive it from values that are known earlier."})};
+                        causes.late_source(), causes.notes.empty() ? "" : ": ",
+                        text::printable(causes.text()),
+                        ". Derive it from values that are known earlier."})};
 }
 
 /// A root module and those that it calls, for a tree that no `check` has loaded them for.

@@ -41,7 +41,7 @@ class OfflinePlanner {
     expand(plan_.root());
     complete(plan_.root());
     MoveFindings::report_all(plan_);
-    if (unread_files_.empty()) PlanImports::report_unmatched(plan_, unplanned_);
+    if (unread_files_.empty()) PlanImports::report_unmatched(plan_, unplanned_, mocked_);
     Plan plan;
     if (plan_.findings.refusal()) {
       plan.diagnostics.add(*plan_.findings.refusal());
@@ -111,7 +111,11 @@ class OfflinePlanner {
     bool is_left_out = false;
     for (std::size_t i = 0; i < plan_.planned(block).objects.size(); ++i) {
       const PlannedObject& object = plan_.planned(block).objects[i];
-      if (object.mock.is_known()) mocked_modules_.push_back(block.site(i).address());
+      if (object.mock.is_known()) {
+        mocked_modules_.push_back(block.site(i).address());
+        if (const auto address = InstanceAddress::parse(mocked_modules_.back()))
+          mocked_.add(*address);
+      }
       is_left_out = is_left_out || (block.children[i] == nullptr && !object.mock.is_known());
       if (block.children[i] == nullptr) {
         note_unplanned(block);
@@ -266,6 +270,7 @@ class OfflinePlanner {
   PlanWriter writer_{plan_};
   std::set<const CheckedModule*> visited_{};
   AddressTree unplanned_{};
+  AddressTree mocked_{};
   std::map<const CheckedModule*, ProviderUsage> providers_{};
   Diagnostics unread_files_{};
   std::vector<std::string> left_out_{};

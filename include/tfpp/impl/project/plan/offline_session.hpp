@@ -198,6 +198,14 @@ class OfflineSession {
                   "The mocks of resources are left unknown, as in terraform test. Their values "
                   "would fail an apply.");
     }
+    const auto is_import = [](const Diagnostic& one) {
+      return one.address.starts_with(grammar::import_block.name);
+    };
+    if (std::ranges::count_if(later.diagnostics, is_import) >
+        std::ranges::count_if(plan.diagnostics, is_import))
+      warn(plan,
+           "terraform test cannot plan an import that depends on the mock of a resource. Give "
+           "that mock override_during = plan.");
     for (const std::string& address : later.left_out) {
       if (known.contains(address)) continue;
       warn(plan, joined({"terraform test cannot plan ", address,

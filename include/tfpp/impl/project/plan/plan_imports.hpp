@@ -30,7 +30,9 @@ class PlanImports {
   }
 
   /// Reports the targets that no instance has had, unless they may be among the `unplanned`.
-  static void report_unmatched(PlanContext& plan, const AddressTree& unplanned) {
+  /// @param mocked the module instances among those that a mock replaces
+  static void report_unmatched(PlanContext& plan, const AddressTree& unplanned,
+                               const AddressTree& mocked) {
     for (auto& [resource, imports] : plan.imports) {
       ensure(plan, imports, plan.root().site(imports.blocks.front()));
       // An empty `for_each` does not excuse a resource that is not declared.
@@ -38,8 +40,14 @@ class PlanImports {
           !plan.root_module.merged().find(resource))
         imports.unmatched.emplace(resource, imports.blocks.front());
       for (const auto& [text, block] : imports.unmatched) {
-        if (unplanned.has_around(InstanceAddress::parse(text).value_or(InstanceAddress())))
-          continue;
+        const InstanceAddress address = InstanceAddress::parse(text).value_or(InstanceAddress());
+        if (mocked.has_around(address)) {
+          plan.findings.warn("Import into a mocked module",
+                             text::printable(text + " is in a module that is mocked, so it is not "
+                                                    "planned. terraform test refuses that."),
+                             plan.root().site(block), part_of(block.get("to")));
+        }
+        if (unplanned.has_around(address)) continue;
         plan.findings.add(
             {rules::import_target, text::printable("The configuration has no instance " + text +
                                                    ". Declare it, or remove the import block.")},
@@ -58,8 +66,17 @@ class PlanImports {
   /// Evaluates an argument that Terraform must know when it plans.
   EvaluatedValue needed(const ValueReader& source, const Rule& rule) {
     const Traced found = scope_.evaluate(source);
-    if (!found.value.is_wholly_known() && found.causes.bind_terraform())
+    if (found.value.is_wholly_known()) return found.value;
+    if (found.causes.bind_terraform()) {
       scope_.report(needed_early(rule, source, found.causes), source);
+    } else if (!found.causes.has(Causes::offline | Causes::error)) {
+      scope_.plan().findings.warn(
+          "Import is not known",
+          text::printable(
+              joined({source.place().name, " is unknown: ", found.causes.text(),
+                      ". Terraform refuses that, unless the provider plans the value."})),
+          scope_.site(), part_of(source));
+    }
     return found.value;
   }
 

@@ -95,11 +95,13 @@ class PlanMocks {
     if (table_.empty()) return;
     const CheckedModule& root = plan_.root_module;
     for_each_provider_block(root.merged(), [&](const BlockView& block) {
-      root_names_.emplace(root.schemas().local_name(block));
+      root_names_.insert(&block.row() == &grammar::provider_block
+                             ? ModuleProviders::joined_name(block.label(0), alias_of(block))
+                             : root_provider(block, {}));
     });
     for (const BlockView& call : root.merged().blocks(grammar::module_block.name))
       for (const ObjectMember& passed : call.get("providers").members())
-        root_names_.emplace(provider_name(text_in(passed.value)).name);
+        root_names_.emplace(text_in(passed.value));
     root_providers_.emplace(root);
     declare(root, {});
   }
@@ -183,7 +185,7 @@ class PlanMocks {
     const Misfit misfit_of{schema, called, ObjectShape(facts, site.block, schema)};
     MockTable::Subject own = subject(site);
     const std::string provider(provider_name(own.provider).name);
-    own.has_root_provider = is_call || root_names_.contains(provider) ||
+    own.has_root_provider = is_call || root_names_.contains(own.provider) ||
                             (root_providers_ && root_providers_->requires_name(provider));
     table_.declare(own, misfit_of, plan_.findings.budget());
     if (called == nullptr || open_.contains(called) || calls_.size() == InstanceTree::deepest_call)
@@ -196,7 +198,7 @@ class PlanMocks {
   PlanContext& plan_;
   MockTable& table_;
   std::vector<BlockView> calls_{};
-  /// The providers that the blocks of the root module name, and those that it requires.
+  /// The provider configurations that the blocks of the root module name, and what it requires.
   std::set<std::string> root_names_{};
   std::optional<ModuleProviders> root_providers_{};
   std::set<const CheckedModule*> seen_{};
