@@ -55,7 +55,7 @@ class Type : public detail::Printable {
   Type(const T& /*text*/) {  // NOLINT(google-explicit-constructor)
     static_assert(detail::is_value<T>,
                   "a string is not a type: write types::list(types::string), or "
-                  "type(\"list(string)\") to parse it at run time");
+                  "type(tfpp::type(\"list(string)\")) to parse it at run time");
   }
 
   /// Returns the type in Terraform's syntax.

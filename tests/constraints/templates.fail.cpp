@@ -28,7 +28,7 @@ Expr e = tmpl("a{b", x);
 // expect-error: literal_brace_in_template_must_be_doubled
 Expr e = tmpl("a}b", x);
 #elif defined(CASE_interpolation)
-// expect-error: literal_brace_in_template_must_be_doubled
+// expect-error: for_a_reference_write_empty_braces_without_dollar
 Expr e = tmpl("${var.x}");
 #elif defined(CASE_brace_at_the_end)
 // expect-error: literal_brace_in_template_must_be_doubled
