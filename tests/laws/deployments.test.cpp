@@ -41,6 +41,7 @@ constexpr const char* sources[] = {
     R"(jsondecode(file("@${var.env}.json")))",
     R"(jsondecode(file("${path.module}/@${terraform.workspace}.json")))",
     R"(jsondecode(file("@all.txt"))[var.env])",
+    R"(jsondecode(file(".@keys.${var.env}")))",
     "data.terraform_remote_state.net.outputs.@keys",
     "flatten(module.@lists[*].keys)",
     "terraform_data.@holder.input"};
@@ -101,9 +102,9 @@ struct Part {
     add(beside, "env/prod.tfvars", "@shared = ~\n");
     add(app, "@main.tf", "variable @inherited {\ntype = list(string)\ndefault = []\n}\n");
     add(app, "terraform.tfvars", is_pinned ? "@inherited = []\n" : "");
-    add(app, "@prod.json", "~");
+    for (const char* file : {"@prod.json", ".@keys.prod"}) add(app, file, "~");
     add(app, "@t.tftpl", R"(${file("@${env}.json")})");
-    for (const char* file : {"@dev.json", "@default.json"}) add(app, file, "[]");
+    for (const char* file : {"@dev.json", "@default.json", ".@keys.dev"}) add(app, file, "[]");
     add(app, "@all.txt", R"({"dev": [], "prod": ~})");
     add(net, "main.tf", "output @keys { value = ~ }\n");
     const std::string from = sources[source];

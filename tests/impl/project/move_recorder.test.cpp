@@ -115,7 +115,9 @@ BOOST_AUTO_TEST_CASE(an_edit_by_hand_is_reported_once_if_it_can_change_an_addres
       Variable("n"), Module("m").source("../m"),
       Resource("terraform_data", "x").for_each(expr(R"(jsondecode(file("d/${var.n}/k.json")))")));
   const Folder out;
-  out.write({{"a/d/p/k.json", R"({"k": 1})"}, {"m/main.tf", "resource t_a a {}"}});
+  out.write({{"a/d/p/k.json", R"({"k": 1})"},
+             {"m/main.tf", "resource t_a a {}"},
+             {"env/p.tfvars", "n = 0"}});
   save(root, out);
   out.write({{"m/main.tf", "resource t_a a { size = 1 }"}});
   BOOST_TEST(save(root, out).moves.empty());
@@ -140,6 +142,54 @@ BOOST_AUTO_TEST_CASE(a_trigger_that_is_edited_by_hand_is_reported_once) {
   out.write({{"a/terraform.tfvars", "n = 2\nm = 2"}});
   BOOST_TEST(says(save(root, out).text(), {"terraform_data.x", "outside a save with moves"}));
   BOOST_TEST(save(root, out).moves.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_variable_file_counts_unless_it_is_new_or_belongs_to_another_root) {
+  const Root root = Root("a").add(Variable("n"), Resource("terraform_data", "x").count(var("n")));
+  const Folder out;
+  out.write({{"old/main.tf", "variable n {}\nresource t_a a {}"},
+             {"vars/variables.tf", "variable n {}"},
+             {"m/main.tf", "resource t_a a {}"}});
+  save(root, out);
+  for (const std::string path :
+       {"old/terraform.tfvars", "old/env/p.tfvars", "a/.p.tfvars", "vars/p.tfvars", "m/p.tfvars"}) {
+    out.write({{path, "n = 2"}});
+    BOOST_TEST(save(root, out).moves.empty(), path);
+    out.write({{path, "n = 1"}});
+    BOOST_TEST(save(root, out).moves.empty() == path.starts_with("old"), path);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_pattern_may_list_configuration_files) {
+  const Root root = Root("a").add(
+      Variable("n"),
+      Resource("terraform_data", "x").for_each(expr(R"(var.n ? fileset(".", "d/*") : [])")));
+  const Folder out;
+  save(Root(root).file("d/e.tfvars", ""), out);
+  BOOST_TEST(says(save(root, out).text(), {"terraform_data.x"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_guard_cannot_tell_if_the_backend_names_another_state) {
+  const auto with = [](const Body& settings) {
+    return Document().add(Terraform().backend("s3", settings), Resource("terraform_data", "x"));
+  };
+  const Document before = with({{"key", "a"}});
+  BOOST_TEST(testing::keeps_addresses(before, with({{"key", "a"}, {"encrypt", true}})));
+  BOOST_TEST(says(testing::keeps_addresses(before, with({{"key", "b"}})).message(), {"backend"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_file_that_is_in_the_way_stops_a_save_before_it_starts) {
+  const Folder out;
+  save(root_with("a", "x").file("d/own", ""), out);
+  out.write({{"a/d/notes", ""}, {"a/e", ""}});
+  for (const auto& [path, other] : {std::pair("d", "a/d/notes is in"), {"e/f", "a/e is in"}}) {
+    const Root next = root_with("a", "y").file(path, "");
+    const std::string_view cause = other;
+    BOOST_CHECK_EXCEPTION(save(next, out), Error,
+                          [&](const Error& error) { return says(error.what(), {cause}); });
+    BOOST_TEST(std::filesystem::exists(out.path() / "a/d/own"));
+    BOOST_TEST(!std::filesystem::exists(out.path() / ".tfpp-journal"));
+  }
 }
 
 BOOST_AUTO_TEST_CASE(the_unknown_start_of_a_path_may_lead_to_a_shared_file) {

@@ -102,7 +102,7 @@ inline bool sets_secret_in_environment(std::string_view line) {
   const auto is_secret = [](std::string_view name) {
     const bool is_upper = std::ranges::none_of(name, [](char c) { return c >= 'a' && c <= 'z'; });
     return name.starts_with("TF_VAR_") || name.starts_with("TF_TOKEN_") ||
-           (is_upper && names_secret(name));
+           (is_upper && names_secret(name)) || name.ends_with("secret_access_key");
   };
   return end_of_name(line, is_secret, /*is_assigned=*/true) != 0;
 }

@@ -153,7 +153,7 @@ class FolderPreview {
     if (failure != 0 || is_saved_plan(text)) return;
     write(real, text);
     note_if_shared(PathText(real.lexically_relative(folder_)));
-    has_own_files_ = has_own_files_ || !is_working_file(PathText(real.filename()));
+    has_own_files_ = has_own_files_ || !belongs_to_tool(PathText(real.filename()));
   }
 
   void write(const std::filesystem::path& real, const std::string& text) const {

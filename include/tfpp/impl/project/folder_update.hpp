@@ -59,6 +59,11 @@ class FolderUpdate {
         fail_file("write", file, errno);
     }
     if (manifest_.is_pending) remove_all_leftovers();
+    for (const std::string& path : report_.written) {
+      if (const std::string other = obstacle_to(path); !other.empty())
+        fail({"cannot save the project in ", saved_.folder(), ": ", text::printable(other),
+              " is in the way of the file ", path, ", and no save wrote it; move it elsewhere"});
+    }
     Manifest finished{{}, manifest_.moves, manifest_.addresses, manifest_.deleted};
     for (const auto& [path, content] : files_) finished.files[path] = {fingerprint(content.text)};
     for (const std::string& path : report_.unchanged) {
@@ -129,6 +134,33 @@ class FolderUpdate {
     if (!existing || content == nullptr || content->mode.withheld != 0) return;
     if (!secrets_) secrets_ = secret_names_in(prefix_, files_);
     append_lines(report_.diff, file_difference(path, *existing, content->text, *secrets_));
+  }
+
+  /// Returns someone else's file where `path` needs a directory, or their entry at or below it.
+  [[nodiscard]] std::string obstacle_to(const std::string& path) const {
+    const system::FileType type = system::type_of(prefix_ + path);
+    if (type == system::FileType::directory) return foreign_entry_at(path);
+    if (type == system::FileType::regular) return {};
+    for (std::size_t end = 0; (end = path.find('/', end + 1)) != std::string::npos;) {
+      const std::string above = path.substr(0, end);
+      if (system::type_of(prefix_ + above) == system::FileType::regular &&
+          !manifest_.files.contains(above))
+        return above;
+    }
+    return {};
+  }
+
+  [[nodiscard]] std::string foreign_entry_at(const std::string& path) const {
+    if (system::type_of(prefix_ + path) != system::FileType::directory)
+      return manifest_.files.contains(path) ? std::string() : path;
+    const auto own = manifest_.files.lower_bound(path + '/');
+    if (own == manifest_.files.end() || !own->first.starts_with(path + '/')) return path;
+    std::string found;
+    system::for_each_entry(prefix_ + path, [&](std::string_view name) {
+      if (found.empty() && name != "." && name != "..")
+        found = foreign_entry_at(joined({path, "/", name}));
+    });
+    return found;
   }
 
   /// A link to the original may have taken the place of a copied directory.

@@ -101,7 +101,7 @@ class MoveRecorder {
   /// The earlier version is what the folder holds today. Only the digests from the last save can
   /// show that someone has edited, added or deleted a file since.
   void report_other_edits() {
-    using Digests = std::map<std::string, std::string>;
+    using Digests = AddressDigests;
     const auto has = [](const Digests& all, const Digests::value_type& one) {
       const auto found = all.find(one.first);
       return found != all.end() && found->second == one.second;
@@ -116,18 +116,17 @@ class MoveRecorder {
           *next.directory ? digests_of_addresses(next) : recorded;
       std::optional<Digests> found;
       for (const Digests::value_type& block : recorded) {
-        if (has(now, block)) continue;
+        if (has(now, block) || block.first.starts_with(variable_file_entry)) continue;
         if (!found) {
           const RootVersion last = before_.root(former);
-          found = *last.directory ? digests_of_addresses(last) : Digests();
+          found = *last.directory ? digests_of_addresses(last, &recorded) : Digests();
         }
         if (has(*found, block)) continue;
         has_other_edits_ = true;
         found_[root].unknown.push_back(
             {block.first,
-             "its address, or what decides or replaces its instances, was changed outside a save "
-             "with "
-             "moves; add a moved block if it has moved, and read the plan"});
+             "its address, or a file that decides or replaces its instances, was changed outside a "
+             "save with moves; add a moved block if it has moved, and read the plan"});
       }
     }
     for (const auto& [root, digests] : saved) {

@@ -71,6 +71,7 @@ class ProjectVersion {
               files_.fetch_below(start.empty() ? "." : path_in(path, start), std::string(names));
             },
         .shared_files = [this]() -> const std::set<std::string>& { return files_.shared_files(); },
+        .shared_values = [this]() -> const std::set<std::string>& { return shared_values(); },
         .remote_output =
             [this, path](std::string_view state, std::string_view name) {
               return remote_output(path, std::string(state), std::string(name));
@@ -78,6 +79,14 @@ class ProjectVersion {
   }
 
  private:
+  const std::set<std::string>& shared_values() {
+    const auto load = [this](const std::string& folder) -> const LoadedDirectory& {
+      return files_.load(folder);
+    };
+    if (!shared_values_) shared_values_ = shared_variable_files(files_.top(), load);
+    return *shared_values_;
+  }
+
   State state_of(const std::string& path) {
     FolderContent folder{path};
     folder.documents.emplace("main.tf.json", *files_.load(path));
@@ -117,6 +126,7 @@ class ProjectVersion {
   SavedFolder& saved_;
   FolderPreview files_;
   std::optional<Target> target_;
+  std::optional<std::set<std::string>> shared_values_{};
   std::map<std::string, State> roots_{};
   std::map<std::string, std::string> by_reader_name_{};
   std::map<std::pair<std::string, std::string>, std::string> outputs_{};

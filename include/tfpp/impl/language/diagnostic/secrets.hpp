@@ -66,8 +66,9 @@ inline constexpr auto names_provider_credential = [](std::string_view name) noex
 };
 
 /// Returns whether `name` is that of a credential in a block of this type, or with this kind of
-/// address. Resources are left to the rule `sensitive-literal`, which knows their schemas.
+/// address. The arguments of providers' resources are left to the rule `sensitive-literal`.
 inline bool names_credential_in(std::string_view block, std::string_view name) noexcept {
+  if (grammar::has_word(grammar::connection_credentials, name)) return true;
   if (resembles(block, "provider")) return names_provider_credential(name);
   return (resembles(block, "terraform") ||
           grammar::has_word("data local locals module run var variable variables", block)) &&
@@ -92,7 +93,7 @@ inline std::string_view password_in_url(std::string_view source) noexcept {
     if (colon != npos && url.find('@') != npos && host.find_first_of("$[") == npos &&
         host.find_first_not_of("0123456789", colon + 1) != npos)
       return url.substr(0, url.rfind('@'));
-    for (const std::string_view name : {"password=", "pwd=", "secret=", "token="})
+    for (const std::string_view name : {"password=", "pwd=", "secret=", "token=", "sshkey="})
       if (const std::size_t start = url.find(name); start != npos)
         return url.substr(start, url.find_first_of("&;\\", start) - start);
   }

@@ -65,7 +65,7 @@ class TerraformTrial {
     std::error_code error;
     for (const fs::directory_entry& entry : fs::directory_iterator(fs::absolute(folder), error)) {
       const std::string name = entry.path().filename().native();
-      if (FileName(name).suffixes == nullptr && !is_working_file(name) &&
+      if (FileName(name).suffixes == nullptr && !belongs_to_tool(name) &&
           !fs::exists(directory_.path() / name) && !error)
         fs::create_symlink(entry.path(), directory_.path() / name, error);
     }

@@ -2,16 +2,14 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/impl/project/paths.hpp>
 #include <tfpp/impl/project/refactor/comparison.hpp>
 #include <tfpp/impl/project/refactor/move_finder.hpp>
 #include <tfpp/impl/project/refactor/possible_losses.hpp>
+#include <tfpp/impl/project/refactor/surroundings.hpp>
 
 #include <algorithm>
 #include <cstddef>
-#include <filesystem>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -66,47 +64,10 @@ inline Losses losses_of(const Inventory& before, const Inventory& after, const O
   return out;
 }
 
-/// Returns the folder of the saved project that holds a directory, with a final `/`, or nothing.
-inline std::string project_around(const ComparedVersion& version) {
-  if (!version.is_whole_directory) return {};
-  std::error_code error;
-  for (auto at = std::filesystem::canonical(filesystem_path(version.root.path()), error);
-       at.has_relative_path(); at = at.parent_path()) {
-    if (std::filesystem::exists(at / manifest_file, error)) return PathText(at / "");
-  }
-  return {};
-}
-
-/// Returns the files below `top` that are in no module's directory.
-inline std::set<std::string> files_beside_modules(const std::string& top) {
-  std::set<std::string> files = files_below(top);
-  std::set<std::string> modules;
-  for (const std::string& file : files)
-    if (FileName(file).is_configuration()) modules.insert(file.substr(0, file.rfind('/')));
-  std::erase_if(files, [&](const std::string& file) { return is_in_any(file, modules); });
-  return files;
-}
-
 /// A variable that a directory gives no value may have any value in a deployment.
 inline RootVersion as_deployed(RootVersion root, bool borrows) {
   if (!borrows) root.values = automatic_values_in(*root.directory);
   return root;
-}
-
-/// Gives two versions the files beside the roots, if each is in a saved project.
-inline void add_shared_files(RootVersion& last, const ComparedVersion& before, RootVersion& next,
-                             const ComparedVersion& after) {
-  const std::string old_top = project_around(before);
-  const std::string new_top = project_around(after);
-  if (old_top.empty() || new_top.empty()) return;
-  const auto add = [](RootVersion& version, const std::string& top) {
-    version.top = top;
-    version.shared_files = [files = files_beside_modules(top)]() -> const std::set<std::string>& {
-      return files;
-    };
-  };
-  add(last, old_top);
-  add(next, new_top);
 }
 
 TFPP_INLINE Losses find_losses(const ComparedVersion& before, const ComparedVersion& after,
@@ -115,9 +76,11 @@ TFPP_INLINE Losses find_losses(const ComparedVersion& before, const ComparedVers
       RootVersion{&before.root, target}.borrow_values(after.root, !before.is_whole_directory);
   RootVersion next =
       RootVersion{&after.root, target}.borrow_values(before.root, !after.is_whole_directory);
-  add_shared_files(last, before, next, after);
+  if (before.is_whole_directory && after.is_whole_directory) add_projects(last, next);
   MoveSuggestions said;
   Losses out = losses_of(Inventory(last), Inventory(next), filter, said);
+  if (has_other_state(*before.root, *after.root))
+    out.lines.emplace_back("cannot tell whether the state is kept: the backend names another one");
   const RootVersion old_values = as_deployed(last, !before.is_whole_directory);
   const RootVersion new_values = as_deployed(next, !after.is_whole_directory);
   const PossibleLosses possible(old_values, new_values);
@@ -147,7 +110,7 @@ TFPP_INLINE MoveSuggestions find_moves(const ComparedVersion& before, const Comp
   const auto compare = [&](bool for_old, bool for_new) {
     RootVersion last = RootVersion{&old_root, target}.borrow_values(new_root, for_old);
     RootVersion next = RootVersion{&new_root, target}.borrow_values(old_root, for_new);
-    add_shared_files(last, before, next, after);
+    if (before.is_whole_directory && after.is_whole_directory) add_projects(last, next);
     const Inventory old_objects(last);
     const Inventory new_objects(next);
     const MoveFinder finder(old_objects, new_objects, {});

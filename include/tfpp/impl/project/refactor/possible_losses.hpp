@@ -4,7 +4,7 @@
 #include <tfpp/impl/check/instances/move_graph.hpp>
 #include <tfpp/impl/project/refactor/inventory.hpp>
 #include <tfpp/impl/project/refactor/outcome.hpp>
-#include <tfpp/load.hpp>
+#include <tfpp/impl/project/refactor/variable_files.hpp>
 #include <tfpp/refactor/suggestions.hpp>
 
 #include <algorithm>
@@ -22,71 +22,6 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The values that a root's own files offer to its variables, by the file that `-var-file` would
-/// name. Those under the empty name apply without that option.
-class OfferedValues {
- public:
-  explicit OfferedValues(const RootVersion& version) {
-    VariableSources& usual = by_file_[""] = version.values;
-    for (const BlockView& variable : (*version.directory)->variables())
-      usual.emplace(variable.label(0), variable.get("default"));
-    if (version.fetch_below) version.fetch_below({}, "*.tfvars*");
-    const std::string& folder = version.directory->path();
-    for (const std::string& path : files_below(folder)) {
-      const FileName name(std::string_view(path).substr(path.rfind('/') + 1));
-      if (file_kind(path) != FileKind::variables ||
-          (path.find('/') == std::string::npos &&
-           (name.stem == "terraform" || name.stem.ends_with(".auto"))))
-        continue;
-      add(path, joined({folder, "/", path}));
-    }
-    if (!version.shared_files) return;
-    for (const std::string& path : version.shared_files())
-      if (file_kind(path) == FileKind::variables) add('/' + path, version.top + path);
-  }
-
-  [[nodiscard]] const std::map<std::string, VariableSources>& by_file() const noexcept {
-    return by_file_;
-  }
-
-  /// Returns the value of a variable with each file.
-  [[nodiscard]] VariableSources of(const std::string& variable) const {
-    VariableSources out;
-    for (const auto& [path, values] : by_file_) {
-      const auto own = values.find(variable);
-      const ValueReader usual = out[""];
-      out[path] = own != values.end() ? own->second : usual;
-    }
-    return out;
-  }
-
-  /// Returns text that changes with any of them.
-  /// @param is_secret Whether the text may show no more than that a value is null or empty.
-  [[nodiscard]] std::string tag_of(const std::string& variable, bool is_secret = false) const {
-    std::set<std::string> all;
-    std::string usual;
-    for (const auto& [path, value] : of(variable)) {
-      std::string text = value ? value.json() : "";
-      if (is_secret && text.size() > 2 && !value.is_null()) text = "some";
-      if (path.empty()) usual = text;
-      if (path.empty() || text != usual) all.insert(path + text);
-    }
-    std::string out;
-    for (const std::string& one : all) out += one;
-    return fingerprint(out);
-  }
-
- private:
-  void add(const std::string& name, const std::string& path) {
-    const Loaded file = load_file(path);
-    VariableSources& values = by_file_[name];
-    for (const ArgumentView& value : DocumentAccess::header(*file).arguments())
-      values.emplace(value.name, value.value);
-  }
-
-  std::map<std::string, VariableSources> by_file_{};
-};
-
 /// Returns text that changes if an output of a root may change in any deployment.
 inline std::string described_output(const RootVersion& version, std::string_view name) {
   const OfferedValues offered(version);
@@ -96,19 +31,30 @@ inline std::string described_output(const RootVersion& version, std::string_view
   return ValueSymbol::digest_of(Inventory(version, &any).output_text(name));
 }
 
+using AddressDigests = std::map<std::string, std::string>;
+/// Starts the entries of `AddressDigests` that name a variable file instead of a block.
+inline constexpr std::string_view variable_file_entry = "-var-file=";
+
 /// Returns for each block that may have objects a text that changes with their addresses, and with
 /// what decides them or is known to replace them.
-inline std::map<std::string, std::string> digests_of_addresses(const RootVersion& version) {
+/// @param earlier If given, only its variable files count, because a new one is a new deployment.
+inline AddressDigests digests_of_addresses(const RootVersion& version,
+                                           const AddressDigests* earlier = nullptr) {
+  AddressDigests out;
   Deployment any;
   if (const std::vector<BlockView> all = (*version.directory)->variables(); !all.empty()) {
-    const OfferedValues offered(version);
+    OfferedValues offered(version);
+    offered.forget([&](const std::string& path) {
+      return earlier != nullptr && !earlier->contains(joined({variable_file_entry, path}));
+    });
+    for (const auto& file : offered.by_file())
+      if (!file.first.empty()) out[joined({variable_file_entry, file.first})] = "used";
     for (const BlockView& variable : all) {
       const std::string name(variable.label(0));
       any.tags.emplace(name, offered.tag_of(name, is_secret_variable(variable)));
     }
   }
   const Inventory inventory(version, &any);
-  std::map<std::string, std::string> out;
   for (const InventoryItem& item : inventory.items()) {
     if (!item.is_object()) continue;
     std::string& digest = out[item.place.without_keys().text()];

@@ -34,11 +34,13 @@ inline VariableSources automatic_values_in(const LoadedDirectory& directory) {
   return values;
 }
 
-inline bool is_working_file(const std::string& name) noexcept {
-  return name.starts_with('.') || name.find(".tfstate") != std::string::npos;
+/// Returns whether an entry belongs to Terraform, tfpp or version control, and so is no input.
+inline bool belongs_to_tool(const std::string& name) noexcept {
+  return name.starts_with(".terra") || name.starts_with(".tfpp-") ||
+         name.find(".tfstate") != std::string::npos || grammar::has_word(".git .hg .svn", name);
 }
 
-/// Returns the relative paths of the files below `directory`, except hidden ones and states.
+/// Returns the relative paths of the files below `directory`, except those that belong to a tool.
 /// Follows one link to each other directory that is not above the link.
 inline std::set<std::string> files_below(const std::string& directory) {
   namespace fs = std::filesystem;
@@ -56,7 +58,7 @@ inline std::set<std::string> files_below(const std::string& directory) {
                                                fs::directory_options::follow_directory_symlink,
                                            error);
        at != fs::recursive_directory_iterator(); at.increment(error)) {
-    if (is_working_file(PathText(at->path().filename())) ||
+    if (belongs_to_tool(PathText(at->path().filename())) ||
         (at->is_symlink(error) && at->is_directory(error) && !is_new(at->path()))) {
       at.disable_recursion_pending();
     } else if (at->is_regular_file(error)) {
@@ -83,6 +85,8 @@ struct RootVersion {
   std::function<void(std::string_view, std::string_view)> fetch_below{};
   /// If set, it returns the files below `top` that are in no module's directory.
   std::function<const std::set<std::string>&()> shared_files{};
+  /// Likewise for the variable files that any root may be given.
+  std::function<const std::set<std::string>&()> shared_values{};
   /// If set, it describes an output that the `terraform_remote_state` block of a name reads. An
   /// empty second name stands for all outputs.
   std::function<std::string(std::string_view, std::string_view)> remote_output{};
@@ -170,11 +174,15 @@ struct RootVersion {
                   '*' + path.substr(path.find_last_of("*/") + 1));
     }
     std::string out;
+    // A wide pattern also matches the configuration, which changes with each save.
+    const bool seeks_configuration = path.find(".tf", fixed) != std::string::npos;
+    const bool is_elsewhere = path.find_first_not_of("./") < fixed;
     const auto add = [&](const std::string& folder, const std::set<std::string>& files) {
       for (const std::string& file : files) {
-        if (FileName(file).suffixes == nullptr && !file.ends_with(source_map_suffix) &&
+        const bool is_data = FileName(file).suffixes == nullptr || seeks_configuration;
+        if ((is_data || is_elsewhere) && !file.ends_with(source_map_suffix) &&
             matches_glob(path.substr(fixed), is_anywhere ? "./" + file : file))
-          out.append(file).append(digest_of(folder + file));
+          out.append(file).append(is_data ? digest_of(folder + file) : "");
       }
     };
     add(start, files_below(start));

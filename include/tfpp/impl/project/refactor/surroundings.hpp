@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/impl/project/paths.hpp>
+#include <tfpp/impl/project/refactor/variable_files.hpp>
+#include <tfpp/load_directory.hpp>
+
+#include <cstddef>
+#include <filesystem>
+#include <set>
+#include <string>
+#include <string_view>
+#include <system_error>
+
+/// What lies outside two directories that are compared: their projects and their states.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Returns the folder of the saved project that holds a real path, or an empty path.
+inline std::filesystem::path project_around(std::filesystem::path at) {
+  std::error_code error;
+  for (; at.has_relative_path(); at = at.parent_path())
+    if (std::filesystem::exists(at / manifest_file, error)) return at;
+  return {};
+}
+
+/// Gives a version the files beside the roots of its project.
+inline void add_project(RootVersion& version, const std::filesystem::path& real) {
+  const std::filesystem::path top = project_around(real);
+  version.top = PathText(top / "");
+  version.path_in_project = PathText(real.lexically_relative(top));
+  std::set<std::string> files = files_below(version.top);
+  std::set<std::string> modules;
+  for (const std::string& file : files)
+    if (FileName(file).is_configuration()) modules.insert(file.substr(0, file.rfind('/')));
+  std::erase_if(files, [&](const std::string& file) { return is_in_any(file, modules); });
+  version.shared_files = [files]() -> const std::set<std::string>& { return files; };
+  LoadedDirectory last = *version.directory;
+  files =
+      shared_variable_files(version.top, [&](const std::string& folder) -> const LoadedDirectory& {
+        if (last.path() != version.top + folder) last = load_directory(version.top + folder);
+        return last;
+      });
+  version.shared_values = [files]() -> const std::set<std::string>& { return files; };
+}
+
+/// Does that for two versions, unless one is a copy of the root alone.
+inline void add_projects(RootVersion& before, RootVersion& after) {
+  std::error_code error;
+  const auto old_path = std::filesystem::canonical(filesystem_path(before.top), error);
+  const auto new_path = std::filesystem::canonical(filesystem_path(after.top), error);
+  if (project_around(old_path).empty() || project_around(new_path).empty()) return;
+  add_project(before, old_path);
+  add_project(after, new_path);
+}
+
+/// Returns the JSON of a setting with a name such as `key` or `workspaces.name`, or nothing.
+inline std::string setting_of(const BlockView& backend, std::string_view name) {
+  const std::size_t dot = name.find('.');
+  const std::string_view first = name.substr(0, dot);
+  const BlockView nested = dot == std::string_view::npos ? BlockView() : backend.block(first);
+  const ValueReader value = nested ? nested.get(name.substr(dot + 1)) : backend.get(first);
+  return value ? value.json() : "";
+}
+
+/// Returns the settings that say where a module's state is, or nothing if it has no backend.
+inline std::string state_settings_of(const Document& module) {
+  std::string out;
+  for (const BlockView& settings : module.blocks(grammar::terraform_block.name)) {
+    const BlockView cloud = settings.block("cloud");
+    const BlockView backend = cloud ? cloud : settings.block("backend");
+    if (!backend) continue;
+    const std::string_view type = cloud ? "remote" : backend.label(0);
+    out = type;
+    for (const grammar::LocationSetting& row : grammar::location_settings) {
+      for (std::string_view names = row.backend == type ? row.names : ""; !names.empty();)
+        out += setting_of(backend, grammar::take_word(names));
+    }
+  }
+  return out;
+}
+
+/// Returns whether both versions have a backend, and the two may name different states.
+inline bool has_other_state(const Document& before, const Document& after) {
+  const std::string old_state = state_settings_of(before);
+  const std::string new_state = state_settings_of(after);
+  return !old_state.empty() && !new_state.empty() && old_state != new_state;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

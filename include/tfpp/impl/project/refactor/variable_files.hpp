@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/function_ref.hpp>
+#include <tfpp/impl/project/refactor/root_version.hpp>
+#include <tfpp/load.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+
+/// The variable files that a deployment of a root may use.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Returns whether Terraform reads a variable file of this name without being told to.
+inline bool is_automatic_name(std::string_view name) {
+  const std::string_view stem = FileName(name).stem;
+  return name.find('/') == std::string_view::npos &&
+         (stem == "terraform" || stem.ends_with(".auto"));
+}
+
+/// Returns the variable files below `top` that belong to no root. A root owns those in and below
+/// its folder that it reads by itself, or of which it declares a variable.
+/// @param load Loads a folder, given its path from `top`.
+inline std::set<std::string> shared_variable_files(
+    const std::string& top, FunctionRef<const LoadedDirectory&(const std::string&)> load) {
+  std::set<std::string> files = files_below(top);
+  std::erase_if(files, [&](const std::string& path) {
+    if (file_kind(path) != FileKind::variables) return true;
+    for (std::size_t end = 0; (end = path.find('/', end + 1)) != std::string::npos;) {
+      const Document& module = *load(path.substr(0, end));
+      if (module.resources().empty() && module.modules().empty()) continue;
+      if (is_automatic_name(path.substr(end + 1))) return true;
+      const Loaded file = load_file(joined({top, "/", path}));
+      for (const ArgumentView& value : DocumentAccess::header(*file).arguments())
+        if (text::is_identifier(value.name) && module.find(joined({"var.", value.name})))
+          return true;
+    }
+    return false;
+  });
+  return files;
+}
+
+/// The values that a root's own files offer to its variables, by the file that `-var-file` would
+/// name. Those under the empty name apply without that option.
+class OfferedValues {
+ public:
+  explicit OfferedValues(const RootVersion& version) {
+    VariableSources& usual = by_file_[""] = version.values;
+    for (const BlockView& variable : (*version.directory)->variables())
+      usual.emplace(variable.label(0), variable.get("default"));
+    if (version.fetch_below) version.fetch_below({}, "*.tfvars*");
+    const std::string& folder = version.directory->path();
+    for (const std::string& path : files_below(folder)) {
+      if (file_kind(path) == FileKind::variables && !is_automatic_name(path))
+        add(path, joined({folder, "/", path}));
+    }
+    if (!version.shared_values) return;
+    for (const std::string& path : version.shared_values()) add('/' + path, version.top + path);
+  }
+
+  [[nodiscard]] const std::map<std::string, VariableSources>& by_file() const noexcept {
+    return by_file_;
+  }
+
+  /// Leaves out the files for which `is_new`.
+  void forget(FunctionRef<bool(const std::string&)> is_new) {
+    std::erase_if(by_file_,
+                  [&](const auto& file) { return !file.first.empty() && is_new(file.first); });
+  }
+
+  /// Returns the value of a variable with each file.
+  [[nodiscard]] VariableSources of(const std::string& variable) const {
+    VariableSources out;
+    for (const auto& [path, values] : by_file_) {
+      const auto own = values.find(variable);
+      const ValueReader usual = out[""];
+      out[path] = own != values.end() ? own->second : usual;
+    }
+    return out;
+  }
+
+  /// Returns text that changes with any of them.
+  /// @param is_secret Whether the text may show no more than that a value is null or empty.
+  [[nodiscard]] std::string tag_of(const std::string& variable, bool is_secret = false) const {
+    std::set<std::string> all;
+    std::string usual;
+    for (const auto& [path, value] : of(variable)) {
+      std::string text = value ? value.json() : "";
+      if (is_secret && text.size() > 2 && !value.is_null()) text = "some";
+      if (path.empty()) usual = text;
+      if (path.empty() || text != usual) all.insert(path + text);
+    }
+    std::string out;
+    for (const std::string& one : all) out += one;
+    return fingerprint(out);
+  }
+
+ private:
+  void add(const std::string& name, const std::string& path) {
+    const Loaded file = load_file(path);
+    VariableSources& values = by_file_[name];
+    for (const ArgumentView& value : DocumentAccess::header(*file).arguments())
+      values.emplace(value.name, value.value);
+  }
+
+  std::map<std::string, VariableSources> by_file_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
