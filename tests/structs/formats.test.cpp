@@ -93,6 +93,9 @@ primary: *first
 )");
   BOOST_TEST((settings.accounts == Accounts{{"a", "01", 2, true}, {"b", "01", 9, true}}));
   BOOST_TEST((settings.primary == settings.accounts[0]));
+  BOOST_TEST(read<Settings>("a.yaml",
+                            "x-unused: &u {size: 2}\naccounts: #none\n  - {name: a, account_id: b}")
+                 .accounts.size() == 1U);
   BOOST_TEST(
       says(problems<Settings>("a.yaml", "primry: &p {name: a, account_id: b}\naccounts: [*p]"),
            {"a.yaml:1: primry: unknown key; did you mean \"primary\"?"}));
@@ -133,6 +136,8 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_read_names_its_cause) {
            {"a: !Ref b", "tag"},
            {"a: {{ b }}", "in quotes"},
            {"a: {<<: 1}", "takes a mapping"},
+           {"a: 1\nb: #ops\nc: 2", ":2: # starts a comment"},
+           {"- a\n- #ops", ":2: # starts a comment"},
            {"a:\n- al\n - bo\n- cy", ":2: the next line is indented too far"},
            {"a: &a {}\nb: {<<: *a, <<: *a}", "duplicate key"},
            {"a: " + std::string(100'000, '['), "256 deep"},
@@ -184,7 +189,7 @@ BOOST_AUTO_TEST_CASE(other_forms_of_a_table_are_read) {
   for (const std::string& text : std::vector<std::string>{
            wide, "sep=|\nname|account_id\na|01", "name, account_id\na, \"01\"",
            "name,account_id\ra,01\r", "Staff list\nInternal\nname,account_id\na,01",
-           "Accounts, prod\nname,account_id,size\na,01,",
+           "Staff, prod\n\nName*,Account ID?\na,01", "Accounts, prod\nname,account_id,size\na,01,",
            "Accounts,2026\n\nname,account_id,size\na,01,", "name,account_id,,\na,01,,\n"})
     BOOST_TEST((read("a.txt", text) == expected), text);
   BOOST_TEST((read("a.csv", "name,note,account_id,\na,n,01,x", {.ignore_unknown_keys = true}) ==
@@ -217,7 +222,6 @@ BOOST_AUTO_TEST_CASE(what_is_ambiguous_in_a_table_names_its_cause) {
            {"a,1\nname,account_id,size\nc,3,4", ":1: this row is above the header"},
            {"name,account_id,size\na,1,2\nname,account_id,\nb,2,",
             ":3: this row may start a second"},
-           {"name,account_id\na,1\n,\nOutbound,\nb,2", ":4: this row may be a note"},
            {"name,account_id\na,1\n#b,2", ":3: only some rows start with #"},
            {"sep=;\nname,size,account_id", "as the line sep= says"},
            {"name,account_id\na,b\n,\nZone,Name\neu,a", ":4: this row may start a second table"},

@@ -82,7 +82,7 @@ class DataText final : public DataFile {
   void report_line(std::size_t offset, std::string_view problem) { add(offset, no_node, problem); }
   [[nodiscard]] bool ignores_unknown_keys() const noexcept { return ignores_unknown_keys_; }
 
-  /// Makes `maxSize`, `max-size`, `Max Size` and `MAX_SIZE` the same.
+  /// Makes `maxSize`, `max-size`, `Max Size?` and `MAX_SIZE` the same.
   static std::string folded(std::string_view name) {
     std::string out;
     for (std::size_t at = 0; at < name.size(); ++at) {
@@ -94,7 +94,8 @@ class DataText final : public DataFile {
       at += skipped == 0 ? 0 : skipped - 1;
     }
     out = in_lower_case(out);
-    std::erase_if(out, [](char c) { return c == '_' || c == '-' || c == ' ' || c == '\n'; });
+    std::erase_if(
+        out, [](char c) { return std::string_view("_- \n?*").find(c) != std::string_view::npos; });
     return out;
   }
 

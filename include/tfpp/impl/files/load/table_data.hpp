@@ -170,7 +170,7 @@ class TableData {
     const bool is_like_title =
         filled(row) == 1
             ? is_first || has_words(row) || is_short || is_apart || follows_empty_row(start)
-            : is_first && is_short && (is_padded(row) || is_apart);
+            : is_first && (is_apart || (is_short && is_padded(row)));
     const bool is_title = members_.size == 0
                               ? is_first && is_apart
                               : is_like_title && titles_ <= most_titles && start != first_names_;
@@ -223,13 +223,13 @@ class TableData {
                           "or the empty row"
                         : "the row above may be a title, and this one the header; delete the "
                           "title, or else the spaces after its separators";
-    if (is_set_off && filled(row) == 1 && (has_words(row) || (rows_ != 0 && !has_lone_cells_)))
+    if (is_set_off && filled(row) == 1 && has_words(row))
       return "this row may be a note; delete it, or else the empty row above it";
     if (names_in(row) > (is_set_off && rows_ != 0 ? 0U : 1U))
       return "this row may start a second table; move that to a file of its own";
     if (row[0].starts_with("# ")) return "a table has no comments; delete this row";
     if (rows_ != 0 && row[0].starts_with('#') != starts_with_mark_ && !row[0].empty())
-      return "only some rows start with #, but a table has no comments; delete them, or else put "
+      return "only some rows start with #, but a table has no comments; delete those, or else put "
              "another column first";
     for (std::size_t i = 0; i < (std::max)(row.size(), columns_.size()); ++i) {
       const bool has_name = i < columns_.size() && !columns_[i].empty();
@@ -252,7 +252,6 @@ class TableData {
     const std::string problem = problem_of(row, start);
     if (rows_++ == 0) starts_with_mark_ = problem.empty() && row[0].starts_with('#');
     if (!problem.empty()) return file_.report_line(start, problem);
-    has_lone_cells_ = has_lone_cells_ || filled(row) == 1;
     out_.open(Tag::object, start);
     for (std::size_t i = 0; i < columns_.size() && file_.has_value(); ++i) {
       if (columns_[i].empty() || !is_read_[i] || without_blanks(row[i]).empty()) continue;
@@ -275,9 +274,8 @@ class TableData {
   bool has_padding_ = false;
   std::size_t titles_ = 0;
   std::size_t rows_ = 0;
-  /// Whether the first row starts with `#`, and whether any so far has only one cell.
+  /// Whether the first row starts with `#`.
   bool starts_with_mark_ = false;
-  bool has_lone_cells_ = false;
   /// The start of the first row that names a member, with any separator.
   std::size_t first_names_ = std::string::npos;
   Row columns_{};

@@ -140,6 +140,10 @@ class YamlData {
     if (is_bare_anchor(node))
       return reject(node,
                     "an anchor has no value; if it is a text that starts with &, put it in quotes");
+    if (is_lost_in_comment(events_[node]))
+      return reject(node,
+                    "# starts a comment, so there is no value; put the text in quotes, or add a "
+                    "space after #");
     if (swallows_item(events_[node]))
       return reject(node,
                     "the next line is indented too far, so it continues this text; line it up, or "
@@ -163,6 +167,21 @@ class YamlData {
     const YamlEvent& event = events_[node];
     return event.kind == Kind::scalar && event.anchor != 0 && !links_[node].has_alias &&
            event.text.empty() && event.style == YamlEvent::Style::plain;
+  }
+
+  /// Returns whether a value is empty because it starts with `#`, as in `color: #fff`.
+  [[nodiscard]] bool is_lost_in_comment(const YamlEvent& event) const {
+    constexpr std::size_t longest_key = 1024;
+    if (event.kind != Kind::scalar || event.style != YamlEvent::Style::plain || !event.text.empty())
+      return false;
+    std::string_view line =
+        std::string_view(file_.contents()).substr(offset_of(event.line), longest_key);
+    line = line.substr(0, line.find('\n'));
+    const std::size_t mark = line.find(" #");
+    if (mark == std::string_view::npos || mark + 2 == line.size() || line[mark + 2] == ' ')
+      return false;
+    const std::string_view before = without_blanks(line.substr(0, mark));
+    return before.ends_with(':') || before == "-";
   }
 
   /// Returns whether a text without quotes goes on with a line that looks like an item of a list.
@@ -247,15 +266,20 @@ class YamlData {
     return merged;
   }
 
-  /// Returns whether an alias uses the value, or one of its parts, which all have anchors.
+  /// Returns whether the value is a preset, or a list of parts with anchors of which one is.
   [[nodiscard]] bool exists_for_anchors(std::size_t value) const {
-    if (links_[value].has_alias) return true;
+    const auto is_preset = [&](std::size_t node) {
+      const Kind kind = events_[node].kind;
+      return kind != Kind::alias && events_[node].anchor != 0 &&
+             (kind != Kind::scalar || links_[node].has_alias);
+    };
+    if (is_preset(value)) return true;
     const std::vector<std::size_t> parts = parts_of(value);
     const std::size_t step = events_[value].kind == Kind::mapping ? 2 : 1;
     bool is_used = false;
     for (std::size_t i = step - 1; i < parts.size(); i += step) {
       if (events_[parts[i]].anchor == 0 || events_[parts[i]].kind == Kind::alias) return false;
-      is_used = is_used || links_[parts[i]].has_alias;
+      is_used = is_used || is_preset(parts[i]);
     }
     return is_used;
   }
