@@ -81,6 +81,12 @@ struct FileName {
     return is_configuration() && (own == "override" || own.ends_with("_override"));
   }
 
+  /// Returns whether it is a file of values that Terraform reads without being told to.
+  [[nodiscard]] constexpr bool is_automatic() const noexcept {
+    return kind == FileKind::variables && stem.find('/') == std::string_view::npos &&
+           (stem == "terraform" || stem.ends_with(".auto"));
+  }
+
   /// The name without its suffix.
   std::string_view stem;
   /// Null if the suffix is unknown.

@@ -195,6 +195,46 @@ BOOST_AUTO_TEST_CASE(an_alias_in_the_root_does_not_bring_the_mock_of_a_default_p
   BOOST_TEST(!plan("provider a { alias = \"x\" }").diagnostics.empty());
 }
 
+BOOST_AUTO_TEST_CASE(a_mock_provider_does_not_replace_that_of_a_called_module) {
+  const auto plan = [](const std::string& provider) {
+    return plan_of_files(
+        {{"main.tf",
+          "provider a {}\nmodule m { source = \"./m\" }\noutput o { value = module.m.names }"},
+         {"m/main.tf", provider + zones}},
+        {.schemas = tfpp_test::plan_schemas(),
+         .mocks =
+             mocks_in("mock_provider a {\nmock_data a_zones {\ndefaults = { names = [] }\n}\n}")});
+  };
+  BOOST_TEST(output_is(plan(""), "o", List{}));
+  BOOST_TEST(output_is(plan("provider a {}"), "o", List{}).undecided());
+}
+
+BOOST_AUTO_TEST_CASE(the_override_of_an_instance_wins_over_a_run) {
+  const Plan plan =
+      tested(with_values("names = [\"file\"]", "data.a_zones.z[1]") + "run r {\n" +
+                 with_values("names = [\"run\"]") + "}",
+             "data a_zones z { count = 2 }\noutput o { value = data.a_zones.z[*].names[0] }");
+  BOOST_TEST(output_is(plan, "o", List{"run", "file"}));
+}
+
+BOOST_AUTO_TEST_CASE(only_a_test_can_supply_an_alias_that_the_root_expects) {
+  const std::string root =
+      "terraform {\nrequired_providers {\na = { configuration_aliases = [a.b] }\n}\n}\n"
+      "data a_zones z { provider = a.b }";
+  BOOST_TEST(says(tested("", root).diagnostics.text(), {"a.b has no provider block"}));
+  BOOST_TEST(tested("mock_provider a { alias = \"b\" }", root).diagnostics.text() == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_variable_file_beside_the_test_is_named) {
+  const tfpp_test::ScratchDirectory out;
+  out.write({{"main.tf", "variable v { default = 1 }"},
+             {"tests/a.tftest.hcl", ""},
+             {"tests/terraform.tfvars", "v = 2"}});
+  const Mocks mocks = Mocks().add(*load_file(out.path() / "tests/a.tftest.hcl"));
+  BOOST_TEST(says(plan_offline(load_directory(out.path()), {.mocks = mocks}).diagnostics.text(),
+                  {"tests/terraform.tfvars"}));
+}
+
 BOOST_AUTO_TEST_CASE(an_unknown_member_has_only_its_own_cause) {
   const std::string start = R"(data a_zones z {}
     resource terraform_data a {}

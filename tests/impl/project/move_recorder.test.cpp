@@ -7,8 +7,10 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <array>
 #include <filesystem>
 #include <string>
+#include <vector>
 
 namespace move_recorder_tests {
 
@@ -158,6 +160,54 @@ BOOST_AUTO_TEST_CASE(a_variable_file_counts_unless_it_is_new_or_belongs_to_anoth
     out.write({{path, "n = 1"}});
     BOOST_TEST(save(root, out).moves.empty() == path.starts_with("old"), path);
   }
+}
+
+BOOST_AUTO_TEST_CASE(a_move_a_backend_or_a_named_file_that_is_edited_by_hand_is_reported) {
+  const Root root = Root("a").add(
+      Variable("f"), Resource("terraform_data", "x").for_each(expr("jsondecode(file(var.f))")));
+  const std::string removed = "removed {\nfrom = t_a.c\nlifecycle { destroy = ";
+  const std::string backend = "terraform {\nbackend local { path = ";
+  for (const auto& [path, before, after] : std::vector<std::array<std::string, 3>>{
+           {"a/h.tf", "moved {\nfrom = t_a.a\nto = t_a.b\n}", ""},
+           {"a/h.tf", removed + "false }\n}", removed + "true }\n}"},
+           {"a/h.tf", backend + "\"a\" }\n}", backend + "\"b\" }\n}"},
+           {"a/lists/p.list", R"({"k": 1})", "{}"}}) {
+    const Folder out;
+    out.write({{path, before}});
+    save(root, out);
+    out.write({{path, after}});
+    BOOST_TEST(says(save(root, out).text(), {"outside a save with moves"}), before);
+    BOOST_TEST(save(root, out).moves.empty(), before);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_folder_is_current_only_if_what_was_added_by_hand_is_recorded) {
+  const Root root = Root("a").add(Variable("n"), Resource("terraform_data", "x").count(var("n")));
+  const Folder out;
+  const auto is_current = [&] {
+    return static_cast<bool>(Project().add(root).is_current(out.path(), {.moves = MoveHistory{}}));
+  };
+  save(root, out);
+  for (const tfpp_test::Files& more : {tfpp_test::Files{{"a/h.tf", "resource t_a h {}"}},
+                                       tfpp_test::Files{{"a/mine.tfvars", "n = 2"}}}) {
+    out.write(more);
+    BOOST_TEST(!is_current());
+    BOOST_TEST(save(root, out).moves.empty());
+    BOOST_TEST(is_current());
+  }
+  // A personal file is missing from the checkouts of others.
+  std::filesystem::remove(out.path() / "a/mine.tfvars");
+  BOOST_TEST(is_current());
+  out.write({{"a/mine.tfvars", "n = 1"}});
+  BOOST_TEST(says(save(root, out).text(), {"terraform_data.x", "mine.tfvars"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_first_save_beside_variables_and_overrides_reports_nothing) {
+  const Folder out;
+  out.write({{"a/terraform.tfvars", "n = 1"}, {"a/override.tf", "variable n { default = 2 }"}});
+  const SaveReport report =
+      save(root_with("a", "x").add(Variable("n")).backend("local", {{"path", "s"}}), out);
+  BOOST_TEST(report.moves.empty(), report);
 }
 
 BOOST_AUTO_TEST_CASE(a_pattern_may_list_configuration_files) {

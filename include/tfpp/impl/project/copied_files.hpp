@@ -9,6 +9,7 @@
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/replacement_file.hpp>
+#include <tfpp/impl/project/refactor/folder_entries.hpp>
 
 #include <algorithm>
 #include <cerrno>
@@ -19,16 +20,6 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-/// Returns whether a directory entry is the working data of a tool, and no part of a module.
-inline bool is_tool_data(std::string_view name) noexcept {
-  // Emacs locks a file with a dangling link.
-  return name.starts_with(".#") ||
-         grammar::has_word(
-             ".DS_Store .git .hg .svn .terraform .terraform.tfstate.lock.info "
-             ".terragrunt-cache .tfpp-journal .tfpp-manifest.json .tfpp-schemas",
-             name);
-}
 
 /// Returns the bytes of a regular file. A pipe or device might never end.
 inline std::string copied_text(const std::string& path) {

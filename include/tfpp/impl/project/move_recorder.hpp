@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/project/project_version.hpp>
+#include <tfpp/impl/project/refactor/address_record.hpp>
 #include <tfpp/impl/project/refactor/earlier_moves.hpp>
 #include <tfpp/impl/project/refactor/move_finder.hpp>
 #include <tfpp/impl/project/refactor/skipped_versions.hpp>
@@ -101,32 +102,32 @@ class MoveRecorder {
   /// The earlier version is what the folder holds today. Only the digests from the last save can
   /// show that someone has edited, added or deleted a file since.
   void report_other_edits() {
-    using Digests = AddressDigests;
-    const auto has = [](const Digests& all, const Digests::value_type& one) {
-      const auto found = all.find(one.first);
-      return found != all.end() && found->second == one.second;
-    };
     auto saved = std::exchange(manifest_.addresses, {});
-    if (saved.empty()) report_edited_files();
+    const bool has_record = !saved.empty();
+    if (!has_record) report_edited_files();
     for (const std::string& root : assembly_.order()) {
       const std::string former = former_path_of(root);
-      const Digests recorded = std::exchange(saved[former], {});
+      const AddressRecord recorded(std::exchange(saved[former], {}));
       const RootVersion next = after_.root(root);
-      const Digests& now = manifest_.addresses[root] =
-          *next.directory ? digests_of_addresses(next) : recorded;
-      std::optional<Digests> found;
-      for (const Digests::value_type& block : recorded) {
-        if (has(now, block) || block.first.starts_with(variable_file_entry)) continue;
-        if (!found) {
-          const RootVersion last = before_.root(former);
-          found = *last.directory ? digests_of_addresses(last, &recorded) : Digests();
-        }
-        if (has(*found, block)) continue;
+      const AddressRecord now = *next.directory ? AddressRecord(next) : recorded;
+      manifest_.addresses[root] = now.digests();
+      // What is not recorded could be renamed by hand without notice.
+      has_other_edits_ = has_other_edits_ || (has_record && recorded.lacks_part_of(now));
+      const auto changed = recorded.changed_in(now);
+      if (changed.empty()) continue;
+      std::set<std::string> blocks;
+      for (const auto& change : changed) blocks.insert(change.first);
+      for (const auto& [block, file] : recorded.changed_in(AddressRecord(before_.root(former)))) {
+        if (!blocks.contains(block)) continue;
         has_other_edits_ = true;
         found_[root].unknown.push_back(
-            {block.first,
-             "its address, or a file that decides or replaces its instances, was changed outside a "
-             "save with moves; add a moved block if it has moved, and read the plan"});
+            {block,
+             file.empty()
+                 ? "it was changed outside a save with moves, or a file that decides or "
+                   "replaces its instances was; add a moved block if it has moved, and "
+                   "read the plan"
+                 : joined({"it depends on ", file.substr(file.starts_with('/') ? 1 : 0),
+                           ", which was changed outside a save with moves; read the plan"})});
       }
     }
     for (const auto& [root, digests] : saved) {
@@ -243,7 +244,8 @@ class MoveRecorder {
                             {options_.moves.has_value(), MoveGraph::Implied::ignored});
     MoveSuggestions news =
         options_.moves && old ? finder.suggestions() : MoveSuggestions{.moves = finder.moves()};
-    if (options_.moves && !previous && !previous.files().empty())
+    // Before the first save, a file by hand may lack what it overrides.
+    if (options_.moves && !previous && !previous.files().empty() && !manifest_.files.empty())
       news.diagnostics = before_.files().located(previous.diagnostics());
 
     const std::vector<MoveStatement> written = without(before.declarations().moves, known);

@@ -8,7 +8,6 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,15 +16,6 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-inline constexpr std::string_view manifest_file = ".tfpp-manifest.json";
-
-/// Returns whether a path is below one of some folders.
-inline bool is_in_any(const std::string& path, const std::set<std::string>& folders) {
-  for (std::size_t end = 0; (end = path.find('/', end + 1)) != std::string::npos;)
-    if (folders.contains(path.substr(0, end))) return true;
-  return false;
-}
 
 inline bool is_project_path(std::string_view path) noexcept {
   const auto is_forbidden = [](char c) {

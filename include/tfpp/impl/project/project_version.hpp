@@ -47,8 +47,13 @@ class ProjectVersion {
 
   /// Works out which folders were roots before `next`. The manifest does not say.
   void add_roots_before(ProjectVersion& next) {
-    for (const auto& [path, state] : next.roots_)
-      if (!files_.load(path).files().empty()) add_root(path);
+    for (const auto& [path, state] : next.roots_) {
+      const LoadedDirectory& found = files_.load(path);
+      // Variables that wait for the first save have no state yet.
+      if (!found.files().empty() && (files_.folders().contains(path) || state_of(path).is_evident ||
+                                     !found->resources().empty() || !found->modules().empty()))
+        add_root(path);
+    }
     for (const std::string& path : files_.folders()) files_.load(path);
     for (const std::string& path : files_.folders()) {
       if (!roots_.contains(path) &&

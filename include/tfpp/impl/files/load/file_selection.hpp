@@ -78,8 +78,7 @@ class FileSelection {
   [[nodiscard]] bool is_read(std::string_view name) const noexcept {
     // Terraform reads automatic variable files even if they are hidden.
     const FileName file(name);
-    if (file.kind == FileKind::variables)
-      return file.stem == "terraform" || file.stem.ends_with(".auto");
+    if (file.kind == FileKind::variables) return file.is_automatic();
     if (file.suffixes == nullptr || name.starts_with('.')) return false;
     if (file.kind == FileKind::query)
       return !target_ || grammar::available(grammar::query_file.since, *target_);

@@ -101,8 +101,7 @@ class MockTable {
     // Of the blocks of a test, only the strongest counts, and the outputs that it lacks are null.
     const Entry* strongest = nullptr;
     for (const Entry* entry : found)
-      if (entry->is_block() &&
-          (strongest == nullptr || strongest->mock.origin <= entry->mock.origin))
+      if (entry->is_block() && (strongest == nullptr || strongest->strength() <= entry->strength()))
         strongest = entry;
     std::vector<EvaluatedValue::Member> members;
     if (strongest != nullptr && subject.called != nullptr) {
@@ -249,6 +248,11 @@ class MockTable {
     }
 
     [[nodiscard]] bool is_block() const noexcept { return mock.origin != Mock::Origin::call; }
+
+    /// The override of one instance wins over that of its block, wherever each stands.
+    [[nodiscard]] std::pair<bool, Mock::Origin> strength() const noexcept {
+      return {mock.pattern.ends_with(']'), mock.origin};
+    }
 
     /// Returns names, with the keys that follow them, that each selected address has.
     [[nodiscard]] std::vector<std::string> words() const {

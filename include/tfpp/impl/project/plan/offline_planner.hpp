@@ -92,6 +92,7 @@ class OfflinePlanner {
 
   void expand(BlockInstances& block) {
     if (!plan_.findings.has_stack(block.module.depth, block.site())) return;
+    if (block.module.call == nullptr) warn_of_missing_providers(block);
     const bool is_known = block.list.is_known;
     if (!block.list.has_any()) plan_.inputs.mocks.excuse(block.site().address());
     if (block.is_data()) {
@@ -135,6 +136,25 @@ class OfflinePlanner {
                 "terraform init, or use Mocks::module.",
                 Cause::unread_module);
     }
+  }
+
+  /// Only a caller or a test can supply the `configuration_aliases` of a root module.
+  void warn_of_missing_providers(const BlockInstances& block) {
+    const auto require = [&](const ValueReader& reference) {
+      const ProviderName wanted = provider_name(text_in(reference));
+      const std::string name = ModuleProviders::joined_name(wanted.name, wanted.alias);
+      if (wanted.alias.empty() || plan_.root_module.find_provider(wanted.name, wanted.alias) ||
+          plan_.inputs.mocks.replaces(name) || !plan_.findings.is_new("provider " + name))
+        return;
+      plan_.findings.warn(
+          "Provider configuration not present",
+          joined({"Terraform refuses to plan this module as a root, because ", name,
+                  " has no provider block. Call it from a root, or mock that provider."}),
+          block.site(), part_of(reference));
+    };
+    if (!block.is_call()) require(block.block.get("provider"));
+    for (const ObjectMember& passed : block.block.get("providers").members())
+      if (block.is_call()) require(passed.value);
   }
 
   // The second pass: everything else.

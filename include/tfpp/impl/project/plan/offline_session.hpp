@@ -229,8 +229,16 @@ class OfflineSession {
                                      ", not this one. Pass its directory to plan_offline."})
                            : "The run has a target, but an offline plan has all objects.");
     }
-    if (const TestSettings& test = options_.mocks.settings();
-        !test.unread_sources.empty() && !test.has_mock_file)
+    const TestSettings& test = options_.mocks.settings();
+    if (!test.folder.empty() && inputs_.variables.empty() &&
+        ModuleFolders::identity_of(test.folder) != ModuleFolders::identity_of(module.path())) {
+      system::for_each_entry(test.folder, [&](std::string_view name) {
+        if (FileName(name).is_automatic())
+          warn(plan, joined({"terraform test also reads ", test.folder, name,
+                             ". Pass its values as OfflineOptions::variables."}));
+      });
+    }
+    if (!test.unread_sources.empty() && !test.has_mock_file)
       warn(plan, joined({"The source of the mock provider ", test.unread_sources.front(),
                          " is not read. Load its files, and pass them to Mocks::add."}));
   }

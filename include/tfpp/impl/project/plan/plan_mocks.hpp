@@ -18,20 +18,25 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+/// A module call, and the module that it calls.
+using EnteredCall = std::pair<BlockView, const CheckedModule*>;
+
 /// Returns the name, such as `aws.eu`, that the provider configuration of a block has in the root
-/// module.
+/// module, or nothing if a called module has its own.
 /// @param calls the calls that lead to the block's module, the innermost last
-inline std::string root_provider(const BlockView& block, const std::vector<BlockView>& calls) {
+inline std::string root_provider(const BlockView& block, const std::vector<EnteredCall>& calls) {
   const std::string_view named = text_in(block.get("provider"));
   const std::string_view type = block.label(0);
   ProviderName provider = provider_name(named.empty() ? type.substr(0, type.find('_')) : named);
   for (std::size_t i = calls.size(); i-- != 0;) {
-    for (const ObjectMember& passed : calls[i].get("providers").members()) {
+    std::string_view outer;
+    for (const ObjectMember& passed : calls[i].first.get("providers").members()) {
       const ProviderName inner = provider_name(passed.name);
-      if (inner.name != provider.name || inner.alias != provider.alias) continue;
-      provider = provider_name(text_in(passed.value));
-      break;
+      if (inner.name == provider.name && inner.alias == provider.alias)
+        outer = text_in(passed.value);
     }
+    if (outer.empty() && calls[i].second->find_provider(provider.name, provider.alias)) return {};
+    if (!outer.empty()) provider = provider_name(outer);
   }
   return ModuleProviders::joined_name(provider.name, provider.alias);
 }
@@ -131,8 +136,8 @@ class PlanMocks {
   };
 
   void enter(const ModuleInstance& module) {
-    for (const BlockInstances* call = module.call; call != nullptr; call = call->module.call)
-      calls_.insert(calls_.begin(), call->block);
+    for (const ModuleInstance* at = &module; at->call != nullptr; at = &at->call->module)
+      calls_.emplace(calls_.begin(), at->call->block, &at->facts.module);
   }
 
   static Mock::Kind kind_of(const BlockView& block) {
@@ -190,14 +195,14 @@ class PlanMocks {
     table_.declare(own, misfit_of, plan_.findings.budget());
     if (called == nullptr || open_.contains(called) || calls_.size() == InstanceTree::deepest_call)
       return;
-    calls_.push_back(site.block);
+    calls_.emplace_back(site.block, called);
     declare(*called, site.address() + ".");
     calls_.pop_back();
   }
 
   PlanContext& plan_;
   MockTable& table_;
-  std::vector<BlockView> calls_{};
+  std::vector<EnteredCall> calls_{};
   /// The provider configurations that the blocks of the root module name, and what it requires.
   std::set<std::string> root_names_{};
   std::optional<ModuleProviders> root_providers_{};

@@ -31,40 +31,6 @@ inline std::string described_output(const RootVersion& version, std::string_view
   return ValueSymbol::digest_of(Inventory(version, &any).output_text(name));
 }
 
-using AddressDigests = std::map<std::string, std::string>;
-/// Starts the entries of `AddressDigests` that name a variable file instead of a block.
-inline constexpr std::string_view variable_file_entry = "-var-file=";
-
-/// Returns for each block that may have objects a text that changes with their addresses, and with
-/// what decides them or is known to replace them.
-/// @param earlier If given, only its variable files count, because a new one is a new deployment.
-inline AddressDigests digests_of_addresses(const RootVersion& version,
-                                           const AddressDigests* earlier = nullptr) {
-  AddressDigests out;
-  Deployment any;
-  if (const std::vector<BlockView> all = (*version.directory)->variables(); !all.empty()) {
-    OfferedValues offered(version);
-    offered.forget([&](const std::string& path) {
-      return earlier != nullptr && !earlier->contains(joined({variable_file_entry, path}));
-    });
-    for (const auto& file : offered.by_file())
-      if (!file.first.empty()) out[joined({variable_file_entry, file.first})] = "used";
-    for (const BlockView& variable : all) {
-      const std::string name(variable.label(0));
-      any.tags.emplace(name, offered.tag_of(name, is_secret_variable(variable)));
-    }
-  }
-  const Inventory inventory(version, &any);
-  for (const InventoryItem& item : inventory.items()) {
-    if (!item.is_object()) continue;
-    std::string& digest = out[item.place.without_keys().text()];
-    digest += item.address + item.trigger.value_or("");
-    for (const std::string& unknown : item.unknowns) digest += unknown;
-    digest = fingerprint(digest);
-  }
-  return out;
-}
-
 /// Finds the objects that may lose their address, whatever the variables and the workspace are.
 ///
 /// An object is safe if the moves take it to a declared address that depends on nothing new. A

@@ -7,6 +7,7 @@
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/check/module/binding.hpp>
+#include <tfpp/impl/project/refactor/folder_entries.hpp>
 #include <tfpp/load/loaded_directory.hpp>
 #include <tfpp/source_map.hpp>
 
@@ -32,40 +33,6 @@ inline VariableSources automatic_values_in(const LoadedDirectory& directory) {
   const RootValues files(directory.files());
   for (const auto& [name, value] : files.all()) values.emplace(name, value);
   return values;
-}
-
-/// Returns whether an entry belongs to Terraform, tfpp or version control, and so is no input.
-inline bool belongs_to_tool(const std::string& name) noexcept {
-  return name.starts_with(".terra") || name.starts_with(".tfpp-") ||
-         name.find(".tfstate") != std::string::npos || grammar::has_word(".git .hg .svn", name);
-}
-
-/// Returns the relative paths of the files below `directory`, except those that belong to a tool.
-/// Follows one link to each other directory that is not above the link.
-inline std::set<std::string> files_below(const std::string& directory) {
-  namespace fs = std::filesystem;
-  std::set<std::string> paths;
-  std::error_code error;
-  const fs::path start = filesystem_path(directory);
-  std::set<fs::path> linked;
-  const auto is_new = [&](const fs::path& link) {
-    const fs::path target = fs::canonical(link, error) / "";
-    const fs::path here = fs::canonical(link.parent_path(), error) / "";
-    return !here.native().starts_with(target.native()) && linked.insert(target).second;
-  };
-  for (fs::recursive_directory_iterator at(start,
-                                           fs::directory_options::skip_permission_denied |
-                                               fs::directory_options::follow_directory_symlink,
-                                           error);
-       at != fs::recursive_directory_iterator(); at.increment(error)) {
-    if (belongs_to_tool(PathText(at->path().filename())) ||
-        (at->is_symlink(error) && at->is_directory(error) && !is_new(at->path()))) {
-      at.disable_recursion_pending();
-    } else if (at->is_regular_file(error)) {
-      paths.insert(PathText(at->path().lexically_relative(start)));
-    }
-  }
-  return paths;
 }
 
 /// One version of a root module, and what it can read.
@@ -169,6 +136,8 @@ struct RootVersion {
     if (fetch_below && star == 0 && path.ends_with('*')) {
       for (const char* data : {"*.json", "*.yaml", "*.yml", "*.csv", "*.txt", "*tpl"})
         fetch_below({}, data);
+      // The top of a project may be that of a repository, with a build below it.
+      path_in_project == "." ? fetch("*") : fetch_below("./", "*");
     } else if (fetch_below) {
       fetch_below(star == 0 ? "" : "./" + path.substr(0, fixed),
                   '*' + path.substr(path.find_last_of("*/") + 1));

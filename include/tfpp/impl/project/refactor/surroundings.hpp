@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/grammar/backend_settings.hpp>
-#include <tfpp/impl/project/paths.hpp>
 #include <tfpp/impl/project/refactor/variable_files.hpp>
 #include <tfpp/load_directory.hpp>
 

@@ -17,13 +17,6 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns whether Terraform reads a variable file of this name without being told to.
-inline bool is_automatic_name(std::string_view name) {
-  const std::string_view stem = FileName(name).stem;
-  return name.find('/') == std::string_view::npos &&
-         (stem == "terraform" || stem.ends_with(".auto"));
-}
-
 /// Returns the variable files below `top` that belong to no root. A root owns those in and below
 /// its folder that it reads by itself, or of which it declares a variable.
 /// @param load Loads a folder, given its path from `top`.
@@ -35,7 +28,7 @@ inline std::set<std::string> shared_variable_files(
     for (std::size_t end = 0; (end = path.find('/', end + 1)) != std::string::npos;) {
       const Document& module = *load(path.substr(0, end));
       if (module.resources().empty() && module.modules().empty()) continue;
-      if (is_automatic_name(path.substr(end + 1))) return true;
+      if (FileName(std::string_view(path).substr(end + 1)).is_automatic()) return true;
       const Loaded file = load_file(joined({top, "/", path}));
       for (const ArgumentView& value : DocumentAccess::header(*file).arguments())
         if (text::is_identifier(value.name) && module.find(joined({"var.", value.name})))
@@ -57,7 +50,7 @@ class OfferedValues {
     if (version.fetch_below) version.fetch_below({}, "*.tfvars*");
     const std::string& folder = version.directory->path();
     for (const std::string& path : files_below(folder)) {
-      if (file_kind(path) == FileKind::variables && !is_automatic_name(path))
+      if (file_kind(path) == FileKind::variables && !FileName(path).is_automatic())
         add(path, joined({folder, "/", path}));
     }
     if (!version.shared_values) return;
@@ -66,12 +59,6 @@ class OfferedValues {
 
   [[nodiscard]] const std::map<std::string, VariableSources>& by_file() const noexcept {
     return by_file_;
-  }
-
-  /// Leaves out the files for which `is_new`.
-  void forget(FunctionRef<bool(const std::string&)> is_new) {
-    std::erase_if(by_file_,
-                  [&](const auto& file) { return !file.first.empty() && is_new(file.first); });
   }
 
   /// Returns the value of a variable with each file.
@@ -85,19 +72,24 @@ class OfferedValues {
     return out;
   }
 
-  /// Returns text that changes with any of them.
+  /// Returns text that changes with its value in one file.
   /// @param is_secret Whether the text may show no more than that a value is null or empty.
-  [[nodiscard]] std::string tag_of(const std::string& variable, bool is_secret = false) const {
-    std::set<std::string> all;
-    std::string usual;
-    for (const auto& [path, value] : of(variable)) {
-      std::string text = value ? value.json() : "";
-      if (is_secret && text.size() > 2 && !value.is_null()) text = "some";
-      if (path.empty()) usual = text;
-      if (path.empty() || text != usual) all.insert(path + text);
-    }
-    std::string out;
-    for (const std::string& one : all) out += one;
+  [[nodiscard]] std::string text_of(const std::string& variable, const std::string& file,
+                                    bool is_secret = false) const {
+    const VariableSources& values = by_file_.at(file);
+    const auto own = values.find(variable);
+    if (own == values.end()) return file.empty() ? "" : text_of(variable, "", is_secret);
+    const std::string text = own->second ? own->second.json() : "";
+    return is_secret && text.size() > 2 && !own->second.is_null() ? "some" : fingerprint(text);
+  }
+
+  /// Returns text that changes with its value in any file.
+  [[nodiscard]] std::string tag_of(const std::string& variable) const {
+    const std::string usual = text_of(variable, "");
+    std::string out = usual;
+    for (const auto& file : by_file_)
+      if (const std::string text = text_of(variable, file.first); text != usual)
+        out += file.first + text;
     return fingerprint(out);
   }
 

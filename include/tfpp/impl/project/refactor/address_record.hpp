@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/fingerprint.hpp>
+#include <tfpp/impl/project/refactor/inventory.hpp>
+#include <tfpp/impl/project/refactor/surroundings.hpp>
+#include <tfpp/impl/project/refactor/variable_files.hpp>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+/// What a save remembers of a root, so that the next one notices edits by hand.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// A digest for each block that may have objects. It changes with their addresses, and with what
+/// decides them or is known to replace them.
+///
+/// The key is the block's address. If a variable file gives it another digest, that stands under
+/// the address followed by the file's key. Moves and the backend have entries too.
+class AddressRecord {
+ public:
+  using Digests = std::map<std::string, std::string>;
+
+  explicit AddressRecord(Digests digests) : digests_(std::move(digests)) {}
+  explicit AddressRecord(const RootVersion& version) {
+    if (!*version.directory) return;
+    if ((*version.directory)->variables().empty()) {
+      add_deployment(version, {}, {});
+    } else {
+      add_deployments(version);
+    }
+    if (const std::string state = state_settings_of(**version.directory); !state.empty())
+      digests_["the backend"] = fingerprint(state);
+  }
+
+  [[nodiscard]] const Digests& digests() const noexcept { return digests_; }
+
+  /// Returns the blocks that `later` lacks or describes differently. Each comes with the variable
+  /// files that cause this, or with an empty name. A file that only one has is another deployment.
+  [[nodiscard]] std::set<std::pair<std::string, std::string>> changed_in(
+      const AddressRecord& later) const {
+    std::vector<std::string> files{""};
+    for (const auto& entry : digests_)
+      if (entry.first.starts_with(file_key) && later.digests_.contains(entry.first))
+        files.push_back(entry.first);
+    std::set<std::pair<std::string, std::string>> out;
+    for (const auto& entry : digests_) {
+      const std::string& block = entry.first;
+      if (block.find(file_key) != std::string::npos) continue;
+      for (const std::string& file : files) {
+        if (digest_of(block, file) == later.digest_of(block, file)) continue;
+        out.emplace(block, file.empty() ? file : file.substr(file_key.size()));
+        if (file.empty()) break;
+      }
+    }
+    return out;
+  }
+
+  /// Returns whether `later` has a block, or a variable file that matters to one, which this lacks.
+  [[nodiscard]] bool lacks_part_of(const AddressRecord& later) const {
+    return std::ranges::any_of(later.digests_, [&](const auto& entry) {
+      return !entry.first.starts_with(file_key) && !digests_.contains(entry.first);
+    });
+  }
+
+ private:
+  /// No address has this. Addresses in moves may have any other text in their keys.
+  static constexpr std::string_view file_key = "\n-var-file=";
+
+  [[nodiscard]] std::string digest_of(const std::string& block, const std::string& file) const {
+    auto found = digests_.find(block + file);
+    if (found == digests_.end()) found = digests_.find(block);
+    return found == digests_.end() ? std::string() : found->second;
+  }
+
+  void add_deployments(const RootVersion& version) {
+    const OfferedValues offered(version);
+    const auto with = [&](const std::string& file) {
+      Deployment any;
+      for (const BlockView& variable : (*version.directory)->variables()) {
+        const std::string name(variable.label(0));
+        any.tags.emplace(name, offered.text_of(name, file, is_secret_variable(variable)));
+      }
+      return any;
+    };
+    const std::set<std::string> deciding = add_deployment(version, with(""), {});
+    for (const auto& [path, values] : offered.by_file()) {
+      if (path.empty() || deciding.empty()) continue;
+      const std::string key = joined({file_key, path});
+      digests_[key] = "present";
+      const auto is_deciding = [&](const auto& value) { return deciding.contains(value.first); };
+      if (std::ranges::any_of(values, is_deciding)) add_deployment(version, with(path), key);
+    }
+  }
+
+  /// Returns the variables that matter.
+  std::set<std::string> add_deployment(const RootVersion& version, const Deployment& deployment,
+                                       const std::string& file) {
+    const Inventory inventory(version, &deployment);
+    Digests found;
+    for (const InventoryItem& item : inventory.items()) {
+      if (!item.is_object()) continue;
+      std::string& digest = found[item.place.without_keys().text()];
+      digest += item.address + item.trigger.value_or("");
+      for (const std::string& unknown : item.unknowns) digest += unknown;
+      digest = fingerprint(digest);
+    }
+    for (const MoveStatement& move : inventory.declarations().moves)
+      found["the move from " + MoveStatement::text_of_end(move.from)] =
+          fingerprint(MoveStatement::text_of_end(move.to));
+    for (const InstanceAddress& kept : inventory.declarations().forgets)
+      found["the removed block for " + kept.without_keys().text()] = "forgets";
+    for (const auto& [block, digest] : found)
+      if (digest != digest_of(block, {})) digests_[block + file] = digest;
+    return inventory.variables();
+  }
+
+  Digests digests_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/grammar.hpp>
+#include <tfpp/impl/base/filesystem_path.hpp>
+
+#include <cstddef>
+#include <filesystem>
+#include <set>
+#include <string>
+#include <string_view>
+#include <system_error>
+
+/// The entries of a folder that holds roots, and which of them are inputs.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+inline constexpr std::string_view manifest_file = ".tfpp-manifest.json";
+
+/// Returns whether a path is below one of some folders.
+inline bool is_in_any(const std::string& path, const std::set<std::string>& folders) {
+  for (std::size_t end = 0; (end = path.find('/', end + 1)) != std::string::npos;)
+    if (folders.contains(path.substr(0, end))) return true;
+  return false;
+}
+
+/// Returns whether a directory entry is the working data of a tool, and no part of a module.
+inline bool is_tool_data(std::string_view name) noexcept {
+  // Emacs locks a file with a dangling link.
+  return name.starts_with(".#") ||
+         grammar::has_word(
+             ".DS_Store .git .hg .svn .terraform .terraform.tfstate.lock.info "
+             ".terragrunt-cache .tfpp-journal .tfpp-manifest.json .tfpp-schemas",
+             name);
+}
+
+/// Returns whether an entry is that, a state or the lock file of providers, and so is no input.
+inline bool belongs_to_tool(const std::string& name) noexcept {
+  return is_tool_data(name) || name.starts_with(".terraform") ||
+         name.find(".tfstate") != std::string::npos;
+}
+
+/// Returns the relative paths of the files below `directory`, except those that belong to a tool.
+/// Follows one link to each other directory that is not above the link.
+inline std::set<std::string> files_below(const std::string& directory) {
+  namespace fs = std::filesystem;
+  std::set<std::string> paths;
+  std::error_code error;
+  const fs::path start = filesystem_path(directory);
+  std::set<fs::path> linked;
+  const auto is_new = [&](const fs::path& link) {
+    const fs::path target = fs::canonical(link, error) / "";
+    const fs::path here = fs::canonical(link.parent_path(), error) / "";
+    return !here.native().starts_with(target.native()) && linked.insert(target).second;
+  };
+  for (fs::recursive_directory_iterator at(start,
+                                           fs::directory_options::skip_permission_denied |
+                                               fs::directory_options::follow_directory_symlink,
+                                           error);
+       at != fs::recursive_directory_iterator(); at.increment(error)) {
+    if (belongs_to_tool(PathText(at->path().filename())) ||
+        (at->is_symlink(error) && at->is_directory(error) && !is_new(at->path()))) {
+      at.disable_recursion_pending();
+    } else if (at->is_regular_file(error)) {
+      paths.insert(PathText(at->path().lexically_relative(start)));
+    }
+  }
+  return paths;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
