@@ -189,17 +189,30 @@ BOOST_AUTO_TEST_CASE(a_folder_is_current_only_if_what_was_added_by_hand_is_recor
   };
   save(root, out);
   for (const tfpp_test::Files& more : {tfpp_test::Files{{"a/h.tf", "resource t_a h {}"}},
-                                       tfpp_test::Files{{"a/mine.tfvars", "n = 2"}}}) {
+                                       tfpp_test::Files{{"a/mine.tfvars", "n = 2"}},
+                                       tfpp_test::Files{{"a/terraform.tfvars", "n = 3"}}}) {
     out.write(more);
     BOOST_TEST(!is_current());
-    BOOST_TEST(save(root, out).moves.empty());
+    BOOST_TEST(save(root, out).moves.empty() != more.contains("a/terraform.tfvars"));
     BOOST_TEST(is_current());
   }
   // A personal file is missing from the checkouts of others.
-  std::filesystem::remove(out.path() / "a/mine.tfvars");
+  for (const char* path : {"a/mine.tfvars", "a/terraform.tfvars"})
+    std::filesystem::remove(out.path() / path);
   BOOST_TEST(is_current());
-  out.write({{"a/mine.tfvars", "n = 1"}});
-  BOOST_TEST(says(save(root, out).text(), {"terraform_data.x", "mine.tfvars"}));
+  BOOST_TEST(says(save(Root(root).file("mine.tfvars", "n = 1"), out).text(),
+                  {"terraform_data.x", "mine.tfvars", "terraform.tfvars"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_renamed_root_keeps_its_moves_if_its_backend_is_moved_by_hand) {
+  const Folder out;
+  out.write({{"a/backend.tf", "terraform {\nbackend local { path = \"../s\" }\n}"}});
+  for (const char* name : {"x", "y"}) save(root_with("a", name), out);
+  std::filesystem::create_directory(out.path() / "b");
+  std::filesystem::rename(out.path() / "a/backend.tf", out.path() / "b/backend.tf");
+  const SaveReport report = save(root_with("b", "y"), out);
+  BOOST_TEST(report.moves.empty(), report);
+  BOOST_TEST(says(tfpp_test::read_file(out.path() / "b/moved.tf.json"), {"terraform_data.x"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_first_save_beside_variables_and_overrides_reports_nothing) {

@@ -84,7 +84,8 @@ TFPP_INLINE void FolderBuilder::copy(std::string_view name, const std::string& s
 TFPP_INLINE std::string FolderBuilder::new_name(std::string_view name) const {
   std::string checked = checked_path(name);
   if (find_document(content(), checked) != nullptr || content().files.contains(checked))
-    fail({"the folder ", path(), " already has a file named ", checked});
+    fail({"the folder ", path(), " already has a file named ", checked,
+          "; choose another name, or keep generated files out of what it copies"});
   return checked;
 }
 

@@ -34,6 +34,7 @@ class MoveRecorder {
         after_(saved, saved.with_kept_line_ends(files), options.write.target) {
     for (const std::string& root : assembly.order()) after_.add_root(root);
     before_.add_roots_before(after_);
+    return_moved_backends();
     for (const auto& [root, state] : before_.roots())
       if (state.is_exact || !after_.roots().contains(root)) by_state_.emplace(state.key, root);
     if (saved.has_lost_report())
@@ -91,6 +92,25 @@ class MoveRecorder {
   [[nodiscard]] bool has_other_edits() const noexcept { return has_other_edits_; }
 
  private:
+  /// Someone who renames a root moves its hand-written backend to the new folder before the save.
+  void return_moved_backends() {
+    std::map<std::string, std::vector<std::string>> heirs;
+    for (const auto& [root, state] : before_.roots()) {
+      const std::string settings = state_settings_of(*before_.files().load(root));
+      if (!settings.empty() && !manifest_.addresses.contains(root))
+        heirs[fingerprint(settings)].push_back(root);
+    }
+    for (const auto& [root, digests] : manifest_.addresses) {
+      const auto heir = heirs.find(AddressRecord(digests).backend());
+      if (heir == heirs.end() || heir->second.size() != 1 || after_.roots().contains(root))
+        continue;
+      const LoadedDirectory& rest = before_.files().load(root);
+      if (rest.files().empty() || !state_settings_of(*rest).empty()) continue;
+      before_.take_backend(root, heir->second.front());
+      heirs.erase(heir);
+    }
+  }
+
   /// Returns the root that had the state of `root`, or else `root` itself.
   [[nodiscard]] std::string former_path_of(const std::string& root) const {
     const std::string& key = after_.roots().at(root).key;
@@ -119,15 +139,16 @@ class MoveRecorder {
       for (const auto& change : changed) blocks.insert(change.first);
       for (const auto& [block, file] : recorded.changed_in(AddressRecord(before_.root(former)))) {
         if (!blocks.contains(block)) continue;
-        has_other_edits_ = true;
+        // A checkout without someone's own file is still current.
+        has_other_edits_ = has_other_edits_ || !now.lacks_file(file);
         found_[root].unknown.push_back(
-            {block,
-             file.empty()
-                 ? "it was changed outside a save with moves, or a file that decides or "
-                   "replaces its instances was; add a moved block if it has moved, and "
-                   "read the plan"
-                 : joined({"it depends on ", file.substr(file.starts_with('/') ? 1 : 0),
-                           ", which was changed outside a save with moves; read the plan"})});
+            {block, file.empty()
+                        ? "it was changed outside a save with moves, or a file that decides or "
+                          "replaces its instances was; add a moved block if it has moved, and "
+                          "read the plan"
+                        : joined({"it depends on ", file.substr(file.starts_with('/') ? 1 : 0),
+                                  ", which was changed or removed outside a save with moves; read "
+                                  "the plan"})});
       }
     }
     for (const auto& [root, digests] : saved) {

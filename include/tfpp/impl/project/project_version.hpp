@@ -45,6 +45,12 @@ class ProjectVersion {
     by_reader_name_.emplace(remote_state_name(path), path);
   }
 
+  /// Gives a root the backend that is now in `folder`, which then was no root yet.
+  void take_backend(const std::string& root, const std::string& folder) {
+    roots_[root] = state_of(root, files_.load(folder));
+    roots_.erase(folder);
+  }
+
   /// Works out which folders were roots before `next`. The manifest does not say.
   void add_roots_before(ProjectVersion& next) {
     for (const auto& [path, state] : next.roots_) {
@@ -92,9 +98,10 @@ class ProjectVersion {
     return *shared_values_;
   }
 
-  State state_of(const std::string& path) {
+  State state_of(const std::string& path) { return state_of(path, files_.load(path)); }
+  State state_of(const std::string& path, const LoadedDirectory& module) {
     FolderContent folder{path};
-    folder.documents.emplace("main.tf.json", *files_.load(path));
+    folder.documents.emplace("main.tf.json", *module);
     const RootBackend backend(folder, target_);
     const StateLocation location(BackendSettings(backend), StateContext{saved_.folder()});
     const auto has = [&](std::string_view name) {

@@ -37,19 +37,26 @@ class AddressRecord {
       add_deployments(version);
     }
     if (const std::string state = state_settings_of(**version.directory); !state.empty())
-      digests_["the backend"] = fingerprint(state);
+      digests_[backend_key] = fingerprint(state);
   }
 
   [[nodiscard]] const Digests& digests() const noexcept { return digests_; }
 
+  /// Returns the digest of the backend's settings, or nothing.
+  [[nodiscard]] std::string backend() const { return digest_of(backend_key, {}); }
+
+  /// Returns whether a name from `changed_in` is that of a variable file which is missing here.
+  [[nodiscard]] bool lacks_file(const std::string& file) const {
+    return !file.empty() && !digests_.contains(joined({file_key, file}));
+  }
+
   /// Returns the blocks that `later` lacks or describes differently. Each comes with the variable
-  /// files that cause this, or with an empty name. A file that only one has is another deployment.
+  /// files that cause this, or with an empty name. A new file for `-var-file` is a new deployment.
   [[nodiscard]] std::set<std::pair<std::string, std::string>> changed_in(
       const AddressRecord& later) const {
-    std::vector<std::string> files{""};
+    std::set<std::string> files{"", joined({file_key, automatic})};
     for (const auto& entry : digests_)
-      if (entry.first.starts_with(file_key) && later.digests_.contains(entry.first))
-        files.push_back(entry.first);
+      if (entry.first.starts_with(file_key)) files.insert(entry.first);
     std::set<std::pair<std::string, std::string>> out;
     for (const auto& entry : digests_) {
       const std::string& block = entry.first;
@@ -73,6 +80,9 @@ class AddressRecord {
  private:
   /// No address has this. Addresses in moves may have any other text in their keys.
   static constexpr std::string_view file_key = "\n-var-file=";
+  /// Stands for all the files that Terraform reads by itself.
+  static constexpr std::string_view automatic = "terraform.tfvars or *.auto.tfvars";
+  static constexpr const char* backend_key = "the backend";
 
   [[nodiscard]] std::string digest_of(const std::string& block, const std::string& file) const {
     auto found = digests_.find(block + file);
@@ -81,23 +91,33 @@ class AddressRecord {
   }
 
   void add_deployments(const RootVersion& version) {
-    const OfferedValues offered(version);
-    const auto with = [&](const std::string& file) {
+    const auto with = [&](const VariableSources& values) {
       Deployment any;
       for (const BlockView& variable : (*version.directory)->variables()) {
-        const std::string name(variable.label(0));
-        any.tags.emplace(name, offered.text_of(name, file, is_secret_variable(variable)));
+        const auto given = values.find(variable.label(0));
+        any.tags.emplace(variable.label(0),
+                         tag_for(given != values.end() ? given->second : variable.get("default"),
+                                 is_secret_variable(variable)));
       }
       return any;
     };
-    const std::set<std::string> deciding = add_deployment(version, with(""), {});
-    for (const auto& [path, values] : offered.by_file()) {
-      if (path.empty() || deciding.empty()) continue;
-      const std::string key = joined({file_key, path});
+    // A checkout may lack any file that version control ignores, so each is recorded by itself.
+    const std::set<std::string> deciding = add_deployment(version, with({}), {});
+    const auto is_deciding = [&](const auto& value) { return deciding.contains(value.first); };
+    const OfferedValues offered(version);
+    for (const auto& [path, all] : offered.by_file()) {
+      const VariableSources& values = path.empty() ? version.values : all;
+      if (deciding.empty() || (path.empty() && values.empty())) continue;
+      const std::string key = joined({file_key, path.empty() ? automatic : path});
       digests_[key] = "present";
-      const auto is_deciding = [&](const auto& value) { return deciding.contains(value.first); };
-      if (std::ranges::any_of(values, is_deciding)) add_deployment(version, with(path), key);
+      if (std::ranges::any_of(values, is_deciding)) add_deployment(version, with(values), key);
     }
+  }
+
+  /// @param is_secret Whether the text may show no more than that the value is null or empty.
+  static std::string tag_for(const ValueReader& value, bool is_secret) {
+    const std::string text = value ? value.json() : "";
+    return is_secret && text.size() > 2 && !value.is_null() ? "some" : fingerprint(text);
   }
 
   /// Returns the variables that matter.

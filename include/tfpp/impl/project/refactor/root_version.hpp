@@ -150,6 +150,7 @@ struct RootVersion {
       for (const std::string& file : files) {
         const bool is_data = FileName(file).suffixes == nullptr || seeks_configuration;
         if ((is_data || is_elsewhere) && !file.ends_with(source_map_suffix) &&
+            !(path == "*" && file.ends_with("README.md")) &&
             matches_glob(path.substr(fixed), is_anywhere ? "./" + file : file))
           out.append(file).append(is_data ? digest_of(folder + file) : "");
       }

@@ -72,24 +72,15 @@ class OfferedValues {
     return out;
   }
 
-  /// Returns text that changes with its value in one file.
-  /// @param is_secret Whether the text may show no more than that a value is null or empty.
-  [[nodiscard]] std::string text_of(const std::string& variable, const std::string& file,
-                                    bool is_secret = false) const {
-    const VariableSources& values = by_file_.at(file);
-    const auto own = values.find(variable);
-    if (own == values.end()) return file.empty() ? "" : text_of(variable, "", is_secret);
-    const std::string text = own->second ? own->second.json() : "";
-    return is_secret && text.size() > 2 && !own->second.is_null() ? "some" : fingerprint(text);
-  }
-
-  /// Returns text that changes with its value in any file.
+  /// Returns text that changes with any of them.
   [[nodiscard]] std::string tag_of(const std::string& variable) const {
-    const std::string usual = text_of(variable, "");
-    std::string out = usual;
-    for (const auto& file : by_file_)
-      if (const std::string text = text_of(variable, file.first); text != usual)
-        out += file.first + text;
+    std::string usual;
+    std::string out;
+    for (const auto& [path, value] : of(variable)) {
+      const std::string text = value ? value.json() : "";
+      if (path.empty()) usual = text;
+      if (path.empty() || text != usual) out += path + text;
+    }
     return fingerprint(out);
   }
 
