@@ -235,6 +235,26 @@ BOOST_AUTO_TEST_CASE(a_variable_file_beside_the_test_is_named) {
                   {"tests/terraform.tfvars"}));
 }
 
+BOOST_AUTO_TEST_CASE(the_arguments_of_an_overridden_module_are_not_evaluated) {
+  const std::string root =
+      "variable o { default = null }\nmodule m {\nsource = \"./m\"\nv = var.o.a\n}";
+  BOOST_TEST(!tested("", root).ok);
+  BOOST_TEST(tested("override_module { target = module.m }", root).diagnostics.text() == "");
+}
+
+BOOST_AUTO_TEST_CASE(what_terraform_refuses_in_a_test_is_reported) {
+  for (const char* version : {"1.11", "1.15"}) {
+    const Plan plan = plan_of_files({{"main.tf", zones}},
+                                    {.schemas = tfpp_test::plan_schemas(),
+                                     .target = target(terraform, version),
+                                     .mocks = mocks_in(with_values("names = [upper(\"a\")]"))});
+    BOOST_TEST(plan.ok == (version == std::string_view("1.15")), plan.diagnostics);
+  }
+  BOOST_TEST(
+      says(tested("mock_provider a {}\nrun r { providers = { a = a.typo } }").diagnostics.text(),
+           {"a.typo"}));
+}
+
 BOOST_AUTO_TEST_CASE(an_unknown_member_has_only_its_own_cause) {
   const std::string start = R"(data a_zones z {}
     resource terraform_data a {}

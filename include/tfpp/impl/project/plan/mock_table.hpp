@@ -2,11 +2,13 @@
 #pragma once
 
 #include <tfpp/diagnostic.hpp>
+#include <tfpp/expr/visit.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/check/instances/addresses.hpp>
 #include <tfpp/impl/check/module/module.hpp>
+#include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
 #include <tfpp/impl/project/plan/mock_values.hpp>
@@ -43,6 +45,8 @@ class MockTable {
     const CheckedModule* called = nullptr;
     /// Whether the root module itself requires, configures or uses its provider.
     bool has_root_provider = true;
+    /// Whether the target lets the values in a test call functions.
+    bool allows_calls = true;
   };
   using Misfit = FunctionRef<MockMisfit(const Mock&, std::string_view, const EvaluatedValue&)>;
 
@@ -91,6 +95,11 @@ class MockTable {
            std::ranges::all_of(entries_for(subject, budget), [](const Entry* entry) {
              return entry->mock.origin == Mock::Origin::defaults;
            });
+  }
+
+  /// Returns whether a block of a test applies.
+  bool is_overridden(const Subject& subject, EvaluationBudget& budget) {
+    return std::ranges::any_of(entries_for(subject, budget), &Entry::is_block);
   }
 
   /// Returns an object with the mocked attributes that fit, or an unknown value if there is no
@@ -233,6 +242,20 @@ class MockTable {
         problem = "Its values must be an object.";
     }
 
+    static bool calls_function(const ValueReader& value) {
+      bool is_found = false;
+      for (const ValueReader element : value) is_found = is_found || calls_function(element);
+      for (const ObjectMember& one : value.members())
+        is_found = is_found || calls_function(one.value);
+      if (!value.is_expr()) return is_found;
+      with_syntax_of(value, false, [&](const SyntaxTree& tree) {
+        visit(tree.root(), [&](const SyntaxNode& node) {
+          is_found = is_found || node.kind() == SyntaxKind::call;
+        });
+      });
+      return is_found;
+    }
+
     EvaluatedValue evaluated(const Value& value) {
       struct Constants final : EvaluationScope {
         ReferencedValue value_of(const SyntaxNode& /*reference*/) override {
@@ -270,6 +293,8 @@ class MockTable {
 
     /// Applies the rules in which the test commands of the two products differ.
     void note_product(const Subject& subject) {
+      if (has_call && !subject.allows_calls)
+        problem = "The target does not let its values call functions. Write the result instead.";
       if (!subject.is_for_opentofu) {
         lacks_provider = lacks_provider || (!mock.provider.empty() && !subject.has_root_provider);
         return;
@@ -293,6 +318,7 @@ class MockTable {
     AddressPattern pattern;
     std::tuple<bool, std::size_t, std::size_t> rank;
     std::string problem{};
+    bool has_call = calls_function(ValueReader(mock.values.node(), {}));
     EvaluatedValue values;
     EvaluatedValue arguments;
     std::vector<Use> uses;

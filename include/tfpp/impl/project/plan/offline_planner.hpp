@@ -240,6 +240,7 @@ class OfflinePlanner {
 
   /// Finds the errors in the arguments of a module that is not planned.
   void evaluate_inputs(BlockInstances& call, std::size_t index) {
+    if (PlanMocks(plan_).overrides(call.site(index))) return;
     PlanScope scope(plan_, call.site(index));
     call.block.for_each_argument([&](std::string_view name, const ValueReader& value) {
       if (grammar::find_argument(grammar::module_block, name) == nullptr) scope.evaluate(value);

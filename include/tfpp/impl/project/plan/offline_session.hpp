@@ -238,6 +238,14 @@ class OfflineSession {
                              ". Pass its values as OfflineOptions::variables."}));
       });
     }
+    for (const TestSettings::Entry& passed : test.providers) {
+      const std::string_view name = passed.value.node().text();
+      if (!test.configurations.empty() &&
+          std::ranges::find(test.configurations, name, &TestSettings::Entry::name) ==
+              test.configurations.end())
+        warn(plan,
+             joined({"The run passes the provider ", name, ", which the test does not define."}));
+    }
     if (!test.unread_sources.empty() && !test.has_mock_file)
       warn(plan, joined({"The source of the mock provider ", test.unread_sources.front(),
                          " is not read. Load its files, and pass them to Mocks::add."}));

@@ -86,6 +86,12 @@ class PlanMocks {
     return table_.values(own, misfit_of, plan_.findings.budget());
   }
 
+  /// Returns whether a test overrides a module, so that Terraform does not evaluate its arguments.
+  bool overrides(const Site& call) {
+    enter(*call.module);
+    return table_.is_overridden(subject(call), plan_.findings.budget());
+  }
+
   /// Reports an imported instance that the test does not let Terraform read.
   void check_import(const Site& site) {
     enter(*site.module);
@@ -148,9 +154,13 @@ class PlanMocks {
 
   [[nodiscard]] MockTable::Subject subject(const Site& site) const {
     const bool is_call = kind_of(site.block) == Mock::Kind::module;
-    return {kind_of(site.block), site.address(), is_call ? "" : site.block.label(0),
-            is_call ? "" : root_provider(site.block, calls_),
-            site.module->facts.module.is_for_opentofu()};
+    const CheckedModule& module = site.module->facts.module;
+    return {.kind = kind_of(site.block),
+            .address = site.address(),
+            .type = is_call ? "" : site.block.label(0),
+            .provider = is_call ? "" : root_provider(site.block, calls_),
+            .is_for_opentofu = module.is_for_opentofu(),
+            .allows_calls = module.evaluates(grammar::Reading::mock_data)};
   }
 
   void declare(const CheckedModule& module, const std::string& prefix) {
