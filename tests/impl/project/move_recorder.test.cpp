@@ -232,6 +232,21 @@ BOOST_AUTO_TEST_CASE(a_pattern_may_list_configuration_files) {
   BOOST_TEST(says(save(root, out).text(), {"terraform_data.x"}));
 }
 
+BOOST_AUTO_TEST_CASE(a_guard_sees_the_shared_variable_files_of_a_project_that_is_not_saved) {
+  const Root root = Root("a").add(Variable("n"), Resource("terraform_data", "x").count(var("n")));
+  const auto with = [&](const char* values) {
+    return Project().add(root).file("env/p.tfvars", values);
+  };
+  const Folder out;
+  out.write({{"env/own.tfvars", "n = 3"}});
+  with("n = 2").save(out.path());
+  const LoadedDirectory before = load_directory(out.path() / "a");
+  BOOST_TEST(testing::keeps_addresses(before, with("n = 2")));
+  BOOST_TEST(testing::keeps_addresses(before, root));
+  BOOST_TEST(
+      says(testing::keeps_addresses(before, with("n = 1")).message(), {"terraform_data.x[1]"}));
+}
+
 BOOST_AUTO_TEST_CASE(a_guard_cannot_tell_if_the_backend_names_another_state) {
   const auto with = [](const Body& settings) {
     return Document().add(Terraform().backend("s3", settings), Resource("terraform_data", "x"));

@@ -82,7 +82,7 @@ class ProjectVersion {
               files_.fetch_below(start.empty() ? "." : path_in(path, start), std::string(names));
             },
         .shared_files = [this]() -> const std::set<std::string>& { return files_.shared_files(); },
-        .shared_values = [this]() -> const std::set<std::string>& { return shared_values(); },
+        .shared_values = [this]() -> const SharedValues& { return shared_values(); },
         .remote_output =
             [this, path](std::string_view state, std::string_view name) {
               return remote_output(path, std::string(state), std::string(name));
@@ -90,7 +90,7 @@ class ProjectVersion {
   }
 
  private:
-  const std::set<std::string>& shared_values() {
+  const SharedValues& shared_values() {
     const auto load = [this](const std::string& folder) -> const LoadedDirectory& {
       return files_.load(folder);
     };
@@ -138,7 +138,7 @@ class ProjectVersion {
   SavedFolder& saved_;
   FolderPreview files_;
   std::optional<Target> target_;
-  std::optional<std::set<std::string>> shared_values_{};
+  std::optional<SharedValues> shared_values_{};
   std::map<std::string, State> roots_{};
   std::map<std::string, std::string> by_reader_name_{};
   std::map<std::pair<std::string, std::string>, std::string> outputs_{};

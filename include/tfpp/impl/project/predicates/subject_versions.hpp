@@ -48,7 +48,9 @@ inline ComparedVersion version_of(const HeldSubject& held, const std::optional<T
   bool has_values = false;
   for (const LoadedFile& file : root.files())
     has_values = has_values || file.document.kind() == FileKind::variables;
-  return {std::move(root), has_values, std::move(copy)};
+  const std::size_t below = files.folders.front() == "." ? 0 : files.folders.front().size();
+  std::string top = root.path().substr(0, root.path().size() - below);
+  return {std::move(root), has_values, std::move(copy), std::move(top)};
 }
 
 inline ComparedVersion version_of(const testing::Subject& subject,

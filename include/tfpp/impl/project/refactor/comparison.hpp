@@ -24,6 +24,8 @@ struct ComparedVersion {
   bool is_whole_directory = false;
   /// Keeps a temporary directory in existence.
   std::shared_ptr<void> copy{};
+  /// The folder of the project in that directory, with a final `/`.
+  std::string staged_top{};
 };
 
 /// Suggests the moves from `before` to `after`; see `suggest_moves`.

@@ -70,13 +70,31 @@ inline RootVersion as_deployed(RootVersion root, bool borrows) {
   return root;
 }
 
+/// Gives both versions the files beside their roots, if the earlier one is in a saved project. A
+/// later one that is not saved takes the variable files that it does not generate from there.
+inline void add_projects(RootVersion& last, const ComparedVersion& before, RootVersion& next,
+                         const ComparedVersion& after) {
+  const std::string old_top = before.is_whole_directory ? project_around(before.root.path()) : "";
+  if (old_top.empty()) return;
+  if (!after.staged_top.empty()) {
+    SharedValues files = shared_values_in(old_top);
+    share_values(last, files);
+    for (const auto& [name, path] : shared_values_in(after.staged_top)) files[name] = path;
+    return share_values(next, files);
+  }
+  const std::string new_top = after.is_whole_directory ? project_around(after.root.path()) : "";
+  if (new_top.empty()) return;
+  add_project(last, old_top);
+  add_project(next, new_top);
+}
+
 TFPP_INLINE Losses find_losses(const ComparedVersion& before, const ComparedVersion& after,
                                const std::optional<Target>& target, const ObjectFilter& filter) {
   RootVersion last =
       RootVersion{&before.root, target}.borrow_values(after.root, !before.is_whole_directory);
   RootVersion next =
       RootVersion{&after.root, target}.borrow_values(before.root, !after.is_whole_directory);
-  if (before.is_whole_directory && after.is_whole_directory) add_projects(last, next);
+  add_projects(last, before, next, after);
   MoveSuggestions said;
   Losses out = losses_of(Inventory(last), Inventory(next), filter, said);
   if (has_other_state(*before.root, *after.root))
@@ -110,7 +128,7 @@ TFPP_INLINE MoveSuggestions find_moves(const ComparedVersion& before, const Comp
   const auto compare = [&](bool for_old, bool for_new) {
     RootVersion last = RootVersion{&old_root, target}.borrow_values(new_root, for_old);
     RootVersion next = RootVersion{&new_root, target}.borrow_values(old_root, for_new);
-    if (before.is_whole_directory && after.is_whole_directory) add_projects(last, next);
+    add_projects(last, before, next, after);
     const Inventory old_objects(last);
     const Inventory new_objects(next);
     const MoveFinder finder(old_objects, new_objects, {});

@@ -27,6 +27,9 @@ namespace detail {
 
 using VariableSources = std::map<std::string, ValueReader, std::less<>>;
 
+/// The full path of each variable file, by its path in the project.
+using SharedValues = std::map<std::string, std::string>;
+
 /// Returns the values in the variable files that Terraform reads by itself.
 inline VariableSources automatic_values_in(const LoadedDirectory& directory) {
   VariableSources values;
@@ -52,8 +55,8 @@ struct RootVersion {
   std::function<void(std::string_view, std::string_view)> fetch_below{};
   /// If set, it returns the files below `top` that are in no module's directory.
   std::function<const std::set<std::string>&()> shared_files{};
-  /// Likewise for the variable files that any root may be given.
-  std::function<const std::set<std::string>&()> shared_values{};
+  /// If set, it returns the variable files that any root may be given.
+  std::function<const SharedValues&()> shared_values{};
   /// If set, it describes an output that the `terraform_remote_state` block of a name reads. An
   /// empty second name stands for all outputs.
   std::function<std::string(std::string_view, std::string_view)> remote_output{};

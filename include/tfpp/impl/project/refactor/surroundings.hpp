@@ -7,6 +7,7 @@
 
 #include <cstddef>
 #include <filesystem>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -17,42 +18,40 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns the folder of the saved project that holds a real path, or an empty path.
-inline std::filesystem::path project_around(std::filesystem::path at) {
+/// Returns the folder of the saved project that holds a directory, with a final `/`, or nothing.
+inline std::string project_around(const std::string& directory) {
   std::error_code error;
-  for (; at.has_relative_path(); at = at.parent_path())
-    if (std::filesystem::exists(at / manifest_file, error)) return at;
+  for (auto at = std::filesystem::canonical(filesystem_path(directory), error);
+       at.has_relative_path(); at = at.parent_path())
+    if (std::filesystem::exists(at / manifest_file, error)) return PathText(at / "");
   return {};
 }
 
-/// Gives a version the files beside the roots of its project.
-inline void add_project(RootVersion& version, const std::filesystem::path& real) {
-  const std::filesystem::path top = project_around(real);
-  version.top = PathText(top / "");
-  version.path_in_project = PathText(real.lexically_relative(top));
-  std::set<std::string> files = files_below(version.top);
+inline SharedValues shared_values_in(const std::string& top) {
+  std::optional<LoadedDirectory> last;
+  return shared_variable_files(top, [&](const std::string& folder) -> const LoadedDirectory& {
+    if (!last || last->path() != top + folder) last = load_directory(top + folder);
+    return *last;
+  });
+}
+
+inline void share_values(RootVersion& version, const SharedValues& files) {
+  version.shared_values = [files]() -> const SharedValues& { return files; };
+}
+
+/// Gives a version the files beside the roots of its saved project.
+inline void add_project(RootVersion& version, const std::string& top) {
+  std::error_code error;
+  version.path_in_project = PathText(
+      std::filesystem::relative(filesystem_path(version.top), filesystem_path(top), error));
+  version.top = top;
+  std::set<std::string> files = files_below(top);
   std::set<std::string> modules;
   for (const std::string& file : files)
     if (FileName(file).is_configuration()) modules.insert(file.substr(0, file.rfind('/')));
   std::erase_if(files, [&](const std::string& file) { return is_in_any(file, modules); });
   version.shared_files = [files]() -> const std::set<std::string>& { return files; };
-  LoadedDirectory last = *version.directory;
-  files =
-      shared_variable_files(version.top, [&](const std::string& folder) -> const LoadedDirectory& {
-        if (last.path() != version.top + folder) last = load_directory(version.top + folder);
-        return last;
-      });
-  version.shared_values = [files]() -> const std::set<std::string>& { return files; };
-}
-
-/// Does that for two versions, unless one is a copy of the root alone.
-inline void add_projects(RootVersion& before, RootVersion& after) {
-  std::error_code error;
-  const auto old_path = std::filesystem::canonical(filesystem_path(before.top), error);
-  const auto new_path = std::filesystem::canonical(filesystem_path(after.top), error);
-  if (project_around(old_path).empty() || project_around(new_path).empty()) return;
-  add_project(before, old_path);
-  add_project(after, new_path);
+  share_values(version, shared_values_in(top));
 }
 
 /// Returns the JSON of a setting with a name such as `key` or `workspaces.name`, or nothing.

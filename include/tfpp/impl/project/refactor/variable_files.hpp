@@ -20,7 +20,7 @@ namespace detail {
 /// Returns the variable files below `top` that belong to no root. A root owns those in and below
 /// its folder that it reads by itself, or of which it declares a variable.
 /// @param load Loads a folder, given its path from `top`.
-inline std::set<std::string> shared_variable_files(
+inline SharedValues shared_variable_files(
     const std::string& top, FunctionRef<const LoadedDirectory&(const std::string&)> load) {
   std::set<std::string> files = files_below(top);
   std::erase_if(files, [&](const std::string& path) {
@@ -29,14 +29,16 @@ inline std::set<std::string> shared_variable_files(
       const Document& module = *load(path.substr(0, end));
       if (module.resources().empty() && module.modules().empty()) continue;
       if (FileName(std::string_view(path).substr(end + 1)).is_automatic()) return true;
-      const Loaded file = load_file(joined({top, "/", path}));
+      const Loaded file = load_file(top + path);
       for (const ArgumentView& value : DocumentAccess::header(*file).arguments())
         if (text::is_identifier(value.name) && module.find(joined({"var.", value.name})))
           return true;
     }
     return false;
   });
-  return files;
+  SharedValues out;
+  for (const std::string& path : files) out.emplace(path, top + path);
+  return out;
 }
 
 /// The values that a root's own files offer to its variables, by the file that `-var-file` would
@@ -54,7 +56,7 @@ class OfferedValues {
         add(path, joined({folder, "/", path}));
     }
     if (!version.shared_values) return;
-    for (const std::string& path : version.shared_values()) add('/' + path, version.top + path);
+    for (const auto& [name, path] : version.shared_values()) add('/' + name, path);
   }
 
   [[nodiscard]] const std::map<std::string, VariableSources>& by_file() const noexcept {
