@@ -98,8 +98,15 @@
 #define TFPP_ALWAYS_INLINE
 #endif
 
-/// Marks a one-line member of a template, whose code is less work for the compiler than a function.
+/// Mark small members of a template. Without optimization, their code is less work for the compiler
+/// than a function for each type. With it, the second kind stays out of its hot callers.
+#ifdef __OPTIMIZE__
+#define TFPP_ACCESSOR
+#define TFPP_RARE_STEP TFPP_NOINLINE
+#else
 #define TFPP_ACCESSOR TFPP_INLINE_EVEN_UNOPTIMIZED
+#define TFPP_RARE_STEP TFPP_INLINE_EVEN_UNOPTIMIZED
+#endif
 
 /// Marks what the shared libraries of a program should have once, whatever their visibility.
 #if defined(TFPP_HAS_EXTENSIONS) && !defined(_WIN32)

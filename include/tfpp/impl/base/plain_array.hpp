@@ -108,7 +108,7 @@ class PlainArray {
 
  private:
   /// Doubles the capacity, or raises it to `least`.
-  TFPP_ACCESSOR constexpr void grow(std::size_t least) {
+  TFPP_RARE_STEP constexpr void grow(std::size_t least) {
     if (TFPP_IS_CONSTANT_EVALUATED()) {
       capacity_ = capacity_ * 2 + least;
       T* data = new T[capacity_]{};  // NOLINT(cppcoreguidelines-owning-memory)

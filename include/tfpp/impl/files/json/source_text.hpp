@@ -63,7 +63,9 @@ class SourceText {
   std::string name_;
   std::string_view text_;
   Syntax syntax_;
-  SecretDefaults secrets_;
+  /// Searched for the first snippet.
+  mutable SecretDefaults secrets_{{}, false};
+  mutable bool has_secrets_ = false;
   PlainArray<Cursor> marks_{};
 };
 

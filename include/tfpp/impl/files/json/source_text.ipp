@@ -16,16 +16,21 @@ inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE SourceText::SourceText(std::string name, std::string_view text, Syntax syntax)
-    : name_(std::move(name)),
-      text_(text),
-      syntax_(syntax),
-      secrets_(text, syntax == Syntax::native) {
+    : name_(std::move(name)), text_(text), syntax_(syntax) {
   Cursor cursor;
   marks_.push_back(cursor);
   while (cursor.position.offset < text_.size()) {
-    advance(cursor);
-    if (cursor.position.offset - marks_.back().position.offset >= distance)
-      marks_.push_back(cursor);
+    const std::size_t start = cursor.position.offset;
+    const std::string_view part = text_.substr(start, distance);
+    // Only within a long line does a mark need the columns before it.
+    if (const std::size_t last = part.rfind('\n'); last != std::string_view::npos) {
+      std::size_t line = cursor.position.line;
+      for (const char c : part) line += c == '\n' ? 1 : 0;
+      cursor = {{start + last + 1, line, 1}};
+    } else {
+      while (cursor.position.offset < start + part.size()) advance(cursor);
+    }
+    marks_.push_back(cursor);
   }
 }
 
@@ -65,6 +70,8 @@ TFPP_INLINE void SourceText::locate(Diagnostic& diagnostic, std::size_t begin,
   while (last < whole.size() && last > in_line && is_continuation_byte(whole[last])) --last;
   diagnostic.snippet = whole.substr(first, last - first);
   diagnostic.snippet_offset = line_start + first;
+  if (!has_secrets_) secrets_ = SecretDefaults(text_, syntax_ == Syntax::native);
+  has_secrets_ = true;
   screen_excerpt(diagnostic, {.in_file = &secrets_});
 }
 

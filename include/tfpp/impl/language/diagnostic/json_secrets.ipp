@@ -50,8 +50,11 @@ TFPP_INLINE bool JsonSecrets::find(std::string_view source, SecretCollector& fou
 }
 
 TFPP_INLINE char JsonSecrets::peek() noexcept {
-  at_ = (std::min)(text_.find_first_not_of(" \t\r\n", at_), text_.size());
-  return at_ == text_.size() ? '\0' : text_[at_];
+  for (at_ = (std::min)(at_, text_.size()); at_ != text_.size(); ++at_) {
+    const char c = text_[at_];
+    if (c != ' ' && c != '\n' && c != '\t' && c != '\r') return c;
+  }
+  return '\0';
 }
 
 TFPP_INLINE bool JsonSecrets::take(char expected) noexcept {
