@@ -197,7 +197,7 @@ class CheckDiagnostics {
 
   [[nodiscard]] Diagnostic report(CheckProblem& problem) {
     Diagnostic diagnostic = to_diagnostic(problem);
-    locate(diagnostic, problem.part);
+    if (!locate(diagnostic, problem.part)) return diagnostic;
     for (const Document* document : std::exchange(unread_, {})) add_secrets(*document);
     // An unknown argument may be a secret whose name is misspelled.
     const bool may_be_misspelled =
@@ -251,18 +251,25 @@ class CheckDiagnostics {
       diagnostic.severity = Severity::warning;
   }
 
-  void locate(Diagnostic& diagnostic, const DocumentPart& part) {
+  /// Returns false if the diagnostic needs no line and no snippet.
+  bool locate(Diagnostic& diagnostic, const DocumentPart& part) {
     const DocumentIndex::Found around = documents_.find(part.node);
-    if (around.document == nullptr) return;
+    if (around.document == nullptr) return true;
     if (const BlockView block = around.block()) {
       diagnostic.address = block.address();
       diagnostic.path = path_within(block.node(), part.node);
     }
+    // Finding a line takes longer than the whole check. Without a file, an address is enough for a
+    // note, which a right configuration may have too.
+    if (diagnostic.severity == Severity::note &&
+        DocumentAccess::source(*around.document).name.empty())
+      return false;
     const DocumentPlaces& places =
         places_.try_emplace(around.document, *around.document).first->second;
     if (places.native()) adapt_to_native(diagnostic);
     if (const auto span = places.find(part))
       places.source().locate(diagnostic, span->begin, span->end);
+    return true;
   }
 
   /// Returns the path of a node in its block, such as `tags.Name`, or "" if it is not a value.

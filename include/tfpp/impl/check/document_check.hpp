@@ -76,10 +76,18 @@ class DocumentCheck {
   /// Adds the C++ line for each block that this program built.
   [[nodiscard]] Diagnostics with_lines(Diagnostics found, const Document& loaded) const {
     if (found.empty() && found.notes().empty()) return found;
-    const BuiltLines lines(document_, loaded);
+    std::optional<BuiltLines> lines;
     Diagnostics out;
     for (Diagnostic& diagnostic : found.with_notes()) {
-      if (diagnostic.range.file == source_.name) lines.add_to(diagnostic);
+      const bool is_own = diagnostic.range.file == source_.name;
+      if (is_own && diagnostic.severity == Severity::note && source_.name.empty()) {
+        if (!diagnostic.address.empty())
+          diagnostic.TFPP_RENAMED(built_at, made_at) =
+              range_of_line(document_.find(diagnostic.address).where());
+      } else if (is_own) {
+        if (!lines) lines.emplace(document_, loaded);
+        lines->add_to(diagnostic);
+      }
       out.add(std::move(diagnostic));
     }
     return out;

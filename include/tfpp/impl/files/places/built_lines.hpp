@@ -22,6 +22,12 @@ inline std::source_location where_built(ItemRef item) noexcept {
   return argument ? argument.where() : no_location;
 }
 
+inline std::optional<SourceRange> range_of_line(const std::source_location& where) {
+  if (where.line() == 0) return std::nullopt;
+  const SourcePosition position{0, where.line(), 0};
+  return SourceRange{where.file_name(), position, position};
+}
+
 /// Maps positions in the text of a document back to the C++ lines that built it.
 class BuiltLines {
  public:

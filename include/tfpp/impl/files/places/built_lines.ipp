@@ -53,12 +53,7 @@ TFPP_INLINE std::optional<SourceRange> BuiltLines::at(std::uint32_t entry,
     if (!block) break;
     item = places_.native() ? descend_native(block, loaded, offset) : descend(block, value, offset);
   }
-  if (line.line() == 0) return std::nullopt;
-  SourceRange range;
-  range.file = line.file_name();
-  range.start.line = range.end.line = line.line();
-  range.start.column = range.end.column = 0;
-  return range;
+  return range_of_line(line);
 }
 
 TFPP_INLINE bool BuiltLines::has_line(ItemRef item) {
