@@ -101,6 +101,9 @@ BOOST_AUTO_TEST_CASE(what_was_not_checked_is_named_and_can_fail) {
     BOOST_TEST(!checks_clean(subject, {.fail_on_notes = true}));
   };
   expect_note(doc);
+  for (const CheckOptions& options :
+       {CheckOptions(), CheckOptions{.errors = {"uninstalled-module"}}})
+    BOOST_TEST(check(doc, options).with_notes().at(0).built_at.has_value());
   expect_note(load(to_json(doc)));
   expect_note(ModuleFiles{&doc});
   expect_note(root);

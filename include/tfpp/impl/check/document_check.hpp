@@ -80,13 +80,12 @@ class DocumentCheck {
     Diagnostics out;
     for (Diagnostic& diagnostic : found.with_notes()) {
       const bool is_own = diagnostic.range.file == source_.name;
-      if (is_own && diagnostic.severity == Severity::note && source_.name.empty()) {
-        if (!diagnostic.address.empty())
-          diagnostic.TFPP_RENAMED(built_at, made_at) =
-              range_of_line(document_.find(diagnostic.address).where());
-      } else if (is_own) {
+      if (is_own && diagnostic.range.end.offset != 0) {
         if (!lines) lines.emplace(document_, loaded);
         lines->add_to(diagnostic);
+      } else if (is_own && !diagnostic.address.empty()) {
+        diagnostic.TFPP_RENAMED(built_at, made_at) =
+            range_of_line(document_.find(diagnostic.address).where());
       }
       out.add(std::move(diagnostic));
     }

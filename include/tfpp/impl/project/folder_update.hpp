@@ -142,7 +142,7 @@ class FolderUpdate {
     if (type == system::FileType::directory) return foreign_entry_at(path);
     if (type == system::FileType::regular) return {};
     for (std::size_t end = 0; (end = path.find('/', end + 1)) != std::string::npos;) {
-      const std::string above = path.substr(0, end);
+      std::string above = path.substr(0, end);
       if (system::type_of(prefix_ + above) == system::FileType::regular &&
           !manifest_.files.contains(above))
         return above;
