@@ -265,7 +265,7 @@ class MoveRecorder {
                             {options_.moves.has_value(), MoveGraph::Implied::ignored});
     MoveSuggestions news =
         options_.moves && old ? finder.suggestions() : MoveSuggestions{.moves = finder.moves()};
-    // Before the first save, a file by hand may lack what it overrides.
+    // Before the first save, a hand-written override file has nothing to override.
     if (options_.moves && !previous && !previous.files().empty() && !manifest_.files.empty())
       news.diagnostics = before_.files().located(previous.diagnostics());
 

@@ -45,7 +45,7 @@ class ProjectVersion {
     by_reader_name_.emplace(remote_state_name(path), path);
   }
 
-  /// Gives a root the backend that is now in `folder`, which then was no root yet.
+  /// Treats the backend in `folder` as that of `root`, and `folder` as no root.
   void take_backend(const std::string& root, const std::string& folder) {
     roots_[root] = state_of(root, files_.load(folder));
     roots_.erase(folder);
@@ -55,7 +55,7 @@ class ProjectVersion {
   void add_roots_before(ProjectVersion& next) {
     for (const auto& [path, state] : next.roots_) {
       const LoadedDirectory& found = files_.load(path);
-      // Variables that wait for the first save have no state yet.
+      // A folder that holds only hand-written variables has no state yet.
       if (!found.files().empty() && (files_.folders().contains(path) || state_of(path).is_evident ||
                                      !found->resources().empty() || !found->modules().empty()))
         add_root(path);

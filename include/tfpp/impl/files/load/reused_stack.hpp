@@ -47,7 +47,7 @@ class ReusedStack {
     constructed_ = size_ * 2 + 4;
   }
 
-  /// A `std::vector` would add 70 functions to a header-only program for each `T`.
+  /// No `std::vector`, which is slow to compile for each `T`.
   T* elements_ = nullptr;
   std::size_t constructed_ = 0;
   std::size_t size_ = 0;

@@ -266,7 +266,7 @@ class YamlData {
     return merged;
   }
 
-  /// Returns whether the value is a preset, or a list of parts with anchors of which one is.
+  /// Returns whether the value is there for aliases, or all its parts have anchors and one is.
   [[nodiscard]] bool exists_for_anchors(std::size_t value) const {
     const auto is_preset = [&](std::size_t node) {
       const Kind kind = events_[node].kind;

@@ -78,7 +78,7 @@ class AddressRecord {
   }
 
  private:
-  /// No address has this. Addresses in moves may have any other text in their keys.
+  /// Starts with a line break, because an instance key may hold any other text.
   static constexpr std::string_view file_key = "\n-var-file=";
   /// Stands for all the files that Terraform reads by itself.
   static constexpr std::string_view automatic = "terraform.tfvars or *.auto.tfvars";

@@ -35,7 +35,7 @@ inline bool is_tool_data(std::string_view name) noexcept {
              name);
 }
 
-/// Returns whether an entry is that, a state or the lock file of providers, and so is no input.
+/// Returns whether an entry is a tool's data, a state or a lock file, and so is no input.
 inline bool belongs_to_tool(const std::string& name) noexcept {
   return is_tool_data(name) || name.starts_with(".terraform") ||
          name.find(".tfstate") != std::string::npos;
