@@ -14,8 +14,9 @@ namespace testing {
 /// name. Fails if `before` has no such resource, so that a misspelled selector cannot pass.
 ///
 /// It also fails if an address has passed to another object, if Terraform would reject the `moved`
-/// blocks, and if it cannot tell: a selected resource may be lost with other values, or a module or
-/// a `.tofu` file was not read. The message names each of these.
+/// blocks, and if it cannot tell: a selected resource may be lost with other values, the backend
+/// may name another state, or a module or a `.tofu` file was not read. The message names each of
+/// these.
 ///
 ///     BOOST_TEST(keeps_addresses(std::filesystem::path("deployed"), doc, resources("aws_db_*")));
 ///     // aws_db_instance.main would be destroyed; it seems to have moved to aws_db_instance.primary

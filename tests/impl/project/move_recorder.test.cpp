@@ -171,6 +171,8 @@ BOOST_AUTO_TEST_CASE(a_move_a_backend_or_a_named_file_that_is_edited_by_hand_is_
            {"a/h.tf", "moved {\nfrom = t_a.a\nto = t_a.b\n}", ""},
            {"a/h.tf", removed + "false }\n}", removed + "true }\n}"},
            {"a/h.tf", backend + "\"a\" }\n}", backend + "\"b\" }\n}"},
+           {"a/h.tf", "", backend + "\"b\" }\n}"},
+           {"a/h.tf", backend + "\"a\" }\n}", ""},
            {"a/lists/p.list", R"({"k": 1})", "{}"}}) {
     const Folder out;
     out.write({{path, before}});
@@ -245,6 +247,10 @@ BOOST_AUTO_TEST_CASE(a_guard_sees_the_shared_variable_files_of_a_project_that_is
   BOOST_TEST(testing::keeps_addresses(before, root));
   BOOST_TEST(
       says(testing::keeps_addresses(before, with("n = 1")).message(), {"terraform_data.x[1]"}));
+  BOOST_TEST(testing::keeps_addresses(with("n = 1"), before));
+  BOOST_TEST(testing::keeps_addresses(with("n = 1"), with("n = 2")));
+  BOOST_TEST(testing::keeps_addresses(with("n = 3"), before).undecided());
+  BOOST_TEST(testing::keeps_addresses(with("n = 2"), with("n = 1")).undecided());
 }
 
 BOOST_AUTO_TEST_CASE(a_guard_cannot_tell_if_the_backend_names_another_state) {
@@ -254,6 +260,80 @@ BOOST_AUTO_TEST_CASE(a_guard_cannot_tell_if_the_backend_names_another_state) {
   const Document before = with({{"key", "a"}});
   BOOST_TEST(testing::keeps_addresses(before, with({{"key", "a"}, {"encrypt", true}})));
   BOOST_TEST(says(testing::keeps_addresses(before, with({{"key", "b"}})).message(), {"backend"}));
+  const Document local = Document().add(Resource("terraform_data", "x"));
+  BOOST_TEST(testing::keeps_addresses(before, local).undecided());
+  BOOST_TEST(testing::keeps_addresses(local, before).undecided());
+  BOOST_TEST(testing::keeps_addresses(before, with({{"key", "a"}, {"workspace_key_prefix", "w"}}))
+                 .undecided());
+  BOOST_TEST(testing::keeps_addresses(with({{"bucket", "ab"}, {"key", "c"}}),
+                                      with({{"bucket", "a"}, {"key", "bc"}}))
+                 .undecided());
+  BOOST_TEST(
+      testing::keeps_addresses(local, Document(local).add(Terraform().backend("local", {}))));
+}
+
+BOOST_AUTO_TEST_CASE(a_guard_compares_every_kind_of_state) {
+  const auto keeps = [](const std::string& before, const std::string& after) {
+    const Folder out;
+    const std::string object = "resource terraform_data x {}\n";
+    out.write({{"a/main.tf", object + before}, {"b/main.tf", object + after}});
+    const LoadOptions options{.target = target(opentofu, "1.10")};
+    return testing::keeps_addresses(load_directory(out.path() / "a", options),
+                                    load_directory(out.path() / "b", options));
+  };
+  const std::string computed = "terraform {\nbackend local { path = local.p }\n}\nlocals { p = ";
+  for (const auto& [start, end] : std::vector<std::array<std::string, 2>>{
+           {"terraform {\nbackend etcd { path = ", " }\n}"},
+           {"terraform {\ncloud {\nworkspaces { name = ", " }\n}\n}"},
+           {computed, " }"}}) {
+    BOOST_TEST(keeps(start + "\"a\"" + end, start + "\"a\"" + end), start);
+    BOOST_TEST(says(keeps(start + "\"a\"" + end, start + "\"b\"" + end).message(), {"backend"}));
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_document_may_lack_a_backend_that_has_its_own_file) {
+  const Folder out;
+  out.write({{"main.tf", "resource terraform_data x {}"},
+             {"backend.tf", "terraform {\nbackend s3 { key = \"a\" }\n}"}});
+  const Document doc = Document().add(Resource("terraform_data", "x"));
+  const LoadedDirectory before = load_directory(out.path());
+  BOOST_TEST(testing::keeps_addresses(before, doc));
+  std::filesystem::remove(out.path() / "backend.tf");
+  BOOST_TEST(testing::keeps_addresses(before, load_directory(out.path())).undecided());
+}
+
+BOOST_AUTO_TEST_CASE(a_state_whose_computed_location_changes_is_reported) {
+  const Folder out;
+  const auto with = [&](const char* name) {
+    const Root root = root_with("a", "x")
+                          .add(Locals().set("p", name))
+                          .backend("local", {{"path", tmpl("{}.tfstate", local("p"))}});
+    return Project().add(root).save(
+        out.path(), {.write = {.target = target(opentofu, "1.10")}, .moves = MoveHistory{}});
+  };
+  with("a");
+  BOOST_TEST(with("a").moves.empty());
+  BOOST_TEST(says(with("b").text(), {"the state of a"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_secret_counts_by_the_addresses_that_follow_from_it) {
+  const Root root = Root("a").add(
+      Variable("s").sensitive(), Variable("on").default_(true),
+      Resource("terraform_data", "x").count(expr(R"(var.on && var.s != "off" ? 1 : 0)")),
+      Resource("terraform_data", "y")
+          .for_each(expr(R"(toset([nonsensitive(substr(var.s, 0, 1))]))")));
+  const Folder out;
+  const auto after = [&](const std::string& secret) {
+    out.write({{"a/terraform.tfvars", "s = \"" + secret + '"'}});
+    return save(root, out);
+  };
+  after("one");
+  const std::string manifest = tfpp_test::read_file(out.path() / ".tfpp-manifest.json");
+  BOOST_TEST(after("other").moves.empty());
+  BOOST_TEST(tfpp_test::read_file(out.path() / ".tfpp-manifest.json") == manifest);
+  BOOST_TEST(says(after("off").text(), {"terraform_data.x", "outside a save with moves"}));
+  after("one");
+  BOOST_TEST(says(after("two").text(), {"terraform_data.y", "outside a save with moves"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_file_that_is_in_the_way_stops_a_save_before_it_starts) {

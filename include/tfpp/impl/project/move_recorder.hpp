@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/project/address_record.hpp>
 #include <tfpp/impl/project/project_version.hpp>
-#include <tfpp/impl/project/refactor/address_record.hpp>
 #include <tfpp/impl/project/refactor/earlier_moves.hpp>
 #include <tfpp/impl/project/refactor/move_finder.hpp>
 #include <tfpp/impl/project/refactor/skipped_versions.hpp>
@@ -95,17 +95,18 @@ class MoveRecorder {
   /// Someone who renames a root moves its hand-written backend to the new folder before the save.
   void return_moved_backends() {
     std::map<std::string, std::vector<std::string>> heirs;
+    const auto has_backend = [&](const std::string& root) {
+      return RootState(*before_.files().load(root), options_.write.target).has_backend();
+    };
     for (const auto& [root, state] : before_.roots()) {
-      const std::string settings = state_settings_of(*before_.files().load(root));
-      if (!settings.empty() && !manifest_.addresses.contains(root))
-        heirs[fingerprint(settings)].push_back(root);
+      if (!manifest_.addresses.contains(root) && has_backend(root))
+        heirs[AddressRecord(before_.root(root)).backend()].push_back(root);
     }
     for (const auto& [root, digests] : manifest_.addresses) {
       const auto heir = heirs.find(AddressRecord(digests).backend());
       if (heir == heirs.end() || heir->second.size() != 1 || after_.roots().contains(root))
         continue;
-      const LoadedDirectory& rest = before_.files().load(root);
-      if (rest.files().empty() || !state_settings_of(*rest).empty()) continue;
+      if (before_.files().load(root).files().empty() || has_backend(root)) continue;
       before_.take_backend(root, heir->second.front());
       heirs.erase(heir);
     }
@@ -141,14 +142,7 @@ class MoveRecorder {
         if (!blocks.contains(block)) continue;
         // A checkout without someone's own file is still current.
         has_other_edits_ = has_other_edits_ || !now.lacks_file(file);
-        found_[root].unknown.push_back(
-            {block, file.empty()
-                        ? "it was changed outside a save with moves, or a file that decides or "
-                          "replaces its instances was; add a moved block if it has moved, and "
-                          "read the plan"
-                        : joined({"it depends on ", file.substr(file.starts_with('/') ? 1 : 0),
-                                  ", which was changed or removed outside a save with moves; read "
-                                  "the plan"})});
+        found_[root].unknown.push_back({block, edit_of(block, file)});
       }
     }
     for (const auto& [root, digests] : saved) {
@@ -158,6 +152,18 @@ class MoveRecorder {
           {"the root " + root,
            "it was renamed or removed outside a save with moves; read the plan of its state"});
     }
+  }
+
+  /// Explains an entry of `AddressRecord::changed_in`.
+  static std::string edit_of(const std::string& block, const std::string& file) {
+    if (!file.empty()) {
+      return joined({"it depends on ", file.substr(file.starts_with('/') ? 1 : 0),
+                     ", which was changed or removed outside a save with moves; read the plan"});
+    }
+    if (block == AddressRecord::backend_key)
+      return "it was changed outside a save with moves; move the state to its new location";
+    return "it was changed outside a save with moves, or a file that decides or replaces its "
+           "instances was; add a moved block if it has moved, and read the plan";
   }
 
   /// A merge or a lost manifest can leave moves in the file that the next save would drop.

@@ -2,8 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/project/folder_preview.hpp>
-#include <tfpp/impl/project/refactor/possible_losses.hpp>
-#include <tfpp/impl/project/state_location.hpp>
+#include <tfpp/impl/project/root_state.hpp>
 
 #include <cstddef>
 #include <map>
@@ -100,19 +99,14 @@ class ProjectVersion {
 
   State state_of(const std::string& path) { return state_of(path, files_.load(path)); }
   State state_of(const std::string& path, const LoadedDirectory& module) {
-    FolderContent folder{path};
-    folder.documents.emplace("main.tf.json", *module);
-    const RootBackend backend(folder, target_);
-    const StateLocation location(BackendSettings(backend), StateContext{saved_.folder()});
+    const RootState state(*module, target_, path, StateContext{saved_.folder()});
     const auto has = [&](std::string_view name) {
       return system::type_of(saved_.path_of(path_in(path, name))) != system::FileType::missing;
     };
-    return {location.key(), location.is_comparable(),
-            backend.block() || has(grammar::default_state_file) ||
-                has(grammar::local_workspaces.fallback),
-            location.workspaces(),
-            backend.type() != "local" || backend.block().get(grammar::local_workspaces.names) ||
-                has(grammar::local_workspaces.fallback)};
+    const bool has_workspaces = has(grammar::local_workspaces.fallback);
+    return {state.key(root(path)), state.is_exact(),
+            state.has_backend() || has(grammar::default_state_file) || has_workspaces,
+            state.workspaces(), state.has_workspaces_elsewhere() || has_workspaces};
   }
 
   std::string remote_output(const std::string& reader, const std::string& state,

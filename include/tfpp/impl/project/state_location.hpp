@@ -35,6 +35,10 @@ class BackendSettings {
       const noexcept {
     return values_;
   }
+  /// Returns the settings that are expressions, except credentials.
+  [[nodiscard]] const std::vector<ValueReader>& expressions() const noexcept {
+    return expressions_;
+  }
 
   /// Replaces the settings that `body` has, as a file for `-backend-config` does.
   void override_with(const BlockView& body, const std::string& prefix = {}) {
@@ -61,6 +65,7 @@ class BackendSettings {
       add(name, value[0]);
     } else if (backend_->is_expression(value) || (value && holds_expression(value.node()))) {
       values_[name] = std::nullopt;
+      if (!grammar::is_credential(backend_->type(), name, {})) expressions_.push_back(value);
     } else if (!value.is_null()) {
       override_with(name, value.is_string() ? value.as_string() : value.json());
     }
@@ -74,6 +79,7 @@ class BackendSettings {
 
   const RootBackend* backend_;
   std::map<std::string, std::optional<std::string>, std::less<>> values_{};
+  std::vector<ValueReader> expressions_{};
 };
 
 /// What is known about the place where Terraform runs.

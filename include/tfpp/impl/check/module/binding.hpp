@@ -40,19 +40,18 @@ class RootValues {
  private:
   void add(const Document* file, bool is_late) { add(*file, is_late); }
   void add(const Document& file, bool is_late) {
-    if (!is_loaded(file) || stem_of(file).ends_with(".auto") != is_late) return;
+    if (!is_loaded(file) || name_of(file).stem.ends_with(".auto") != is_late) return;
     for (const ArgumentView& value : DocumentAccess::header(file).view().arguments())
       values_.insert_or_assign(value.name, value.value);
   }
 
-  static std::string_view stem_of(const Document& file) {
+  static FileName name_of(const Document& file) {
     const std::string_view path = DocumentAccess::source(file).name;
-    return FileName(path.substr(path.find_last_of("/\\") + 1)).stem;
+    return FileName(path.substr(path.find_last_of("/\\") + 1));
   }
 
   static bool is_loaded(const Document& file) {
-    return file.kind() == FileKind::variables &&
-           (stem_of(file) == "terraform" || stem_of(file).ends_with(".auto"));
+    return file.kind() == FileKind::variables && name_of(file).is_automatic();
   }
 
   std::unordered_map<std::string_view, ValueReader> values_{};

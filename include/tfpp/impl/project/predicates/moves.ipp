@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/impl/project/predicates/subject_versions.hpp>
+#include <tfpp/impl/project/root_state.hpp>
 #include <tfpp/predicates/moves.hpp>
 
 #include <optional>
@@ -31,8 +32,12 @@ TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
     return selector.selects(type, kind, name);
   };
   const std::string what = selector.description();
-  const detail::Losses losses = detail::find_losses(
+  detail::Losses losses = detail::find_losses(
       earlier, later, target, {selects, selector.block_type() == grammar::module_block.name});
+  if (detail::has_other_state(earlier, later, target)) {
+    losses.lines.emplace_back(
+        "cannot tell whether the state is kept: the backend may name another one");
+  }
   std::string message;
   for (const std::string& line : losses.lines)
     message.append(message.empty() ? "" : "\n")

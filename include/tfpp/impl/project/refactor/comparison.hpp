@@ -2,11 +2,10 @@
 #pragma once
 
 #include <tfpp/impl/base/function_ref.hpp>
-#include <tfpp/load/loaded_directory.hpp>
+#include <tfpp/impl/project/refactor/compared_version.hpp>
 #include <tfpp/refactor/suggestions.hpp>
 
 #include <cstddef>
-#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -16,17 +15,6 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-/// One of the two versions.
-struct ComparedVersion {
-  LoadedDirectory root;
-  /// If not, it is a single file, and uses the variable files of the other version.
-  bool is_whole_directory = false;
-  /// Keeps a temporary directory in existence.
-  std::shared_ptr<void> copy{};
-  /// The folder of the project in that directory, with a final `/`.
-  std::string staged_top{};
-};
 
 /// Suggests the moves from `before` to `after`; see `suggest_moves`.
 MoveSuggestions find_moves(const ComparedVersion& before, const ComparedVersion& after,

@@ -70,35 +70,13 @@ inline RootVersion as_deployed(RootVersion root, bool borrows) {
   return root;
 }
 
-/// Gives both versions the files beside their roots, if the earlier one is in a saved project. A
-/// later one that is not saved takes the variable files that it does not generate from there.
-inline void add_projects(RootVersion& last, const ComparedVersion& before, RootVersion& next,
-                         const ComparedVersion& after) {
-  const std::string old_top = before.is_whole_directory ? project_around(before.root.path()) : "";
-  if (old_top.empty()) return;
-  if (!after.staged_top.empty()) {
-    SharedValues files = shared_values_in(old_top);
-    share_values(last, files);
-    for (const auto& [name, path] : shared_values_in(after.staged_top)) files[name] = path;
-    return share_values(next, files);
-  }
-  const std::string new_top = after.is_whole_directory ? project_around(after.root.path()) : "";
-  if (new_top.empty()) return;
-  add_project(last, old_top);
-  add_project(next, new_top);
-}
-
 TFPP_INLINE Losses find_losses(const ComparedVersion& before, const ComparedVersion& after,
                                const std::optional<Target>& target, const ObjectFilter& filter) {
-  RootVersion last =
-      RootVersion{&before.root, target}.borrow_values(after.root, !before.is_whole_directory);
-  RootVersion next =
-      RootVersion{&after.root, target}.borrow_values(before.root, !after.is_whole_directory);
+  RootVersion last = root_of(before, after, target);
+  RootVersion next = root_of(after, before, target);
   add_projects(last, before, next, after);
   MoveSuggestions said;
   Losses out = losses_of(Inventory(last), Inventory(next), filter, said);
-  if (has_other_state(*before.root, *after.root))
-    out.lines.emplace_back("cannot tell whether the state is kept: the backend names another one");
   const RootVersion old_values = as_deployed(last, !before.is_whole_directory);
   const RootVersion new_values = as_deployed(next, !after.is_whole_directory);
   const PossibleLosses possible(old_values, new_values);

@@ -70,6 +70,11 @@ class Inventory final : private OpenContents {
   using OpenContents::variables;
   /// Describes the named output of the root module. An undeclared name stands for all outputs.
   std::string output_text(std::string_view name) { return text_of_value(outputs_of(root(), name)); }
+  /// Describes an expression in the root module.
+  std::string root_text(const ValueReader& value) {
+    Scope scope(*this, root().site({}));
+    return text_of_value(value_of(value, scope));
+  }
 
   /// Returns the addresses of the items, as a state has them.
   [[nodiscard]] std::vector<InstanceAddress> state() const {

@@ -22,12 +22,18 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns text that changes if an output of a root may change in any deployment.
-inline std::string described_output(const RootVersion& version, std::string_view name) {
+/// Returns a deployment whose open values change with what the files offer.
+inline Deployment any_deployment(const RootVersion& version) {
   const OfferedValues offered(version);
   Deployment any;
   for (const BlockView& variable : (*version.directory)->variables())
     any.tags.emplace(variable.label(0), offered.tag_of(std::string(variable.label(0))));
+  return any;
+}
+
+/// Returns text that changes if an output of a root may change in any deployment.
+inline std::string described_output(const RootVersion& version, std::string_view name) {
+  const Deployment any = any_deployment(version);
   return ValueSymbol::digest_of(Inventory(version, &any).output_text(name));
 }
 

@@ -1,19 +1,17 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/impl/project/refactor/compared_version.hpp>
 #include <tfpp/impl/project/refactor/variable_files.hpp>
 #include <tfpp/load_directory.hpp>
 
-#include <cstddef>
 #include <filesystem>
 #include <optional>
 #include <set>
 #include <string>
-#include <string_view>
 #include <system_error>
 
-/// What lies outside two directories that are compared: their projects and their states.
+/// What lies outside two directories that are compared: their projects.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
@@ -54,37 +52,34 @@ inline void add_project(RootVersion& version, const std::string& top) {
   share_values(version, shared_values_in(top));
 }
 
-/// Returns the JSON of a setting with a name such as `key` or `workspaces.name`, or nothing.
-inline std::string setting_of(const BlockView& backend, std::string_view name) {
-  const std::size_t dot = name.find('.');
-  const std::string_view first = name.substr(0, dot);
-  const BlockView nested = dot == std::string_view::npos ? BlockView() : backend.block(first);
-  const ValueReader value = nested ? nested.get(name.substr(dot + 1)) : backend.get(first);
-  return value ? value.json() : "";
+/// Returns the folder of the project that a version is part of, with a final `/`, or nothing.
+inline std::string project_of(const ComparedVersion& version) {
+  return version.is_saved() ? project_around(version.root.path()) : version.staged_top;
 }
 
-/// Returns the settings that say where a module's state is, or nothing if it has no backend.
-inline std::string state_settings_of(const Document& module) {
-  std::string out;
-  for (const BlockView& settings : module.blocks(grammar::terraform_block.name)) {
-    const BlockView cloud = settings.block("cloud");
-    const BlockView backend = cloud ? cloud : settings.block("backend");
-    if (!backend) continue;
-    const std::string_view type = cloud ? "remote" : backend.label(0);
-    out = type;
-    for (const grammar::LocationSetting& row : grammar::location_settings) {
-      for (std::string_view names = row.backend == type ? row.names : ""; !names.empty();)
-        out += setting_of(backend, grammar::take_word(names));
-    }
+/// Gives both versions the files beside their roots, if both are in projects. A project that is not
+/// saved takes the variable files that it does not generate from one that is.
+inline void add_projects(RootVersion& last, const ComparedVersion& before, RootVersion& next,
+                         const ComparedVersion& after) {
+  const std::string old_top = project_of(before);
+  const std::string new_top = old_top.empty() ? "" : project_of(after);
+  if (new_top.empty()) return;
+  if (before.is_saved() && after.is_saved()) {
+    add_project(last, old_top);
+    return add_project(next, new_top);
   }
-  return out;
+  SharedValues old_files = shared_values_in(old_top);
+  SharedValues new_files = shared_values_in(new_top);
+  if (before.is_saved()) new_files.insert(old_files.begin(), old_files.end());
+  if (after.is_saved()) old_files.insert(new_files.begin(), new_files.end());
+  share_values(last, old_files);
+  share_values(next, new_files);
 }
 
-/// Returns whether both versions have a backend, and the two may name different states.
-inline bool has_other_state(const Document& before, const Document& after) {
-  const std::string old_state = state_settings_of(before);
-  const std::string new_state = state_settings_of(after);
-  return !old_state.empty() && !new_state.empty() && old_state != new_state;
+/// Returns a version with the values that it takes from the other.
+inline RootVersion root_of(const ComparedVersion& own, const ComparedVersion& other,
+                           const std::optional<Target>& target) {
+  return RootVersion{&own.root, target}.borrow_values(other.root, !own.is_whole_directory);
 }
 
 }  // namespace detail

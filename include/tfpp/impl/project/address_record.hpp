@@ -3,8 +3,8 @@
 
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/project/refactor/inventory.hpp>
-#include <tfpp/impl/project/refactor/surroundings.hpp>
 #include <tfpp/impl/project/refactor/variable_files.hpp>
+#include <tfpp/impl/project/root_state.hpp>
 
 #include <algorithm>
 #include <map>
@@ -27,22 +27,28 @@ namespace detail {
 class AddressRecord {
  public:
   using Digests = std::map<std::string, std::string>;
+  static constexpr const char* backend_key = "the backend";
 
   explicit AddressRecord(Digests digests) : digests_(std::move(digests)) {}
   explicit AddressRecord(const RootVersion& version) {
     if (!*version.directory) return;
-    if ((*version.directory)->variables().empty()) {
-      add_deployment(version, {}, {});
-    } else {
-      add_deployments(version);
+    // A checkout may lack any file that version control ignores, so each is recorded by itself.
+    const std::set<std::string> deciding = add_deployment(version, {}, {});
+    if (deciding.empty()) return;
+    const auto is_deciding = [&](const auto& value) { return deciding.contains(value.first); };
+    const OfferedValues offered(version);
+    for (const auto& [path, all] : offered.by_file()) {
+      const VariableSources& values = path.empty() ? version.values : all;
+      if (path.empty() && values.empty()) continue;
+      const std::string key = joined({file_key, path.empty() ? automatic : path});
+      digests_[key] = "present";
+      if (std::ranges::any_of(values, is_deciding)) add_deployment(version, values, key);
     }
-    if (const std::string state = state_settings_of(**version.directory); !state.empty())
-      digests_[backend_key] = fingerprint(state);
   }
 
   [[nodiscard]] const Digests& digests() const noexcept { return digests_; }
 
-  /// Returns the digest of the backend's settings, or nothing.
+  /// Returns the digest of the backend's settings.
   [[nodiscard]] std::string backend() const { return digest_of(backend_key, {}); }
 
   /// Returns whether a name from `changed_in` is that of a variable file which is missing here.
@@ -82,36 +88,11 @@ class AddressRecord {
   static constexpr std::string_view file_key = "\n-var-file=";
   /// Stands for all the files that Terraform reads by itself.
   static constexpr std::string_view automatic = "terraform.tfvars or *.auto.tfvars";
-  static constexpr const char* backend_key = "the backend";
 
   [[nodiscard]] std::string digest_of(const std::string& block, const std::string& file) const {
     auto found = digests_.find(block + file);
     if (found == digests_.end()) found = digests_.find(block);
     return found == digests_.end() ? std::string() : found->second;
-  }
-
-  void add_deployments(const RootVersion& version) {
-    const auto with = [&](const VariableSources& values) {
-      Deployment any;
-      for (const BlockView& variable : (*version.directory)->variables()) {
-        const auto given = values.find(variable.label(0));
-        any.tags.emplace(variable.label(0),
-                         tag_for(given != values.end() ? given->second : variable.get("default"),
-                                 is_secret_variable(variable)));
-      }
-      return any;
-    };
-    // A checkout may lack any file that version control ignores, so each is recorded by itself.
-    const std::set<std::string> deciding = add_deployment(version, with({}), {});
-    const auto is_deciding = [&](const auto& value) { return deciding.contains(value.first); };
-    const OfferedValues offered(version);
-    for (const auto& [path, all] : offered.by_file()) {
-      const VariableSources& values = path.empty() ? version.values : all;
-      if (deciding.empty() || (path.empty() && values.empty())) continue;
-      const std::string key = joined({file_key, path.empty() ? automatic : path});
-      digests_[key] = "present";
-      if (std::ranges::any_of(values, is_deciding)) add_deployment(version, with(values), key);
-    }
   }
 
   /// @param is_secret Whether the text may show no more than that the value is null or empty.
@@ -120,10 +101,37 @@ class AddressRecord {
     return is_secret && text.size() > 2 && !value.is_null() ? "some" : fingerprint(text);
   }
 
-  /// Returns the variables that matter.
-  std::set<std::string> add_deployment(const RootVersion& version, const Deployment& deployment,
-                                       const std::string& file) {
+  /// Returns the addresses of the objects of each block.
+  static Digests addresses_in(const RootVersion& version, const Deployment& deployment) {
     const Inventory inventory(version, &deployment);
+    Digests out;
+    for (const InventoryItem& item : inventory.items())
+      if (item.is_object()) out[item.place.without_keys().text()] += item.address;
+    return out;
+  }
+
+  /// A secret gets no digest, because it could be guessed from that. The addresses that it leads to
+  /// do, since every plan shows them.
+  static void add_effect_of(const std::set<std::string>& secrets, const RootVersion& version,
+                            Deployment known, Digests& found) {
+    Digests with = addresses_in(version, known);
+    for (const std::string& name : secrets) known.values.erase(name);
+    Digests without = addresses_in(version, known);
+    for (auto& [block, digest] : found)
+      if (with[block] != without[block]) digest = fingerprint(digest + with[block]);
+  }
+
+  /// Records the root with the values of one file. Returns the variables that matter.
+  std::set<std::string> add_deployment(const RootVersion& version, VariableSources values,
+                                       const std::string& file) {
+    Deployment any;
+    std::set<std::string> secrets;
+    for (const BlockView& variable : (*version.directory)->variables()) {
+      const auto& [name, value] = *values.emplace(variable.label(0), variable.get("default")).first;
+      any.tags.emplace(name, tag_for(value, is_secret_variable(variable)));
+      if (is_secret_variable(variable)) secrets.insert(name);
+    }
+    Inventory inventory(version, &any);
     Digests found;
     for (const InventoryItem& item : inventory.items()) {
       if (!item.is_object()) continue;
@@ -132,6 +140,10 @@ class AddressRecord {
       for (const std::string& unknown : item.unknowns) digest += unknown;
       digest = fingerprint(digest);
     }
+    std::erase_if(secrets, [&](const auto& name) { return !inventory.variables().contains(name); });
+    if (!secrets.empty()) add_effect_of(secrets, version, {std::move(values)}, found);
+    const RootState state(**version.directory, version.target);
+    found[backend_key] = fingerprint(joined({state.key(inventory), "\n", state.workspaces()}));
     for (const MoveStatement& move : inventory.declarations().moves)
       found["the move from " + MoveStatement::text_of_end(move.from)] =
           fingerprint(MoveStatement::text_of_end(move.to));
