@@ -52,9 +52,8 @@ BOOST_AUTO_TEST_CASE(apply_only_to_the_provider_that_the_run_passes) {
 }
 
 BOOST_AUTO_TEST_CASE(replace_weaker_ones_as_a_whole) {
-  BOOST_TEST(output_is(tested(with_values("names = []") + "run r {\n" + with_values("") + "}"),
-                       "names", List{})
-                 .undecided());
+  BOOST_TEST(output_is(tested(with_values("names = [1]") + "run r {\n" + with_values("") + "}"),
+                       "names", List{}));
   const std::string start = "override_module {\ntarget = module.m\noutputs = ";
   const Plan plan = tested(start + "{ names = 1, v = 1 }\n}\nrun r {\n" + start + "{ v = 2 }\n}\n}",
                            "module m { source = \"./m\" }\noutput o { value = module.m }");
@@ -233,6 +232,40 @@ BOOST_AUTO_TEST_CASE(a_variable_file_beside_the_test_is_named) {
   const Mocks mocks = Mocks().add(*load_file(out.path() / "tests/a.tftest.hcl"));
   BOOST_TEST(says(plan_offline(load_directory(out.path()), {.mocks = mocks}).diagnostics.text(),
                   {"tests/terraform.tfvars"}));
+  out.write({{"more.tf", "variable w {}"}});
+  const auto with = [&](const Object& values) {
+    return plan_offline(load_directory(out.path()), {.variables = values, .mocks = mocks});
+  };
+  BOOST_TEST(says(with({{"w", 1}}).diagnostics.text(), {"var.v", "tests/terraform.tfvars"}));
+  BOOST_TEST(with({{"v", 2}, {"w", 1}}).diagnostics.text() == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_collection_that_a_test_makes_up_is_empty) {
+  for (const std::string& test : {std::string("mock_provider a {}"), with_values("")}) {
+    BOOST_TEST(output_is(tested(test), "names", List{}));
+    BOOST_TEST(!tested(test, "data a_zones z {}\noutput o { value = data.a_zones.z.names[0] }").ok);
+  }
+  BOOST_TEST(output_is(tested("mock_provider a { source = \"m\" }"), "names", List{}).undecided());
+  const std::string vm = "resource a_vm v {}\noutput o { value = a_vm.v.nics }\n";
+  BOOST_TEST(output_is(tested("mock_provider a { override_during = plan }", vm), "o", List{}));
+  BOOST_TEST(output_is(tested("mock_provider a {}", vm), "o", List{}).undecided());
+  const std::string late =
+      "data a_zones z { state = a_vm.v.id }\noutput n { value = data.a_zones.z.names }";
+  BOOST_TEST(output_is(tested("mock_provider a {}", vm + late), "n", List{}).undecided());
+}
+
+BOOST_AUTO_TEST_CASE(a_misspelled_attribute_of_unknown_instances_is_a_warning) {
+  const auto text = [](const std::string& value) {
+    const Plan plan = tested("",
+                             "data a_zones z {}\nresource a_vm v { count = "
+                             "length(data.a_zones.z.names) }\noutput o { value = " +
+                                 value + " }");
+    BOOST_TEST(plan.ok, plan.diagnostics);
+    return plan.diagnostics.text();
+  };
+  BOOST_TEST(says(text("a_vm.v[*].szie"), {"Did you mean \"size\""}));
+  BOOST_TEST(says(text("[for v in a_vm.v : v.szie]"), {"Did you mean \"size\""}));
+  BOOST_TEST(text("a_vm.v[*].size").find("planned-value") == std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(the_arguments_of_an_overridden_module_are_not_evaluated) {

@@ -52,7 +52,8 @@ class MockTable {
 
   /// @param mocks must outlive this object
   /// @param defers whether the values of each mock that `is_early` wait for the apply
-  explicit MockTable(const Mocks& mocks, bool defers = false) : defers_(defers) {
+  explicit MockTable(const Mocks& mocks, bool defers = false)
+      : test_(mocks.settings()), defers_(defers) {
     std::unordered_map<std::string, std::size_t> counts;
     for (const Mock& mock : mocks.all())
       for (const std::string& word : entries_.emplace_back(mock, entries_.size()).words())
@@ -102,16 +103,28 @@ class MockTable {
     return std::ranges::any_of(entries_for(subject, budget), &Entry::is_block);
   }
 
+  /// Returns whether a test makes up the other computed values of an object when it plans.
+  bool is_made_up(const Subject& subject, EvaluationBudget& budget) {
+    const std::string provider = passed_for(subject.provider);
+    const auto is_in = [&](const std::vector<std::string>& providers) {
+      return std::ranges::find(providers, provider) != providers.end();
+    };
+    if (is_in(test_.unread_sources) && !test_.has_mock_file) return false;
+    const bool is_data = subject.kind == Mock::Kind::data;
+    if (const Entry* const block = strongest_block(entries_for(subject, budget)))
+      return is_data || (block->mock.is_timed && block->mock.applies_to_plan);
+    const auto mocked = is_mocked_.find(provider);
+    return mocked != is_mocked_.end() && mocked->second &&
+           (is_data || is_in(test_.early_providers));
+  }
+
   /// Returns an object with the mocked attributes that fit, or an unknown value if there is no
   /// mock.
   EvaluatedValue values(const Subject& subject, Misfit misfit_of, EvaluationBudget& budget) {
     const std::vector<Entry*> found = entries_for(subject, budget);
     if (found.empty()) return {};
     // Of the blocks of a test, only the strongest counts, and the outputs that it lacks are null.
-    const Entry* strongest = nullptr;
-    for (const Entry* entry : found)
-      if (entry->is_block() && (strongest == nullptr || strongest->strength() <= entry->strength()))
-        strongest = entry;
+    const Entry* const strongest = strongest_block(found);
     std::vector<EvaluatedValue::Member> members;
     if (strongest != nullptr && subject.called != nullptr) {
       for (const BlockView& output : subject.called->merged().outputs())
@@ -331,6 +344,14 @@ class MockTable {
 
   static bool is_weaker(const Entry* a, const Entry* b) { return a->rank < b->rank; }
 
+  static const Entry* strongest_block(const std::vector<Entry*>& entries) {
+    const Entry* strongest = nullptr;
+    for (const Entry* entry : entries)
+      if (entry->is_block() && (strongest == nullptr || strongest->strength() <= entry->strength()))
+        strongest = entry;
+    return strongest;
+  }
+
   static std::vector<std::string> words_of(const InstanceAddress& address) {
     std::vector<std::string> out;
     for (const InstanceAddress::Step& step : address.steps) {
@@ -445,6 +466,7 @@ class MockTable {
     return diagnostic;
   }
 
+  const TestSettings& test_;
   bool defers_;
   std::deque<Entry> entries_{};
   std::set<Mock::Kind> kinds_{};

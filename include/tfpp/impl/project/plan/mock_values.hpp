@@ -77,6 +77,20 @@ inline Converted fitted(const EvaluatedValue& value, const EvaluatedType& type,
   return {EvaluatedValue::object(std::move(members)).with_marks(value.marks()), {}};
 }
 
+/// Returns `value` with an empty collection for each unknown one, as a test makes them up.
+inline EvaluatedValue with_empty_collections(const EvaluatedValue& value) {
+  const EvaluatedType& type = value.type();
+  if (!value.is_known() && type.is_collection())
+    return convert(shaped_like(value, {}), type).value.with_marks(value.marks());
+  if (!value.is_known() && type.is(EvaluatedKind::object))
+    return with_empty_collections(fitted(EvaluatedValue::object({}), type).value)
+        .with_marks(value.marks());
+  if (!value.has_content() || value.is_wholly_known()) return value;
+  std::vector<EvaluatedValue> parts;
+  for (const EvaluatedValue& part : value.elements()) parts.push_back(with_empty_collections(part));
+  return convert(shaped_like(value, std::move(parts)), type).value.with_marks(value.marks());
+}
+
 /// Why a mock cannot give a value to an attribute. The text is empty if it can.
 struct MockMisfit {
   std::string text{};

@@ -56,6 +56,7 @@ class OfflineSession {
     }
     if (problems.has_errors()) return failed(problems);
     Plan result = planned(module, std::move(called), states);
+    if (has_gaps(result)) warn_of_gaps(result, check(module, check_options(schemas, true)));
     for (const Diagnostic& problem : problems)
       if (problem.violates(rules::undeclared_variable_value)) result.diagnostics.add(problem);
     return result;
@@ -70,7 +71,9 @@ class OfflineSession {
     if (problems.has_errors()) return failed(problems);
     const LoadedDirectory root = as_module(document, options_.target, options_.directory);
     if (!root) return plan(root);
-    Plan result = planned(described(root, schemas), {}, {});
+    const LoadedDirectory module = described(root, schemas);
+    Plan result = planned(module, {}, {});
+    if (has_gaps(result)) warn_of_gaps(result, check(module, check_options(schemas, true)));
     if (result.diagnostics.empty()) return result;
     const LoadedFile& file = root.files().front();
     const BuiltLines lines(document, file.document);
@@ -139,11 +142,23 @@ class OfflineSession {
   }
 
   /// The planner finds the errors that depend on values itself, and it knows the mocks.
-  [[nodiscard]] CheckOptions check_options(const Schemas* schemas) const {
+  [[nodiscard]] CheckOptions check_options(const Schemas* schemas, bool has_values = false) const {
     CheckOptions options{.target = options_.target, .schemas = schemas};
-    options.disabled.emplace_back(rules::planned_value.id);
+    if (!has_values) options.disabled.emplace_back(rules::planned_value.id);
     if (allows_missing_modules_) options.disabled.emplace_back(rules::unreadable_module.id);
     return options;
+  }
+
+  static bool has_gaps(const Plan& plan) { return plan.ok && !plan.left_out.empty(); }
+
+  /// The planner has not seen the values of the instances that it left out, but `check` knows their
+  /// types. Terraform fails only if there are such instances.
+  static void warn_of_gaps(Plan& plan, const Diagnostics& checked) {
+    for (Diagnostic problem : checked) {
+      if (!problem.violates(rules::planned_value)) continue;
+      problem.severity = Severity::warning;
+      plan.diagnostics.add(std::move(problem));
+    }
   }
 
   [[nodiscard]] LoadedDirectory described(const LoadedDirectory& root,
@@ -199,7 +214,7 @@ class OfflineSession {
                   "would fail an apply.");
     }
     const auto is_import = [](const Diagnostic& one) {
-      return one.address.starts_with(grammar::import_block.name);
+      return one.address == grammar::import_block.name;
     };
     if (std::ranges::count_if(later.diagnostics, is_import) >
         std::ranges::count_if(plan.diagnostics, is_import))
@@ -230,12 +245,10 @@ class OfflineSession {
                            : "The run has a target, but an offline plan has all objects.");
     }
     const TestSettings& test = options_.mocks.settings();
-    if (!test.folder.empty() && inputs_.variables.empty() &&
+    if (!test.folder.empty() &&
         ModuleFolders::identity_of(test.folder) != ModuleFolders::identity_of(module.path())) {
       system::for_each_entry(test.folder, [&](std::string_view name) {
-        if (FileName(name).is_automatic())
-          warn(plan, joined({"terraform test also reads ", test.folder, name,
-                             ". Pass its values as OfflineOptions::variables."}));
+        if (FileName(name).is_automatic()) warn_of_values(joined({test.folder, name}), plan);
       });
     }
     for (const TestSettings::Entry& passed : test.providers) {
@@ -249,6 +262,19 @@ class OfflineSession {
     if (!test.unread_sources.empty() && !test.has_mock_file)
       warn(plan, joined({"The source of the mock provider ", test.unread_sources.front(),
                          " is not read. Load its files, and pass them to Mocks::add."}));
+  }
+
+  /// Names the variables that only a file beside the test would set.
+  void warn_of_values(const std::string& path, Plan& plan) const {
+    const std::vector<TestSettings::Entry>& own = options_.mocks.settings().variables;
+    const Loaded file = load_file(path);
+    if (!file) warn(plan, joined({"terraform test also reads ", path, ", which has errors."}));
+    for (const ArgumentView& value : DocumentAccess::header(*file).arguments()) {
+      if (declared_.contains(value.name) && !inputs_.variables.contains(value.name) &&
+          std::ranges::find(own, value.name, &TestSettings::Entry::name) == own.end())
+        warn(plan, joined({"terraform test takes var.", value.name, " from ", path,
+                           ". Pass that value in OfflineOptions::variables."}));
+    }
   }
 
   static void warn(Plan& plan, std::string_view detail) {

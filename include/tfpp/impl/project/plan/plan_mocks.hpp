@@ -86,6 +86,13 @@ class PlanMocks {
     return table_.values(own, misfit_of, plan_.findings.budget());
   }
 
+  /// Returns whether a test makes up the computed values of an object that no mock gives.
+  bool makes_up(const Site& site) {
+    if (!table_.has(kind_of(site.block)) && plan_.inputs.test->configurations.empty()) return false;
+    enter(*site.module);
+    return table_.is_made_up(subject(site), plan_.findings.budget());
+  }
+
   /// Returns whether a test overrides a module, so that Terraform does not evaluate its arguments.
   bool overrides(const Site& call) {
     enter(*call.module);

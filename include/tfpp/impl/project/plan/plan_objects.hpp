@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/project/plan/pending_changes.hpp>
 #include <tfpp/impl/project/plan/plan_imports.hpp>
+#include <tfpp/impl/project/plan/plan_mocks.hpp>
 #include <tfpp/impl/project/plan/plan_scope.hpp>
 #include <tfpp/impl/project/plan/planned_body.hpp>
 
@@ -95,10 +96,14 @@ class PlanObject {
     PlanScope scope(plan_, block_.site(index_));
     const ObjectShape shape(block_);
     PlannedBody body(scope, shape);
+    const bool is_made_up = block_.schema && PlanMocks(plan_).makes_up(site());
+    body.make_up_values(is_made_up);
     PlannedBody::Attributes given = body.attributes(block_.block, block_.schema, object_.mock);
     object_.waits = block_.is_data() ? reason_to_wait(given) : 0;
     if (object_.waits != 0) {
-      if (object_.mock.is_known()) given = body.attributes(block_.block, block_.schema, {});
+      body.make_up_values(false);
+      if (object_.mock.is_known() || is_made_up)
+        given = body.attributes(block_.block, block_.schema, {});
     } else if (is_imported()) {
       given = body.mocked({}, block_.schema, object_.mock);
     } else if (ObjectShape::is_built_in(block_)) {

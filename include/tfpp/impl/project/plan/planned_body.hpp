@@ -31,6 +31,9 @@ class PlannedBody {
 
   PlannedBody(PlanScope& scope, const ObjectShape& shape) : scope_(scope), shape_(shape) {}
 
+  /// Says whether the computed collections that no mock gives are empty, and not unknown.
+  void make_up_values(bool makes_up) noexcept { makes_up_ = makes_up; }
+
   /// Returns what the body and `mock` set, sorted by name. The names may refer to `mock`.
   Attributes attributes(const BlockView& body, SchemaItem schema, const EvaluatedValue& mock) {
     constexpr std::size_t steps_per_block = 8;
@@ -93,10 +96,19 @@ class PlannedBody {
             (item.is_block() ? !value.value.type().is_sequence() : item.is_nested_attribute()))
           continue;
         value = fitted(value.value, shape_.types().exact(item.type()));
-        value.value = ObjectShape::marked(value.value, item);
+        value.value = ObjectShape::marked(made_up(value.value), item);
       }
       if (value.ok()) out.push_back({mock.key(i), value.value, value.value});
     }
+    if (!makes_up_) return out;
+    for (const SchemaItem item : schema.items()) {
+      if (!item.is_computed() || find_attribute(given, item.name()) != nullptr ||
+          evaluated_member(mock, item.name()) != nullptr)
+        continue;
+      const EvaluatedValue value = made_up(shape_.unset(item));
+      if (value.is_known()) out.push_back({item.name(), value, value});
+    }
+    sort_attributes(out);
     return out;
   }
 
@@ -115,6 +127,10 @@ class PlannedBody {
   static EvaluatedValue part_for(const EvaluatedValue& mock, std::string_view name) {
     const EvaluatedValue* const found = evaluated_member(mock, name);
     return found == nullptr ? EvaluatedValue() : *found;
+  }
+
+  [[nodiscard]] EvaluatedValue made_up(const EvaluatedValue& value) const {
+    return makes_up_ ? with_empty_collections(value) : value;
   }
 
   [[nodiscard]] bool is_stored() const {
@@ -193,7 +209,7 @@ class PlannedBody {
       const SchemaItem inner = is_object ? item[value.key(i)] : item;
       const EvaluatedValue own = is_object ? part_for(mock, value.key(i)) : mock_for(mock, i);
       if (is_object && (inner.is_write_only() || (part.is_null() && inner.is_computed()))) {
-        part = fitted(own, part.type()).value;
+        part = made_up(fitted(own, part.type()).value);
         if (!part.is_known() && ObjectShape::is_settable(inner)) masks[i] = {};
       } else if (inner.is_nested_attribute()) {
         part = with_computed(part, inner, own, masks[i]);
@@ -382,6 +398,7 @@ class PlannedBody {
 
   PlanScope& scope_;
   const ObjectShape& shape_;
+  bool makes_up_ = false;
   std::set<std::string_view> defaults_{};
   std::size_t depth_ = 0;
 };
