@@ -36,7 +36,7 @@ enum class RuleStage : std::uint8_t {
 ///
 ///     rules::invalid_index.id       // "invalid-index"
 ///     rules::invalid_index.page()   // "docs/rules/invalid-index.md"
-struct Rule {
+struct Rule {  // Write ::Rule for a type of your own.
   /// The rule's name in diagnostics and options. It is stable across releases.
   std::string_view id;
   /// Terraform's summary of a violation, or tfpp's if Terraform has no such rule. `...` marks a

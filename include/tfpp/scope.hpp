@@ -35,7 +35,7 @@ struct ScopeUse;
 ///
 /// A scope refers to its document and its parent, which must outlive it. An `add` that throws
 /// changes nothing. A name stays the scope's if its block is later erased or moved to another file.
-class Scope {
+class Scope {  // Write ::Scope for a type of your own.
  public:
   /// Creates a scope that adds blocks to `document`, with `name` and an underscore as the prefix.
   /// @throws Error if `name` is not an identifier.

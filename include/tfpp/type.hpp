@@ -44,7 +44,7 @@ Type nested_type(std::string_view head, std::string_view inner, std::string_view
 ///     ports.text()   // list(number)
 ///
 /// @see https://developer.hashicorp.com/terraform/language/expressions/type-constraints
-class Type : public detail::Printable {
+class Type : public detail::Printable {  // Write ::Type for a type of your own.
  public:
   /// Converts a compile-time type, such as `types::string`.
   /// @throws Error if `known` is not valid as a constraint, such as `types::any_object`.

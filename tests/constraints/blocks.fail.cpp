@@ -180,4 +180,14 @@ void f() {
 void f() {
   Dynamic("d").content([](Body b) { b.set("x", 1); });
 }
+#elif defined(CASE_import_with_an_id)
+// expect-first-error: write Import\(to\).id\(id\)
+void f() { Import(web, "i-1"); }
+#elif defined(CASE_import_without_a_target)
+// expect-first-error: write Import\(to\).id\(id\)
+void f() { Import().id("i-1"); }
+#elif defined(CASE_own_type_with_a_taken_name)
+// expect-error: Write ::Template for a type of your own
+struct Template {};
+Template own;
 #endif

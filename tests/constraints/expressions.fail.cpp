@@ -63,7 +63,7 @@ void f() {
   if (x == "a") return;
 }
 #elif defined(CASE_not_default)
-// expect-error: no matching function|no default constructor|no matching constructor
+// expect-first-error: fill a map with emplace
 Expr none;
 #elif defined(CASE_from_text)
 // expect-error: conversion from|no viable conversion

@@ -18,7 +18,7 @@ inline namespace v1 {
 ///     // "action": {"aws_lambda_invoke": {"notify": {"config": {"function_name": "notify"}}}}
 ///
 /// @see https://developer.hashicorp.com/terraform/language/block/action
-class Action : public FluentBody<Action>,
+class Action : public FluentBody<Action>,  // Write ::Action for a type of your own.
                public WithCountAndForEach<Action>,
                public WithProvider<Action> {
  public:

@@ -76,6 +76,10 @@ class Import : public FluentBody<Import>, public WithProvider<Import> {
       : FluentBody(grammar::import_block, "import", {}, where) {
     set("to", to, detail::no_location);
   }
+  /// @cond
+  TFPP_MISTAKE("write Import(to).id(id)", Import());
+  TFPP_MISTAKE("write Import(to).id(id)", Import(const ValueView&, const ValueView&));
+  /// @endcond
 
   /// Identifies the object by its provider-specific ID.
   ///

@@ -16,7 +16,7 @@ inline namespace v1 {
 ///     // "check": {"health": {"assert": {"condition": "${local.up}", ...}}}
 ///
 /// @see https://developer.hashicorp.com/terraform/language/block/check
-class Check : public FluentBody<Check> {
+class Check : public FluentBody<Check> {  // Write ::Check for a type of your own.
  public:
   /// @throws Error if `name` is not an identifier.
   explicit Check(std::string_view name,

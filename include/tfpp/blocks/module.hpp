@@ -48,7 +48,7 @@ struct ProviderMappings {
 ///     // "module": {"net": {"source": "./net", "cidr": "10.0.0.0/16"}}
 ///
 /// @see https://developer.hashicorp.com/terraform/language/block/module
-class Module : public FluentBody<Module>,
+class Module : public FluentBody<Module>,  // Write ::Module for a type of your own.
                public WithCountAndForEach<Module>,
                public WithDependsOn<Module> {
  public:

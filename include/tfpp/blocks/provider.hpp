@@ -17,7 +17,7 @@ inline namespace v1 {
 ///     Provider("aws").set("region", "us-west-2")  // "provider": {"aws": {"region": "us-west-2"}}
 ///
 /// @see https://developer.hashicorp.com/terraform/language/block/provider
-class Provider : public FluentBody<Provider> {
+class Provider : public FluentBody<Provider> {  // Write ::Provider for a type of your own.
  public:
   /// @throws Error unless `local_name` consists of lowercase letters and digits, optionally
   ///   separated by single dashes.

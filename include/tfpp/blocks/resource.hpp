@@ -99,7 +99,7 @@ class ProviderObject : public FluentBody<Derived>,
 ///     // "resource": {"aws_instance": {"web": {"ami": "ami-1"}}}
 ///
 /// @see https://developer.hashicorp.com/terraform/language/block/resource
-class Resource : public ProviderObject<Resource> {
+class Resource : public ProviderObject<Resource> {  // Write ::Resource for a type of your own.
  public:
   /// @throws Error if `type` or `name` is not an identifier.
   Resource(std::string_view type, std::string_view name,

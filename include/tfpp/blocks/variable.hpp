@@ -17,7 +17,7 @@ inline namespace v1 {
 ///     // "variable": {"env": {"type": "string", "default": "dev"}}
 ///
 /// @see https://developer.hashicorp.com/terraform/language/values/variables
-class Variable : public FluentBody<Variable> {
+class Variable : public FluentBody<Variable> {  // Write ::Variable for a type of your own.
  public:
   /// @throws Error if `name` is not an identifier or is reserved in `module` blocks, like `source`.
   explicit Variable(std::string_view name,

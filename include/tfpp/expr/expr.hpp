@@ -305,6 +305,10 @@ class Expr : public detail::ExpressionOperators {
   [[nodiscard]] friend Expr operator-(const Expr& operand) { return detail::unary("-", operand); }
 
   /// @cond
+  TFPP_MISTAKE(
+      "an Expr cannot be empty; fill a map with emplace(key, expr) and read it with at(key), or "
+      "use std::optional<Expr> or Object",
+      Expr());
   // NOLINTBEGIN(google-explicit-constructor)
   TFPP_MISTAKE(
       "only Terraform knows this value; keep it as an Expr (auto), and build strings with "

@@ -23,7 +23,7 @@ inline namespace v1 {
 /// Literal text stays literal: `${`, `%{` and a `$` just before an interpolation are escaped. Note
 /// that Terraform evaluates a template that consists of a single interpolation to the interpolated
 /// value itself, without converting it to a string.
-class Template {
+class Template {  // Write ::Template for a type of your own.
  public:
   /// Appends literal text, escaping it as needed.
   ///

@@ -69,7 +69,7 @@ inline constexpr Since experimental{never, never};
 enum class Product : std::uint8_t { terraform, opentofu };
 
 /// The product and version that a configuration is written for.
-struct Target {
+struct Target {  // Write ::Target for a type of your own.
   Product product = Product::terraform;
   Version version = latest;
 };

@@ -248,7 +248,7 @@ Stream& operator<<(Stream& stream, const State& state) {
 }
 
 /// A plan, as `terraform show -json PLAN` prints it.
-struct Plan {
+struct Plan {  // Write ::Plan for a type of your own.
   /// Whether planning, or loading the plan, succeeded.
   bool ok = false;
   /// Whether there is anything to apply.

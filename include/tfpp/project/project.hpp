@@ -30,7 +30,7 @@ class Verdict;
 ///
 ///     Project project;
 ///     project.add(network, app).save("infra");
-class Project : public FolderEdits<Project> {
+class Project : public FolderEdits<Project> {  // Write ::Project for a type of your own.
  public:
   /// Creates a project without folders.
   Project();
@@ -96,12 +96,14 @@ class Project : public FolderEdits<Project> {
   ///
   /// @throws Error before anything changes, if someone else wrote or changed a file that would be
   ///   replaced or removed, if the source of a copy would change, if a link leads out of the
-  ///   folder, if a module or root is missing, if roots form a cycle or have one state, if a
-  ///   backend cannot be read by another root, or if a document cannot be written. Also if a system
-  ///   call fails.
+  ///   folder, if a file is in the way of a directory or the reverse, if a module or root is
+  ///   missing, if roots form a cycle or have one state, if a backend cannot be read by another
+  ///   root, or if a document cannot be written. Also if a system call fails.
   SaveReport save(const PathText& folder, const ProjectOptions& options = {}) const;
 
-  /// Passes if `save` would change nothing. Otherwise the message says how each file differs.
+  /// Passes if `save` would change nothing. Otherwise the message says how each file differs. With
+  /// `moves`, it also fails until a save has recorded the objects that were changed or added by
+  /// hand.
   ///
   ///     if (const auto current = project.is_current("out"); !current) std::cerr << current;
   ///
