@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# Installs tfpp, in full and core-only, and builds every consumer project against it.
+# Installs tfpp, in full and core-only, and builds the consumer projects against it.
+#   run.sh [vendored]    `vendored` selects the slow consumers that compile tfpp's sources instead
 # shellcheck disable=SC2317  # functions that `try` calls
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")" || exit
@@ -82,26 +83,34 @@ try_consumers() {
   try 'find_package' find_package/run.sh "$work/whole"
   try 'find_package of the core, no Boost' core_only/run.sh "$work/whole"
   try 'pkg-config' pkg_config/run.sh "$work/whole"
-  try 'tfpp::compiled' compiled/run.sh "$work/whole"
   try 'header-only, <tfpp/src.hpp> and both mixed' modes/run.sh "$work/whole"
   try 'tfpp::terraform' terraform/run.sh "$work/whole"
   try "the README's CMake and pkg-config lines" ../readme/consumers.test.sh "$source_dir/README.md" g++
   try 'add_subdirectory' add_subdirectory/run.sh
-  try 'FetchContent' ./fetch_content.sh
-  try 'CPM' ./fetch_content.sh cpm
-  try 'Conan' ./package_managers.sh conan
-  try 'vcpkg' ./package_managers.sh vcpkg
   try 'the single header' works_as_a_single_header
   try '-fno-exceptions fails with the reason' rejects_disabled_exceptions
   try 'install of the core alone, no Boost' \
     install_tfpp "$work/core" -DTFPP_CORE_ONLY=ON -DCMAKE_DISABLE_FIND_PACKAGE_Boost=ON
   try 'find_package of the core from it' core_only/run.sh "$work/core"
   try 'a request for the full package fails with the reason' rejects_the_full_package "$work/core"
+  return "$failed"
+}
+
+try_vendored() {
+  try 'tfpp::compiled' compiled/run.sh "$work/whole"
+  try 'FetchContent' ./fetch_content.sh
+  try 'CPM' ./fetch_content.sh cpm
+  try 'Conan' ./package_managers.sh conan
+  try 'vcpkg' ./package_managers.sh vcpkg
   try 'tfpp_generate with add_subdirectory and Make' generate/run.sh 'Unix Makefiles'
   return "$failed"
 }
 
 try 'install without a build' install_tfpp "$work/whole"
+if [[ ${1:-} == vendored ]]; then
+  try_vendored
+  exit
+fi
 # Most consumers use one core, so they run next to the full build.
 try_consumers &
 try 'cmake, build, install' builds_and_installs
