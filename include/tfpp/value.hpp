@@ -69,6 +69,9 @@ class StoredValue : public Printable {
   ///
   ///     List{"a", "b"}.size()  // 2
   [[nodiscard]] std::size_t size() const noexcept;
+  /// @cond
+  TFPP_MISTAKE("write size() == 0", bool empty() const);
+  /// @endcond
 
   /// Returns whether two values are equivalent when Terraform reads them as expressions. Requires
   /// <tfpp/compare.hpp>; see `equal` there.

@@ -393,6 +393,9 @@ void f() { set({{"\xFF", 1}}); }
 #elif defined(CASE_number_that_is_none)
 // expect-error: conversion from|no viable conversion|no match
 Number one = "1";
+#elif defined(CASE_list_empty)
+// expect-first-error: write size\(\) == 0
+bool f() { return List{1}.empty(); }
 #elif defined(CASE_list_push_back)
 // expect-first-error: append to a List with add
 void f() { List{1}.push_back(2); }

@@ -247,7 +247,15 @@ BOOST_AUTO_TEST_CASE(a_collection_that_a_test_makes_up_is_empty) {
   }
   BOOST_TEST(output_is(tested("mock_provider a { source = \"m\" }"), "names", List{}).undecided());
   const std::string vm = "resource a_vm v {}\noutput o { value = a_vm.v.nics }\n";
-  BOOST_TEST(output_is(tested("mock_provider a { override_during = plan }", vm), "o", List{}));
+  const std::string early = "mock_provider a {\noverride_during = plan\n";
+  BOOST_TEST(output_is(tested(early + "mock_resource a_vm {}\n}", vm), "o", List{}));
+  BOOST_TEST(output_is(tested(early + "}", vm), "o", List{}).undecided());
+  BOOST_TEST(says(tested(early + "mock_resource a_vm {}\n}", vm + "locals { d = a_vm.v.disk[0] }")
+                      .diagnostics.text(),
+                  {"error", "empty unless a mock", "a_vm.v.disk"}));
+  BOOST_TEST(tested(early + "mock_resource a_vm {}\n}",
+                    vm + "resource a_vm w { count = a_vm.v.id == \"\" ? 0 : 1 }")
+                 .ok);
   BOOST_TEST(output_is(tested("mock_provider a {}", vm), "o", List{}).undecided());
   const std::string late =
       "data a_zones z { state = a_vm.v.id }\noutput n { value = data.a_zones.z.names }";
@@ -416,6 +424,43 @@ BOOST_AUTO_TEST_CASE(a_value_that_no_variable_takes_gets_a_warning) {
       {{"main.tf", "variable name { default = 1 }"}, {"terraform.tfvars", "nam = 2"}});
   BOOST_TEST(plan.ok);
   BOOST_TEST(says(plan.diagnostics.text(), {"warning", "Did you mean \"name\""}));
+}
+
+BOOST_AUTO_TEST_CASE(a_run_reads_the_variable_files_and_a_value_that_it_lacks_is_named) {
+  const auto plan = [](const std::string& value) {
+    return plan_of_files({{"main.tf", zones}, {"terraform.tfvars", "v = \"a\""}},
+                         {.mocks = mocks_in("run r {\nvariables { v = " + value + " }\n}")});
+  };
+  BOOST_TEST(output_is(plan("\"${var.v}-x\""), "v", "a-x"));
+  BOOST_TEST(says(plan("var.typo").diagnostics.text(), {"warning", "the test sets var.v"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_bare_mock_provider_that_the_root_does_not_require_is_named) {
+  const std::string call = "module m { source = \"./m\" }\n";
+  BOOST_TEST(says(tested("mock_provider a {}", call).diagnostics.text(), {"real provider a"}));
+  BOOST_TEST(tested("mock_provider a {}", call + "provider a {}").diagnostics.text() == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_mocked_list_may_be_a_set_unless_a_schema_says_otherwise) {
+  const std::string root =
+      "data a_zones z {}\nresource terraform_data a { for_each = data.a_zones.z.names }";
+  const std::string test = with_values("names = [\"a\"]");
+  BOOST_TEST(!tested(test, root).ok);
+  const Plan plan = plan_of_files({{"main.tf", root}}, {.mocks = mocks_in(test)});
+  BOOST_TEST(plan.ok);
+  BOOST_TEST(says(plan.diagnostics.text(), {"Invalid for_each", "OfflineOptions::schemas"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_test_gives_no_elements_to_a_nested_attribute) {
+  const Schemas schemas = *parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
+    "registry.terraform.io/hashicorp/a": {"data_source_schemas": {"a_zones": {"version": 0,
+      "block": {"attributes": {"names": {"computed": true, "nested_type": {"nesting_mode": "map",
+        "attributes": {"a": {"type": "string", "computed": true}}}}}}}}}}})");
+  const Plan plan =
+      plan_of_files({{"main.tf", zones}},
+                    {.schemas = &schemas, .mocks = mocks_in(with_values("names = {k = {a = 1}}"))});
+  BOOST_TEST(output_is(plan, "names", Object{}));
+  BOOST_TEST(says(plan.diagnostics.text(), {"warning", "nested attribute names"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

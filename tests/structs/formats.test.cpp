@@ -99,6 +99,8 @@ primary: *first
   BOOST_TEST(
       says(problems<Settings>("a.yaml", "primry: &p {name: a, account_id: b}\naccounts: [*p]"),
            {"a.yaml:1: primry: unknown key; did you mean \"primary\"?"}));
+  BOOST_TEST(says(problems<Settings>("a.yaml", "accounts: []\nprod: &p {name: a, account_id: b}"),
+                  {"a.yaml:2: prod: unknown key"}));
 }
 
 BOOST_AUTO_TEST_CASE(an_anchor_excuses_no_key_in_a_record) {

@@ -312,7 +312,7 @@ class Expr : public detail::ExpressionOperators {
   // NOLINTBEGIN(google-explicit-constructor)
   TFPP_MISTAKE(
       "only Terraform knows this value; keep it as an Expr (auto), and build strings with "
-      "tmpl(...)",
+      "tmpl(...); a Value holds either",
       operator std::string() const);
   TFPP_MISTAKE(
       "only Terraform knows this value, but this needs literal text; where an expression is "

@@ -95,7 +95,7 @@ namespace detail {
 // Deliberately not constexpr: calling one at compile time puts its name in the compiler's error.
 void placeholder_count_does_not_match_argument_count();
 void literal_brace_in_template_must_be_doubled();
-void for_a_reference_write_empty_braces_without_dollar_and_pass_it_as_an_argument();
+void for_a_reference_write_empty_braces_without_dollar_and_for_text_double_the_braces();
 
 /// What the compiler has found out about the format of `tmpl`.
 struct ParsedFormat {
@@ -129,7 +129,7 @@ class TemplateFormat {
       } else if (next == text[i]) {
         parsed_.is_plain = false;
       } else if (i != 0 && text[i - 1] == '$') {
-        for_a_reference_write_empty_braces_without_dollar_and_pass_it_as_an_argument();
+        for_a_reference_write_empty_braces_without_dollar_and_for_text_double_the_braces();
       } else {
         literal_brace_in_template_must_be_doubled();
       }

@@ -132,6 +132,8 @@ inline constexpr LocationSetting s3_workspaces{"s3", "workspace_key_prefix", Uns
                                                "env:"};
 /// Internal. The setting to which the remote backend appends the selected workspace.
 inline constexpr std::string_view workspace_prefix_setting = "workspaces.prefix";
+/// Internal. The setting of `cloud` that says which workspaces can be selected.
+inline constexpr std::string_view workspace_tags_setting = "workspaces.tags";
 
 /// Internal. Returns whether a backend joins its last two location settings to one path.
 constexpr bool joins_prefix_and_key(std::string_view backend) noexcept {

@@ -52,8 +52,6 @@ struct TestSettings {
   /// The mock providers that have a `source`, and whether the user has added such a file.
   std::vector<std::string> unread_sources{};
   bool has_mock_file = false;
-  /// The mock providers that have `override_during = plan`.
-  std::vector<std::string> early_providers{};
   /// The directory of a test file that was loaded, with a final `/`.
   std::string folder{};
   /// Whether a run has `command = plan`.

@@ -285,6 +285,7 @@ BOOST_AUTO_TEST_CASE(a_guard_compares_every_kind_of_state) {
   for (const auto& [start, end] : std::vector<std::array<std::string, 2>>{
            {"terraform {\nbackend etcd { path = ", " }\n}"},
            {"terraform {\ncloud {\nworkspaces { name = ", " }\n}\n}"},
+           {"terraform {\ncloud {\nworkspaces { tags = [", "] }\n}\n}"},
            {computed, " }"}}) {
     BOOST_TEST(keeps(start + "\"a\"" + end, start + "\"a\"" + end), start);
     BOOST_TEST(says(keeps(start + "\"a\"" + end, start + "\"b\"" + end).message(), {"backend"}));
@@ -568,6 +569,107 @@ BOOST_AUTO_TEST_CASE(whatever_takes_an_object_away_from_its_removed_block_is_rep
     save(Root(root).file("r.tf", before), out);
     BOOST_TEST(says(save(Root(root).file("r.tf", after), out).text(), {"no longer keeps"}), after);
   }
+}
+
+BOOST_AUTO_TEST_CASE(an_edit_of_a_variable_file_is_reported_only_if_it_can_change_an_address) {
+  struct Edit {
+    const char* keys;
+    const char* before;
+    const char* after;
+    bool is_reported;
+  };
+  for (const auto& [keys, before, after, is_reported] : std::vector<Edit>{
+           {"var.u", "u = {b = 1, a = 1}", "u = {a = 2, b = 1}", false},
+           {"var.u", "u = {b = 1, a = 1}", "u = {a = 1}", true},
+           {"var.u", "s = {}", "s = {}\nu = {}", true},
+           {"var.on ? var.u : {}", "on = false\nu = {a = 1}", "on = false\nu = {b = 1}", true},
+           {"nonsensitive(var.s[terraform.workspace])", "s = {p = {a = 1}}", "s = {p = {a = 2}}",
+            false},
+           {"nonsensitive(var.s[terraform.workspace])", "s = {p = {a = 1}}", "s = {p = {}}",
+            true}}) {
+    const Root root =
+        Root("a").add(Variable("u").default_(Object{}), Variable("on"), Variable("s").sensitive(),
+                      Resource("terraform_data", "x").for_each(expr(keys)));
+    for (const char* path : {"a/terraform.tfvars", "a/dev.tfvars"}) {
+      const Folder out;
+      out.write({{path, before}});
+      save(root, out);
+      out.write({{path, after}});
+      BOOST_TEST(save(root, out).moves.empty() != is_reported, path << ": " << after);
+    }
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_new_line_in_a_variable_file_may_replace_the_value_of_another_file) {
+  const Root root =
+      Root("a")
+          .add(Variable("n").default_(1), Resource("terraform_data", "x").count(var("n")))
+          .file("common.tfvars", "n = 3");
+  const Folder out;
+  save(Root(root).file("prod.tfvars", ""), out);
+  BOOST_TEST(
+      says(save(Root(root).file("prod.tfvars", "n = 1"), out).text(), {"terraform_data.x[2]"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_guard_sees_that_a_generated_file_with_the_backend_is_gone) {
+  const Root plain = root_with("a", "x");
+  Root with = plain;
+  with.document("backend.tf.json").add(Terraform().backend("local", {{"path", "s"}}));
+  const Folder out;
+  save(with, out);
+  BOOST_TEST(testing::keeps_addresses(with, plain).undecided());
+  BOOST_TEST(testing::keeps_addresses(plain, with).undecided());
+  BOOST_TEST(testing::keeps_addresses(out.path() / "a", plain).undecided());
+  BOOST_TEST(testing::keeps_addresses(out.path() / "a", with));
+}
+
+BOOST_AUTO_TEST_CASE(a_file_of_backend_settings_names_a_state) {
+  const Root root = root_with("a", "x").backend("local", {});
+  const auto with = [&](const char* text) { return Root(root).file("p.tfbackend", text); };
+  const Folder out;
+  save(with("path = \"a\""), out);
+  BOOST_TEST(save(with("path=\"a\" # The same."), out).moves.empty());
+  BOOST_TEST(says(testing::keeps_addresses(out.path() / "a", with("path = \"b\"")).message(),
+                  {"p.tfbackend"}));
+  BOOST_TEST(says(save(with("path = \"b\""), out).text(), {"p.tfbackend", "left behind"}));
+  for (const char* path : {"a/own.tfbackend", "env/own.tfbackend"}) {
+    const Folder own;
+    own.write({{path, "path = \"a\""}});
+    save(root, own);
+    BOOST_TEST(save(root, own).moves.empty());
+    own.write({{path, "path = \"b\""}});
+    BOOST_TEST(says(save(root, own).text(), {"own.tfbackend"}), path);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_change_of_form_or_place_is_not_reported) {
+  const auto counted = Resource("terraform_data", "x").count(expr("var.n > 1 ? var.n : 0"));
+  const auto at = [&](const char* path, const char* file) {
+    Root root = Root(path).backend("local", {{"path", "../s"}});
+    root.document(file).add(Variable("n").default_(0), counted);
+    return root;
+  };
+  const Folder out;
+  out.write({{"a/terraform.tfvars", "n = 2"}});
+  save(at("a", "x.tf.json"), out);
+  BOOST_TEST(save(at("a", "x.tf"), out).text().find("terraform_data") == std::string::npos);
+  std::filesystem::create_directory(out.path() / "b");
+  std::filesystem::rename(out.path() / "a/terraform.tfvars", out.path() / "b/terraform.tfvars");
+  BOOST_TEST(save(at("b", "x.tf"), out).moves.empty());
+  out.write({{"c/terraform.tfvars", "n = 5"}});
+  const Root other = root_with("c", "y").add(Variable("n"));
+  const SaveReport report =
+      Project().add(at("b", "x.tf")).add(other).save(out.path(), {.moves = MoveHistory{}});
+  BOOST_TEST(report.moves.empty(), report);
+}
+
+BOOST_AUTO_TEST_CASE(a_backend_may_pass_from_a_hand_written_file_to_the_program) {
+  const Folder out;
+  out.write({{"a/backend.tf", "terraform {\nbackend local { path = \"s\" }\n}"}});
+  save(root_with("a", "x"), out);
+  std::filesystem::remove(out.path() / "a/backend.tf");
+  const SaveReport report = save(root_with("a", "x").backend("local", {{"path", "s"}}), out);
+  BOOST_TEST(report.moves.empty(), report);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -160,7 +160,7 @@ class MoveRecorder {
       return joined({"it depends on ", file.substr(file.starts_with('/') ? 1 : 0),
                      ", which was changed or removed outside a save with moves; read the plan"});
     }
-    if (block == AddressRecord::backend_key)
+    if (block == AddressDigests::backend_key)
       return "it was changed outside a save with moves; move the state to its new location";
     return "it was changed outside a save with moves, or a file that decides or replaces its "
            "instances was; add a moved block if it has moved, and read the plan";
@@ -209,12 +209,32 @@ class MoveRecorder {
     for (const auto& [root, state] : before_.roots()) {
       const auto heir = in_use.find(state.is_exact ? state.key : state.key + root);
       const bool is_kept = heir != in_use.end();
+      if (after_.roots().contains(root)) {
+        for (const std::string& file : files_of_lost_states(states_by_file(before_.root(root)),
+                                                            states_by_file(after_.root(root))))
+          report_abandoned(root, joined({"the state that ", file, " named for "}));
+      }
       if (is_kept && (!state.may_have_workspaces || heir->second == state.workspaces)) continue;
-      found_[root].unknown.push_back(
-          {(is_kept ? "the state of any other workspace of " : "the state of ") + root,
-           "no root is known to use it now, so it is left behind with its objects; move it to the "
-           "new location, or destroy them with the previous version"});
+      // Someone deleted a backend by hand, and the program now generates it.
+      if (has_recorded_backend(root)) continue;
+      report_abandoned(root, is_kept ? "the state of any other workspace of " : "the state of ");
     }
+  }
+
+  /// Returns whether a root gets the backend that it had at the last save.
+  bool has_recorded_backend(const std::string& root) {
+    const auto recorded = manifest_.addresses.find(root);
+    return after_.roots().contains(root) && recorded != manifest_.addresses.end() &&
+           !RootState(*before_.files().load(root), options_.write.target).has_backend() &&
+           AddressRecord(recorded->second).backend() == AddressRecord(after_.root(root)).backend();
+  }
+
+  void report_abandoned(const std::string& root, const std::string& state) {
+    found_[root].unknown.push_back(
+        {state + root,
+         joined({after_.roots().contains(root) ? "its backend has changed and " : "",
+                 "no root is known to use it now, so it is left behind with its objects; move it "
+                 "to the new location, or destroy them with the previous version"})});
   }
 
   void report(const std::string& root, MoveSuggestions news) {
@@ -258,7 +278,12 @@ class MoveRecorder {
     const std::vector<MoveStatement> known = statements_of(moves);
     drop_expired(moves);
     const RootVersion next = after_.root(root);
-    const RootVersion last = before_.root(former);
+    RootVersion last = before_.root(former);
+    // The variable files of a renamed root may have been moved to its new folder already.
+    if (const auto recorded = manifest_.addresses.find(former);
+        former != root && recorded != manifest_.addresses.end() &&
+        AddressRecord(recorded->second).changed_in(AddressRecord(next)).empty())
+      last.borrow_values(*next.directory, /*over_defaults=*/true);
     if (!*next.directory)
       return {.diagnostics = after_.files().located(next.directory->diagnostics())};
     const LoadedDirectory& previous = *last.directory;

@@ -66,6 +66,8 @@ class ProjectVersion {
            (!files_.is_called(path) && !next.files_.folders().contains(path))))
         add_root(path);
     }
+    exclude_roots_of(next);
+    next.exclude_roots_of(*this);
   }
 
   [[nodiscard]] RootVersion root(const std::string& path) {
@@ -89,11 +91,21 @@ class ProjectVersion {
   }
 
  private:
+  /// The variable files of a root that comes or goes are not meant for the others.
+  void exclude_roots_of(const ProjectVersion& other) {
+    for (const auto& [path, state] : other.roots_)
+      if (!roots_.contains(path)) others_.insert(path);
+    shared_values_.reset();
+  }
+
   const SharedValues& shared_values() {
     const auto load = [this](const std::string& folder) -> const LoadedDirectory& {
       return files_.load(folder);
     };
-    if (!shared_values_) shared_values_ = shared_variable_files(files_.top(), load);
+    if (shared_values_) return *shared_values_;
+    shared_values_ = shared_variable_files(files_.top(), load);
+    std::erase_if(*shared_values_,
+                  [&](const auto& file) { return is_in_any(file.first, others_); });
     return *shared_values_;
   }
 
@@ -134,6 +146,8 @@ class ProjectVersion {
   std::optional<Target> target_;
   std::optional<SharedValues> shared_values_{};
   std::map<std::string, State> roots_{};
+  /// The roots that only the other version has.
+  std::set<std::string> others_{};
   std::map<std::string, std::string> by_reader_name_{};
   std::map<std::pair<std::string, std::string>, std::string> outputs_{};
 };

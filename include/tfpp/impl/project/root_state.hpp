@@ -2,13 +2,19 @@
 #pragma once
 
 #include <tfpp/expr/native.hpp>
+#include <tfpp/impl/project/folder_access.hpp>
+#include <tfpp/impl/project/manifest.hpp>
 #include <tfpp/impl/project/refactor/possible_losses.hpp>
 #include <tfpp/impl/project/refactor/surroundings.hpp>
 #include <tfpp/impl/project/state_location.hpp>
 
 #include <algorithm>
+#include <filesystem>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace tfpp {
@@ -19,12 +25,15 @@ namespace detail {
 class RootState {
  public:
   /// @param path The root's path in `context`, which locates a local state.
+  /// @param overrides The settings from a file for `-backend-config`.
   RootState(const Document& module, const std::optional<Target>& target,
-            const std::string& path = ".", const StateContext& context = {}) {
+            const std::string& path = ".", const StateContext& context = {},
+            const BlockView& overrides = {}) {
     FolderContent folder{path};
     folder.documents.emplace("main.tf.json", module);
     const RootBackend backend(folder, target);
-    const BackendSettings settings(backend);
+    BackendSettings settings(backend);
+    settings.override_with(overrides);
     const StateLocation location(settings, context);
     location_ = location.key();
     workspaces_ = location.workspaces();
@@ -33,6 +42,9 @@ class RootState {
     has_workspaces_elsewhere_ =
         backend.type() != "local" || backend.block().get(grammar::local_workspaces.names);
     if (is_exact_) return;
+    for (const auto& [name, value] : settings.values())
+      if (name.starts_with(grammar::workspace_tags_setting))
+        location_ += joined({"\n", name, "=", value.value_or("")});
     for (const ValueReader& value : settings.expressions()) {
       const bool is_template = value.is_string() && parse_template(value.as_string()).ok();
       expressions_.push_back(is_template ? Value(template_expr(value.as_string()))
@@ -71,28 +83,75 @@ class RootState {
   bool has_workspaces_elsewhere_ = false;
 };
 
-/// Returns whether the backend of a root stands in a file that declares no objects.
-inline bool has_separate_backend(const LoadedDirectory& root) {
-  return std::ranges::any_of(root.files(), [](const LoadedFile& file) {
+/// Returns a key for the state that each `.tfbackend` file in or beside a root selects.
+inline std::map<std::string, std::string> states_by_file(const RootVersion& version) {
+  std::map<std::string, std::string> out;
+  const Document& module = **version.directory;
+  if (!RootState(module, version.target).has_backend()) return out;
+  if (version.fetch_below)
+    version.fetch_below({}, joined({"*", file_suffix(FileKind::backend, Syntax::native), "*"}));
+  const auto add = [&](const std::string& name, const std::string& path) {
+    if (file_kind(name) != FileKind::backend) return;
+    const Loaded file = load_file(path);
+    const RootState state(module, version.target, ".", {}, DocumentAccess::header(*file).view());
+    out[name] = joined({state.key(version), "\n", state.workspaces()});
+  };
+  const std::string& folder = version.directory->path();
+  for (const std::string& path : files_below(folder)) add(path, joined({folder, "/", path}));
+  if (!version.shared_files) return out;
+  for (const std::string& path : version.shared_files())
+    add('/' + path, joined({version.top, "/", path}));
+  return out;
+}
+
+/// Returns the files of `before` whose state no file of `after` selects.
+inline std::vector<std::string> files_of_lost_states(
+    const std::map<std::string, std::string>& before,
+    const std::map<std::string, std::string>& after) {
+  std::set<std::string_view> kept;
+  for (const auto& [path, state] : after) kept.insert(state);
+  std::vector<std::string> out;
+  for (const auto& [path, state] : before)
+    if (!kept.contains(state)) out.push_back(path.substr(path.starts_with('/') ? 1 : 0));
+  return out;
+}
+
+/// Returns whether `own` may lack the backend of `other` only because it is not saved: that backend
+/// is in a file without objects, which is kept by hand or comes from another document.
+inline bool leaves_backend_to(const ComparedVersion& own, const ComparedVersion& other) {
+  if (own.is_saved() || !other.is_saved() || RootState(*own.root, {}).has_backend()) return false;
+  const std::string top = own.staged_top.empty() ? "" : project_around(other.root.path());
+  const std::string path = joined({top, manifest_file});
+  const Manifest manifest = top.empty() ? Manifest() : Manifest::parse(read_existing(path), path);
+  return std::ranges::any_of(other.root.files(), [&](const LoadedFile& file) {
+    const std::filesystem::path name = filesystem_path(file.path).filename();
+    const std::string real = PathText(real_path(filesystem_path(other.root.path())) / name);
     return file.document.resources().empty() && file.document.modules().empty() &&
-           RootState(file.document, {}).has_backend();
+           RootState(file.document, {}).has_backend() &&
+           !(real.starts_with(top) && manifest.files.contains(real.substr(top.size())));
   });
 }
 
-/// Returns whether two versions of a root may use different states. One that is not a directory
-/// lacks the files that are kept by hand, so it may lack the other's separate backend.
-inline bool has_other_state(const ComparedVersion& before, const ComparedVersion& after,
-                            const std::optional<Target>& target) {
+/// Returns what may name another state in the later version of a root, or nothing.
+inline std::string source_of_other_state(const ComparedVersion& before,
+                                         const ComparedVersion& after,
+                                         const std::optional<Target>& target) {
+  if (leaves_backend_to(before, after) || leaves_backend_to(after, before)) return {};
+  RootVersion last = root_of(before, after, target);
+  RootVersion next = root_of(after, before, target);
+  add_projects(last, before, next, after);
   const RootState old_state(*before.root, target);
   const RootState new_state(*after.root, target);
-  const auto borrows = [](const ComparedVersion& own, const RootState& state,
-                          const ComparedVersion& other) {
-    return !own.is_saved() && !state.has_backend() && has_separate_backend(other.root);
-  };
-  if (borrows(before, old_state, after) || borrows(after, new_state, before)) return false;
-  return old_state.workspaces() != new_state.workspaces() ||
-         old_state.key(root_of(before, after, target)) !=
-             new_state.key(root_of(after, before, target));
+  if (old_state.workspaces() != new_state.workspaces() ||
+      old_state.key(last) != new_state.key(next))
+    return "the backend";
+  std::map<std::string, std::string> olds = states_by_file(last);
+  const std::map<std::string, std::string> news = states_by_file(next);
+  // What is not saved lacks the files that are kept by hand.
+  if (!after.is_saved())
+    std::erase_if(olds, [&](const auto& entry) { return !news.contains(entry.first); });
+  const std::vector<std::string> files = files_of_lost_states(olds, news);
+  return files.empty() ? "" : files.front();
 }
 
 }  // namespace detail

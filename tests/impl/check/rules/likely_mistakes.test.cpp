@@ -117,14 +117,30 @@ BOOST_AUTO_TEST_CASE(tells_terraform_interpolations_from_those_of_other_language
         "${self.id}", "${path.module}/f", "${terraform.workspace}", "${terraform_data.a.id}",
         "${terraform_data.undeclared.id}", "${ var.a[count.index] }", "${HOME}/${var.x}",
         "${jsonencode({a = var.x})}", "${~ var.x ~}", "%{ if var.x }a%{ endif }",
-        "%{for x in var.xs}a%{endfor}"}) {
+        "%{for x in var.xs}a%{endfor}", "home/$${aws:username}"}) {
     BOOST_TEST(linted(Document().add(with_input(text))) == "reference-in-text", text);
   }
-  for (const std::string_view text :
-       {"${HOME}", "${aws:userid}", "${AWS::Region}", "${{ github.ref }}", "${path.sep}",
-        "${user.name}", "${user_data.a.b}", "${data.user.name}", "${module.exports}", "${x:-var.y}",
-        "${stageVariables.env}", "${self:custom.a}", "%{http_code}", "%{a.b}", "${var.x", "${}",
-        "${~}", "{var.x}"}) {
+  for (const std::string_view text : {"${HOME}",
+                                      "${aws:userid}",
+                                      "${AWS::Region}",
+                                      "${{ github.ref }}",
+                                      "${path.sep}",
+                                      "${user.name}",
+                                      "${user_data.a.b}",
+                                      "${data.user.name}",
+                                      "${module.exports}",
+                                      "${x:-var.y}",
+                                      "${stageVariables.env}",
+                                      "${self:custom.a}",
+                                      "%{http_code}",
+                                      "%{a.b}",
+                                      "${var.x",
+                                      "${}",
+                                      "${~}",
+                                      "{var.x}",
+                                      "$${HOME}",
+                                      "$${X:-a}",
+                                      "$${"}) {
     BOOST_TEST(linted(Document().add(with_input(text))) == "", text);
   }
 }

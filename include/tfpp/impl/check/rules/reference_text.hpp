@@ -83,7 +83,17 @@ class ReferenceTextCheck : public RuleCheck {
   /// Warns about an escaped interpolation such as `"web-$${var.env}"`. `text` is already unescaped.
   void check_escaped(const DocumentPart& part, std::string_view text) {
     const std::string_view found = interpolation_in(text);
-    if (!found.empty()) report(part, found, use_expression);
+    if (!found.empty()) return report(part, found, use_expression);
+    // Shell scripts may mean two dollar signs, but the variable of a policy does not.
+    const std::size_t at = text.find("$${");
+    if (at == std::string_view::npos) return;
+    const std::string_view braces = balanced(text.substr(at + 2, longest));
+    if (braces.empty()) return;
+    const std::size_t colon = text::identifier_end(braces, 1);
+    if (colon + 1 < braces.size() && braces[colon] == ':' &&
+        text::may_start_identifier(braces[colon + 1]))
+      report(part, text.substr(at, braces.size() + 2),
+             "It keeps both dollar signs; in C++, text needs no escape, so write one.");
   }
 
   /// Returns the first `${...}` or `%{if ...}` that seems to be meant for Terraform, if any.

@@ -113,9 +113,9 @@ TFPP_INLINE void Document::fail_collision(const detail::Collision& collision,
   }
   detail::fail({collision.what, " is declared twice, at ", there, " and at ", to_text(where),
                 "; it must be unique within ", detail::scope_of(collision, kind_),
-                there == to_text(where)
-                    ? "; if that line runs twice, give each block its own name, or use a Scope"
-                    : ""});
+                there == to_text(where) ? "; if that line runs twice, look for a repeat in your "
+                                          "data, give each block its own name, or use a Scope"
+                                        : ""});
 }
 
 }  // namespace v1

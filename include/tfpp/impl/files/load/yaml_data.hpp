@@ -153,7 +153,8 @@ class YamlData {
     out_.open(is_mapping ? Tag::object : Tag::list, place_of(written));
     if (is_mapping) {
       for (const auto& [key, value] : entries_of(node, level)) {
-        if (level == 0 && exists_for_anchors(value)) file_.excuse_next();
+        if (level == 0 && exists_for_anchors(events_[links_[key].target].text, value))
+          file_.excuse_next();
         out_.append_key(events_[links_[key].target].text, place_of(key));
         append(value, level + 1);
       }
@@ -267,11 +268,14 @@ class YamlData {
   }
 
   /// Returns whether the value is there for aliases, or all its parts have anchors and one is.
-  [[nodiscard]] bool exists_for_anchors(std::size_t value) const {
+  /// An unused one may be a setting that is indented wrongly, unless its key says otherwise.
+  [[nodiscard]] bool exists_for_anchors(std::string_view key, std::size_t value) const {
+    const bool is_set_apart = key.starts_with("x-") || key.starts_with('.') ||
+                              key.starts_with('_') || key.find("default") != std::string_view::npos;
     const auto is_preset = [&](std::size_t node) {
       const Kind kind = events_[node].kind;
       return kind != Kind::alias && events_[node].anchor != 0 &&
-             (kind != Kind::scalar || links_[node].has_alias);
+             (links_[node].has_alias || (kind != Kind::scalar && is_set_apart));
     };
     if (is_preset(value)) return true;
     const std::vector<std::size_t> parts = parts_of(value);

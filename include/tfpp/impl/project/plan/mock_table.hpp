@@ -16,6 +16,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <deque>
 #include <optional>
 #include <set>
@@ -47,13 +48,20 @@ class MockTable {
     bool has_root_provider = true;
     /// Whether the target lets the values in a test call functions.
     bool allows_calls = true;
+    bool has_schema = false;
   };
   using Misfit = FunctionRef<MockMisfit(const Mock&, std::string_view, const EvaluatedValue&)>;
 
+  /// Which values of a test's blocks are left unknown.
+  enum class Hiding : std::uint8_t {
+    none,
+    early,    ///< Those of each mock that `is_early`.
+    untyped,  ///< Collections, to which only a schema could give their types.
+  };
+
   /// @param mocks must outlive this object
-  /// @param defers whether the values of each mock that `is_early` wait for the apply
-  explicit MockTable(const Mocks& mocks, bool defers = false)
-      : test_(mocks.settings()), defers_(defers) {
+  explicit MockTable(const Mocks& mocks, Hiding hiding = Hiding::none)
+      : test_(mocks.settings()), hiding_(hiding) {
     std::unordered_map<std::string, std::size_t> counts;
     for (const Mock& mock : mocks.all())
       for (const std::string& word : entries_.emplace_back(mock, entries_.size()).words())
@@ -91,8 +99,7 @@ class MockTable {
 
   /// Returns whether an import would have to ask a mock provider, which Terraform refuses.
   bool lacks_override(const Subject& subject, EvaluationBudget& budget) {
-    const auto provider = is_mocked_.find(passed_for(subject.provider));
-    return provider != is_mocked_.end() && provider->second && !subject.is_for_opentofu &&
+    return has_mock_provider(subject) && !subject.is_for_opentofu &&
            std::ranges::all_of(entries_for(subject, budget), [](const Entry* entry) {
              return entry->mock.origin == Mock::Origin::defaults;
            });
@@ -105,17 +112,18 @@ class MockTable {
 
   /// Returns whether a test makes up the other computed values of an object when it plans.
   bool is_made_up(const Subject& subject, EvaluationBudget& budget) {
-    const std::string provider = passed_for(subject.provider);
-    const auto is_in = [&](const std::vector<std::string>& providers) {
-      return std::ranges::find(providers, provider) != providers.end();
-    };
-    if (is_in(test_.unread_sources) && !test_.has_mock_file) return false;
+    if (!test_.has_mock_file &&
+        std::ranges::count(test_.unread_sources, passed_for(subject.provider)) != 0)
+      return false;
     const bool is_data = subject.kind == Mock::Kind::data;
     if (const Entry* const block = strongest_block(entries_for(subject, budget)))
       return is_data || (block->mock.is_timed && block->mock.applies_to_plan);
-    const auto mocked = is_mocked_.find(provider);
-    return mocked != is_mocked_.end() && mocked->second &&
-           (is_data || is_in(test_.early_providers));
+    return is_data && has_mock_provider(subject);
+  }
+
+  [[nodiscard]] bool has_mock_provider(const Subject& subject) const {
+    const auto provider = is_mocked_.find(passed_for(subject.provider));
+    return provider != is_mocked_.end() && provider->second;
   }
 
   /// Returns an object with the mocked attributes that fit, or an unknown value if there is no
@@ -140,7 +148,7 @@ class MockTable {
             (entry->is_block() && entry != strongest))
           continue;
         // A value for the apply still hides those of weaker mocks.
-        const bool waits = !entry->mock.applies_to_plan || (defers_ && is_early(entry->mock));
+        const bool waits = !entry->mock.applies_to_plan || hides(*entry, subject, member.value);
         members.push_back({member.name, waits ? EvaluatedValue() : member.value});
       }
     }
@@ -344,6 +352,13 @@ class MockTable {
 
   static bool is_weaker(const Entry* a, const Entry* b) { return a->rank < b->rank; }
 
+  [[nodiscard]] bool hides(const Entry& entry, const Subject& subject,
+                           const EvaluatedValue& value) const {
+    if (hiding_ == Hiding::early) return is_early(entry.mock);
+    return hiding_ == Hiding::untyped && entry.is_block() && subject.kind != Mock::Kind::module &&
+           !subject.has_schema && value.size() != 0;
+  }
+
   static const Entry* strongest_block(const std::vector<Entry*>& entries) {
     const Entry* strongest = nullptr;
     for (const Entry* entry : entries)
@@ -467,7 +482,7 @@ class MockTable {
   }
 
   const TestSettings& test_;
-  bool defers_;
+  Hiding hiding_;
   std::deque<Entry> entries_{};
   std::set<Mock::Kind> kinds_{};
   bool has_keys_ = false;

@@ -36,7 +36,6 @@ inline bool read_mocks(std::vector<Mock>& out, TestSettings& settings, const Blo
     mock.origin = Mock::Origin::provider;
     mock.provider = configuration_name(block);
     settings.configurations.push_back({mock.provider, true});
-    if (mock.is_timed && mock.applies_to_plan) settings.early_providers.push_back(mock.provider);
     if (block.get("source")) settings.unread_sources.push_back(mock.provider);
   } else if (type == run_block.name) {
     mock.origin = Mock::Origin::run;

@@ -4,7 +4,7 @@
 #include <tfpp/check.hpp>
 #include <tfpp/impl/check/loaded_check.hpp>
 #include <tfpp/impl/files/places/built_lines.hpp>
-#include <tfpp/impl/project/plan/offline_planner.hpp>
+#include <tfpp/impl/project/plan/test_comparison.hpp>
 #include <tfpp/plan/offline.hpp>
 
 #include <algorithm>
@@ -182,105 +182,15 @@ class OfflineSession {
       declared_.emplace(variable.label(0));
     inputs_.has_read_workspace = false;
     OfflinePlanner planner(module, std::move(called), inputs_, states);
+    inputs_.made_up.clear();
     Plan result = planner.run();
     if (const Schemas* const schemas = schemas_for(*module)) result.schemas = *schemas;
-    warn_of_choices(module, result);
     // A plan that was refused has not come to all instances.
     has_seen_all_ = has_seen_all_ && result.json.exists();
     outputs_.reset();
     if (result.ok) outputs_.emplace(planner.outputs().begin(), planner.outputs().end());
-    if (result.ok || options_.mocks.settings().only_plans) plan_as_test(module, states, result);
+    TestComparison(options_, inputs_, module, states).complete(result);
     return result;
-  }
-
-  /// Plans again as Terraform's test command does. Names the instances that it cannot know, or
-  /// replaces a plan that fails only because it knows more.
-  void plan_as_test(const LoadedDirectory& module, const RemoteStates& states, Plan& plan) const {
-    const std::optional<Target> target = options_.target ? options_.target : loaded_target(module);
-    if ((target && !is_terraform(target)) ||
-        std::ranges::none_of(options_.mocks.all(), MockTable::is_early))
-      return;
-    PlanInputs inputs{inputs_.target,    inputs_.variables,
-                      inputs_.workspace, MockTable(options_.mocks, /*defers=*/true),
-                      inputs_.is_staged, inputs_.test};
-    const std::set<std::string_view> known(plan.left_out.begin(), plan.left_out.end());
-    Plan later = OfflinePlanner(module, {}, inputs, states).run();
-    if (!plan.ok) {
-      if (!later.ok) return;
-      later.schemas = plan.schemas;
-      plan = std::move(later);
-      return warn(plan,
-                  "The mocks of resources are left unknown, as in terraform test. Their values "
-                  "would fail an apply.");
-    }
-    const auto is_import = [](const Diagnostic& one) {
-      return one.address == grammar::import_block.name;
-    };
-    if (std::ranges::count_if(later.diagnostics, is_import) >
-        std::ranges::count_if(plan.diagnostics, is_import))
-      warn(plan,
-           "terraform test cannot plan an import that depends on the mock of a resource. Give "
-           "that mock override_during = plan.");
-    for (const std::string& address : later.left_out) {
-      if (known.contains(address)) continue;
-      warn(plan, joined({"terraform test cannot plan ", address,
-                         ", whose instances depend on the mock of a resource. Give that mock "
-                         "override_during = plan."}));
-    }
-  }
-
-  /// Says where the run of a test would plan something else.
-  void warn_of_choices(const LoadedDirectory& module, Plan& plan) const {
-    const auto last_name = [](std::string_view path) {
-      path = path.substr(0, path.find_last_not_of("/.") + 1);
-      return path.substr(path.rfind('/') + 1);
-    };
-    for (const TestSettings::Entry& choice : options_.mocks.settings().choices) {
-      const bool is_source = choice.name == "source";
-      const std::string_view source = is_source ? choice.value.node().text() : "";
-      if (is_source && (last_name(source).empty() || last_name(source) == last_name(module.path())))
-        continue;
-      warn(plan, is_source ? joined({"The run plans the module ", quoted_text(source),
-                                     ", not this one. Pass its directory to plan_offline."})
-                           : "The run has a target, but an offline plan has all objects.");
-    }
-    const TestSettings& test = options_.mocks.settings();
-    if (!test.folder.empty() &&
-        ModuleFolders::identity_of(test.folder) != ModuleFolders::identity_of(module.path())) {
-      system::for_each_entry(test.folder, [&](std::string_view name) {
-        if (FileName(name).is_automatic()) warn_of_values(joined({test.folder, name}), plan);
-      });
-    }
-    for (const TestSettings::Entry& passed : test.providers) {
-      const std::string_view name = passed.value.node().text();
-      if (!test.configurations.empty() &&
-          std::ranges::find(test.configurations, name, &TestSettings::Entry::name) ==
-              test.configurations.end())
-        warn(plan,
-             joined({"The run passes the provider ", name, ", which the test does not define."}));
-    }
-    if (!test.unread_sources.empty() && !test.has_mock_file)
-      warn(plan, joined({"The source of the mock provider ", test.unread_sources.front(),
-                         " is not read. Load its files, and pass them to Mocks::add."}));
-  }
-
-  /// Names the variables that only a file beside the test would set.
-  void warn_of_values(const std::string& path, Plan& plan) const {
-    const std::vector<TestSettings::Entry>& own = options_.mocks.settings().variables;
-    const Loaded file = load_file(path);
-    if (!file) warn(plan, joined({"terraform test also reads ", path, ", which has errors."}));
-    for (const ArgumentView& value : DocumentAccess::header(*file).arguments()) {
-      if (declared_.contains(value.name) && !inputs_.variables.contains(value.name) &&
-          std::ranges::find(own, value.name, &TestSettings::Entry::name) == own.end())
-        warn(plan, joined({"terraform test takes var.", value.name, " from ", path,
-                           ". Pass that value in OfflineOptions::variables."}));
-    }
-  }
-
-  static void warn(Plan& plan, std::string_view detail) {
-    Diagnostic warning = to_diagnostic({rules::invalid_mock, text::printable(detail)});
-    warning.severity = Severity::warning;
-    plan.diagnostics.add(std::move(warning));
   }
 
   /// Returns the plan for a configuration with errors.

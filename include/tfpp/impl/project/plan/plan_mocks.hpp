@@ -44,7 +44,9 @@ inline std::string root_provider(const BlockView& block, const std::vector<Enter
 /// The variables that a test sets. Those of a run replace those of its file, and can read them.
 class TestValues final : private ForwardingScope {
  public:
-  TestValues(const TestSettings& test, EvaluationScope& module) : ForwardingScope(module) {
+  /// @param files must outlive this object
+  TestValues(const TestSettings& test, const RootValues& files, EvaluationScope& module)
+      : ForwardingScope(module), files_(files) {
     for (const bool is_of_run : {false, true}) {
       auto next = values_;
       for (const TestSettings::Entry& one : test.variables)
@@ -62,11 +64,14 @@ class TestValues final : private ForwardingScope {
  private:
   ReferencedValue value_of(const SyntaxNode& reference) override {
     const ReferenceSteps steps(reference);
-    const EvaluatedValue* const value =
-        steps.starts_with(AddressKind::variable) ? find(steps[1]) : nullptr;
-    return value == nullptr ? ReferencedValue() : ReferencedValue{*value, 1};
+    if (!steps.starts_with(AddressKind::variable)) return {};
+    if (const EvaluatedValue* const value = find(steps[1])) return {*value, 1};
+    // A file of values has no references.
+    const ValueReader given = files_.get(steps[1]);
+    return given ? ReferencedValue{evaluate_value(given, *this).value, 1} : ReferencedValue();
   }
 
+  const RootValues& files_;
   std::map<std::string_view, EvaluatedValue> values_{};
 };
 
@@ -79,16 +84,18 @@ class PlanMocks {
   EvaluatedValue of(BlockInstances& block, std::size_t index) {
     if (!table_.has(kind_of(block.block))) return {};
     enter(block.module);
-    const Misfit misfit_of{block.schema, block.called, ObjectShape(block)};
+    const Misfit misfit_of{block.schema, block.called, ObjectShape(block),
+                           !plan_.root_module.is_for_opentofu()};
     const Site site = block.site(index);
     MockTable::Subject own = subject(site);
     own.called = block.called;
+    own.has_schema = static_cast<bool>(block.schema);
     return table_.values(own, misfit_of, plan_.findings.budget());
   }
 
   /// Returns whether a test makes up the computed values of an object that no mock gives.
   bool makes_up(const Site& site) {
-    if (!table_.has(kind_of(site.block)) && plan_.inputs.test->configurations.empty()) return false;
+    if (!may_be_mocked(site.block)) return false;
     enter(*site.module);
     return table_.is_made_up(subject(site), plan_.findings.budget());
   }
@@ -110,7 +117,7 @@ class PlanMocks {
 
   /// Declares all blocks, so that a mock may be meant for one that has no instances in this plan.
   void declare_all() {
-    if (table_.empty()) return;
+    if (table_.empty() && plan_.inputs.test->configurations.empty()) return;
     const CheckedModule& root = plan_.root_module;
     for_each_provider_block(root.merged(), [&](const BlockView& block) {
       root_names_.insert(&block.row() == &grammar::provider_block
@@ -129,10 +136,18 @@ class PlanMocks {
     SchemaItem schema;
     const CheckedModule* called;
     ObjectShape shape;
+    bool is_for_terraform;
 
     MockMisfit operator()(const Mock& mock, std::string_view name,
                           const EvaluatedValue& value) const {
       const bool is_own = mock.origin == Mock::Origin::call;
+      if (const SchemaItem item = schema[name]; !is_own && is_for_terraform && item &&
+                                                item.is_computed() && item.is_nested_attribute() &&
+                                                shape.types().exact(item.type()).is_collection()) {
+        return {joined({"terraform test cannot give elements to the nested attribute ", name,
+                        ", and refuses a list for it."}),
+                true};
+      }
       if (schema)
         return misfit(schema, name, value, shape.types(), is_own && shape.may_have_defaults(),
                       is_own);
@@ -151,6 +166,10 @@ class PlanMocks {
   void enter(const ModuleInstance& module) {
     for (const ModuleInstance* at = &module; at->call != nullptr; at = &at->call->module)
       calls_.emplace(calls_.begin(), at->call->block, &at->facts.module);
+  }
+
+  [[nodiscard]] bool may_be_mocked(const BlockView& block) const {
+    return table_.has(kind_of(block)) || !plan_.inputs.test->configurations.empty();
   }
 
   static Mock::Kind kind_of(const BlockView& block) {
@@ -200,16 +219,25 @@ class PlanMocks {
     constexpr std::size_t steps_per_block = 64;
     if (!plan_.spend(steps_per_block, site)) return;
     const bool is_call = &site.block.row() == &grammar::module_block;
-    if (!is_call && !table_.has(kind_of(site.block))) return;
+    if (!is_call && !may_be_mocked(site.block)) return;
     const CheckedModule* const called =
         is_call ? plan_.folders().child_of(facts.module, site.block) : nullptr;
     const SchemaItem schema = is_call ? SchemaItem() : facts.module.schemas().of(site.block);
-    const Misfit misfit_of{schema, called, ObjectShape(facts, site.block, schema)};
+    const Misfit misfit_of{schema, called, ObjectShape(facts, site.block, schema),
+                           !facts.module.is_for_opentofu()};
     MockTable::Subject own = subject(site);
     const std::string provider(provider_name(own.provider).name);
     own.has_root_provider = is_call || root_names_.contains(own.provider) ||
                             (root_providers_ && root_providers_->requires_name(provider));
     table_.declare(own, misfit_of, plan_.findings.budget());
+    if (!own.has_root_provider && !own.is_for_opentofu && table_.has_mock_provider(own) &&
+        !table_.is_overridden(own, plan_.findings.budget()) &&
+        plan_.findings.is_new("unused mock " + own.provider)) {
+      plan_.findings.warn("Mock provider does not apply",
+                          joined({"terraform test uses the real provider ", provider,
+                                  " here. List it in the root module's required_providers."}),
+                          site, part_of(site.block));
+    }
     if (called == nullptr || open_.contains(called) || calls_.size() == InstanceTree::deepest_call)
       return;
     calls_.emplace_back(site.block, called);

@@ -40,6 +40,8 @@ class PlanObject {
     const PlannedAttribute* const given = find_attribute(object_.attributes, name);
     if (given != nullptr) {
       result = {given->referenced, given->causes};
+      if (given->is_made_up && result.value.size() == 0)
+        plan_.inputs.made_up.insert(joined({address_after({}, block_.block), ".", name}));
     } else if (item && !is_imported()) {
       result.value = ObjectShape(block_).unset(item);
       if (name == "id" && ObjectShape::is_built_in(block_))
@@ -96,13 +98,13 @@ class PlanObject {
     PlanScope scope(plan_, block_.site(index_));
     const ObjectShape shape(block_);
     PlannedBody body(scope, shape);
-    const bool is_made_up = block_.schema && PlanMocks(plan_).makes_up(site());
-    body.make_up_values(is_made_up);
+    object_.is_made_up = PlanMocks(plan_).makes_up(site());
+    body.make_up_values(object_.is_made_up);
     PlannedBody::Attributes given = body.attributes(block_.block, block_.schema, object_.mock);
     object_.waits = block_.is_data() ? reason_to_wait(given) : 0;
     if (object_.waits != 0) {
       body.make_up_values(false);
-      if (object_.mock.is_known() || is_made_up)
+      if (object_.mock.is_known() || object_.is_made_up)
         given = body.attributes(block_.block, block_.schema, {});
     } else if (is_imported()) {
       given = body.mocked({}, block_.schema, object_.mock);
@@ -161,6 +163,7 @@ class PlanObject {
       return notes.cause(name.empty() ? Causes::other : object_.waits,
                          what + " is read during apply, because it waits for a new resource");
     if (block_.is_data()) return notes.unmocked_data(what + " is not mocked (use Mocks::data)");
+    if (object_.is_made_up) return notes.offline(what + " is made up by terraform test");
     // The older plugin SDK, whose `id` is optional, never plans one.
     const bool has_new_id = block_.schema["id"] && !is_imported() &&
                             (block_.schema["id"].is_optional() || ObjectShape::is_built_in(block_));

@@ -10,6 +10,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -28,6 +29,8 @@ struct PlannedAttribute {
   Causes causes{};
   /// Has the shape of `shown`, and is unknown only where `unset_member` is true.
   EvaluatedValue unset = EvaluatedValue::null();
+  /// Whether a test has made up the value.
+  bool is_made_up = false;
 };
 
 /// Where the object of an instance comes from.
@@ -56,6 +59,8 @@ struct PlannedObject {
   std::vector<std::string_view> nested_defaults{};
   /// An object, or unknown if there is no mock.
   EvaluatedValue mock{};
+  /// Whether a test makes up the other computed values when it plans.
+  bool is_made_up = false;
 };
 
 /// What a plan adds to the instances of a block.
@@ -86,6 +91,8 @@ struct PlanInputs {
   bool has_read_workspace = false;
   /// Whether the root reads another with sensitive outputs, which lose their marks on the way.
   bool reads_secrets = false;
+  /// The empty collections that a test has made up, and that the latest plan has read.
+  std::set<std::string> made_up{};
 };
 
 }  // namespace detail

@@ -50,15 +50,15 @@ class PlanTree final : public PlanContext {
   std::optional<Traced> root_value(const Site& site) override {
     const auto option = inputs.variables.find(site.block.label(0));
     if (option != inputs.variables.end()) return evaluate(site, option->second);
-    if (!test_values_) test_values_.emplace(*inputs.test, site.module->facts.scope);
+    if (!test_values_) test_values_.emplace(*inputs.test, files, site.module->facts.scope);
     if (const EvaluatedValue* const value = test_values_->find(site.block.label(0))) {
-      return Traced{
-          *value,
-          value->is_wholly_known()
-              ? Causes()
-              : inputs.notes.offline(
-                    "the test sets " + site.address() +
-                    " to a value that tfpp cannot compute (use OfflineOptions::variables)")};
+      if (value->is_wholly_known()) return Traced{*value};
+      const std::string cause =
+          "the test sets " + site.address() +
+          " to a value that is wrong or that tfpp cannot compute (use OfflineOptions::variables)";
+      findings.warn("Value is not computed", "It is unknown: " + cause + '.', site,
+                    part_of(site.block));
+      return Traced{*value, inputs.notes.offline(cause)};
     }
     if (const ValueReader value = files.get(site.block.label(0))) return evaluate(site, value);
     return std::nullopt;

@@ -101,12 +101,15 @@ class PlannedBody {
       if (value.ok()) out.push_back({mock.key(i), value.value, value.value});
     }
     if (!makes_up_) return out;
+    const Attributes mocks = out;
     for (const SchemaItem item : schema.items()) {
-      if (!item.is_computed() || find_attribute(given, item.name()) != nullptr ||
-          evaluated_member(mock, item.name()) != nullptr)
+      const bool has_blocks = item.is_block() && shape_.types().exact(item.type()).is_collection();
+      if ((!item.is_computed() && !has_blocks) || find_attribute(given, item.name()) != nullptr ||
+          find_attribute(mocks, item.name()) != nullptr)
         continue;
       const EvaluatedValue value = made_up(shape_.unset(item));
-      if (value.is_known()) out.push_back({item.name(), value, value});
+      if (value.is_known())
+        out.emplace_back(PlannedAttribute{item.name(), value, value}).is_made_up = true;
     }
     sort_attributes(out);
     return out;

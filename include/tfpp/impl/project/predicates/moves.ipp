@@ -34,9 +34,10 @@ TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
   const std::string what = selector.description();
   detail::Losses losses = detail::find_losses(
       earlier, later, target, {selects, selector.block_type() == grammar::module_block.name});
-  if (detail::has_other_state(earlier, later, target)) {
-    losses.lines.emplace_back(
-        "cannot tell whether the state is kept: the backend may name another one");
+  if (const std::string source = detail::source_of_other_state(earlier, later, target);
+      !source.empty()) {
+    losses.lines.push_back(detail::joined(
+        {"cannot tell whether the state is kept: ", source, " may name another one"}));
   }
   std::string message;
   for (const std::string& line : losses.lines)

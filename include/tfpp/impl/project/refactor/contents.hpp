@@ -211,7 +211,14 @@ class BlockContents : private RootFolders, protected InstanceTree {
   /// Returns the source of an expression with values in place of its references.
   static EvaluatedValue described(const ValueReader& value, SymbolScope& scope) {
     std::string source(value.node().text());
-    if (!value.node().is_template() && !value.node().is_text()) mark_spacing(source);
+    bool is_native = !value.node().is_template() && !value.node().is_text();
+    // JSON has to wrap an expression in a template.
+    if (!is_native && source.starts_with("${") && source.ends_with('}') &&
+        parse_expression(std::string_view(source).substr(2, source.size() - 3)).ok()) {
+      source[0] = source[1] = source.back() = ' ';
+      is_native = true;
+    }
+    if (is_native) mark_spacing(source);
     std::string out;
     std::size_t done = 0;
     for_each_reference_in(value, [&](const SyntaxNode& reference, const ValueReader&) {

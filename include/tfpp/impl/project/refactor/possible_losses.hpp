@@ -174,11 +174,21 @@ class PossibleLosses {
       // An automatic file outranks the environment, which a default does not.
       if (after_.values.contains(name) && !before_.values.contains(name)) add({}, news.at(""));
       if (before_.values.contains(name) && !after_.values.contains(name)) add(olds.at(""), {});
-      for (const auto& [path, old_value] : olds) {
-        const ValueReader value = news.at(successor_of(path, olds, news));
+      const auto add_change = [&](const ValueReader& old_value, const ValueReader& value) {
         if (old_value && value && old_value.json() != value.json() &&
             seen.insert(old_value.json() + ' ' + value.json()).second)
           add(old_value, value);
+      };
+      for (const auto& [path, old_value] : olds) {
+        const std::string next = successor_of(path, olds, news);
+        add_change(old_value, news.at(next));
+        const bool was_set = old_values.sets(path, name);
+        if (next.empty() || was_set == new_values.sets(next, name)) continue;
+        // A deployment may name several files. Then another one gives what this one does not.
+        for (const auto& [other, value] : was_set ? news : olds) {
+          if (was_set && new_values.sets(other, name)) add_change(old_value, value);
+          if (!was_set && old_values.sets(other, name)) add_change(value, news.at(next));
+        }
       }
     }
     if (all.size() > most_deployments) return {coarse};

@@ -17,6 +17,13 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+inline VariableSources values_in(const Document& file) {
+  VariableSources out;
+  for (const ArgumentView& value : DocumentAccess::header(file).arguments())
+    out.emplace(value.name, value.value);
+  return out;
+}
+
 /// Returns the variable files below `top` that belong to no root. A root owns those in and below
 /// its folder that it reads by itself, or of which it declares a variable.
 /// @param load Loads a folder, given its path from `top`.
@@ -74,6 +81,12 @@ class OfferedValues {
     return out;
   }
 
+  /// Returns whether a file for `-var-file` sets a variable itself.
+  [[nodiscard]] bool sets(const std::string& path, const std::string& variable) const {
+    const auto file = by_file_.find(path);
+    return !path.empty() && file != by_file_.end() && file->second.contains(variable);
+  }
+
   /// Returns text that changes with any of them.
   [[nodiscard]] std::string tag_of(const std::string& variable) const {
     std::string usual;
@@ -88,10 +101,7 @@ class OfferedValues {
 
  private:
   void add(const std::string& name, const std::string& path) {
-    const Loaded file = load_file(path);
-    VariableSources& values = by_file_[name];
-    for (const ArgumentView& value : DocumentAccess::header(*file).arguments())
-      values.emplace(value.name, value.value);
+    by_file_[name] = values_in(*load_file(path));
   }
 
   std::map<std::string, VariableSources> by_file_{};

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/fingerprint.hpp>
+#include <tfpp/impl/project/refactor/inventory.hpp>
+#include <tfpp/impl/project/refactor/variable_files.hpp>
+#include <tfpp/impl/project/root_state.hpp>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// A digest for each block that may have objects. It changes with their addresses, and with what
+/// decides them or is known to replace them.
+///
+/// The key is the block's address. If a variable file gives it another digest, that stands under
+/// the address followed by the file's key. Moves and the backend have entries too.
+class AddressDigests {
+ public:
+  using Digests = std::map<std::string, std::string>;
+  static constexpr const char* backend_key = "the backend";
+  /// Starts with a line break, because an instance key may hold any other text.
+  static constexpr std::string_view file_key = "\n-var-file=";
+
+  explicit AddressDigests(const RootVersion& version) {
+    if (!*version.directory) return;
+    for (const BlockView& variable : (*version.directory)->variables()) {
+      const std::string name(variable.label(0));
+      const ValueReader usual = defaults_[name] = variable.get("default");
+      if (is_secret_variable(variable)) secrets_.insert(name);
+      open_.tags[name] = secrets_.contains(name) ? shape_of(usual) : usual ? usual.json() : "";
+    }
+    Inventory inventory(version, &open_);
+    const Digests usual = digests_of(version, inventory);
+    deciding_ = inventory.variables();
+    std::erase_if(secrets_, [&](const std::string& name) { return !deciding_.contains(name); });
+    digests_ = usual;
+    for (const auto& [block, effect] : effect_of_secrets(version, {}))
+      digests_[block] = fingerprint(digests_[block] + effect);
+    // A checkout may lack any file that version control ignores, so each is recorded by itself.
+    if (!deciding_.empty()) add_variable_files(version, usual);
+    for (const auto& [path, state] : states_by_file(version))
+      add_file(path, {{backend_key, state}});
+  }
+
+  [[nodiscard]] const Digests& all() const noexcept { return digests_; }
+
+ private:
+  /// Describes a secret without its strings and numbers, which could be guessed from a digest.
+  static std::string shape_of(const ValueReader& value) {
+    if (!value || value.is_null() || value.kind() == ValueKind::boolean)
+      return value ? value.json() : "";
+    if (!value.is_list() && !value.is_object()) return value.json() == "\"\"" ? "empty" : "some";
+    std::multiset<std::string> parts;
+    for (const ValueReader element : value) parts.insert(shape_of(element));
+    for (const ObjectMember& member : value.members())
+      parts.insert(joined({member.name, "=", shape_of(member.value)}));
+    std::string out;
+    for (const std::string& part : parts) out += joined({"(", part, ")"});
+    return fingerprint(out);
+  }
+
+  static Digests digests_of(const RootVersion& version, Inventory& inventory) {
+    Digests found;
+    for (const InventoryItem& item : inventory.items()) {
+      if (!item.is_object()) continue;
+      std::string& digest = found[item.place.without_keys().text()];
+      digest += item.address + item.trigger.value_or("");
+      for (const std::string& unknown : item.unknowns) digest += unknown;
+      digest = fingerprint(digest);
+    }
+    const RootState state(**version.directory, version.target);
+    found[backend_key] = fingerprint(joined({state.key(inventory), "\n", state.workspaces()}));
+    for (const MoveStatement& move : inventory.declarations().moves)
+      found["the move from " + MoveStatement::text_of_end(move.from)] =
+          fingerprint(MoveStatement::text_of_end(move.to));
+    for (const InstanceAddress& kept : inventory.declarations().forgets)
+      found["the removed block for " + kept.without_keys().text()] = "forgets";
+    return found;
+  }
+
+  /// Returns the addresses of the objects of each block.
+  static Digests addresses_in(const RootVersion& version, const Deployment& deployment) {
+    const Inventory inventory(version, &deployment);
+    Digests out;
+    for (const InventoryItem& item : inventory.items())
+      out[item.place.without_keys().text()] += item.address;
+    return out;
+  }
+
+  /// Returns the addresses that the secrets lead to with `values`. Every plan shows those.
+  [[nodiscard]] Digests effect_of_secrets(const RootVersion& version,
+                                          const VariableSources& values) const {
+    if (secrets_.empty()) return {};
+    Deployment known{values};
+    known.values.insert(defaults_.begin(), defaults_.end());
+    Digests with = addresses_in(version, known);
+    for (const std::string& name : secrets_) known.values.erase(name);
+    Digests without = addresses_in(version, known);
+    std::erase_if(with, [&](const auto& entry) {
+      return !digests_.contains(entry.first) || without[entry.first] == entry.second;
+    });
+    return with;
+  }
+
+  /// Any other file may replace some values of a file, so each counts with all others open.
+  void add_variable_files(const RootVersion& version, const Digests& usual) {
+    std::map<std::string, VariableSources> files = OfferedValues(version).by_file();
+    files.erase("");
+    for (const LoadedFile& file : version.directory->files()) {
+      const std::string name = file.path.substr(file.path.rfind('/') + 1);
+      if (FileName(name).is_automatic()) files[name] = values_in(file.document);
+    }
+    for (const auto& [path, values] : files) {
+      Digests effects;
+      const auto is_secret = [&](const auto& entry) { return secrets_.contains(entry.first); };
+      if (std::ranges::any_of(values, is_secret)) effects = effect_of_secrets(version, values);
+      for (const auto& [name, value] : values) {
+        if (!deciding_.contains(name)) continue;
+        Deployment one = open_;
+        if (secrets_.contains(name)) {
+          one.tags[name] = "given " + shape_of(value);
+        } else {
+          one.values[name] = value;
+        }
+        Inventory inventory(version, &one);
+        Digests found = digests_of(version, inventory);
+        for (const auto& [block, digest] : usual)
+          if (found[block] != digest) effects[block] += joined({name, "=", found[block]});
+      }
+      add_file(path, effects);
+    }
+  }
+
+  void add_file(const std::string& path, const Digests& effects) {
+    digests_[joined({file_key, path})] = "present";
+    for (const auto& [block, effect] : effects)
+      digests_[joined({block, file_key, path})] = fingerprint(effect);
+  }
+
+  Digests digests_{};
+  Deployment open_{};
+  VariableSources defaults_{};
+  std::set<std::string> secrets_{};
+  std::set<std::string> deciding_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/project/plan/offline_planner.hpp>
+#include <tfpp/load.hpp>
+#include <tfpp/plan/offline.hpp>
+
+#include <algorithm>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Compares an offline plan with what Terraform's test command does with the same mocks.
+class TestComparison {
+ public:
+  /// The arguments must outlive this object.
+  TestComparison(const OfflineOptions& options, const PlanInputs& inputs,
+                 const LoadedDirectory& module, const RemoteStates& states)
+      : options_(options), inputs_(inputs), module_(module), states_(states) {}
+
+  /// Adds a warning for each difference, or replaces a plan that the test would not fail.
+  void complete(Plan& plan) const {
+    if (!plan.ok) plan_without_types(plan);
+    if (plan.ok || options_.mocks.settings().only_plans) plan_as_test(plan);
+    warn_of_choices(plan);
+    if (plan.ok || inputs_.made_up.empty()) return;
+    std::string names;
+    for (const std::string& name : inputs_.made_up) names.append(names.empty() ? "" : ", ") += name;
+    warn(plan, joined({"As in terraform test, these are empty unless a mock gives them a value: ",
+                       names, "."}));
+  }
+
+ private:
+  [[nodiscard]] Plan planned_again(MockTable::Hiding hiding) const {
+    PlanInputs inputs{inputs_.target,    inputs_.variables,
+                      inputs_.workspace, MockTable(options_.mocks, hiding),
+                      inputs_.is_staged, inputs_.test};
+    return OfflinePlanner(module_, {}, inputs, states_).run();
+  }
+
+  /// Replaces a plan that may fail only because the values of a test have not been converted to the
+  /// provider's types. Its errors stay as warnings.
+  void plan_without_types(Plan& plan) const {
+    const auto is_certain = [](const Diagnostic& one) {
+      return one.severity == Severity::error &&
+             !one.violates(rules::invalid_for_each_argument, rules::unsupported_attribute);
+    };
+    const auto is_block = [](const Mock& mock) { return mock.origin != Mock::Origin::call; };
+    if (std::ranges::none_of(options_.mocks.all(), is_block) ||
+        std::ranges::any_of(plan.diagnostics, is_certain))
+      return;
+    Plan later = planned_again(MockTable::Hiding::untyped);
+    if (!later.ok) return;
+    later.schemas = plan.schemas;
+    for (Diagnostic problem : std::exchange(plan, std::move(later)).diagnostics) {
+      if (std::exchange(problem.severity, Severity::warning) == Severity::error)
+        plan.diagnostics.add(std::move(problem));
+    }
+    warn(plan,
+         "The collections in the mocks are left unknown, because they fail the plan unless the "
+         "provider gives them other types. Pass OfflineOptions::schemas.");
+  }
+
+  /// Plans again as Terraform's test command does. Names the instances that it cannot know, or
+  /// replaces a plan that fails only because it knows more.
+  void plan_as_test(Plan& plan) const {
+    const std::optional<Target> target = options_.target ? options_.target : loaded_target(module_);
+    if ((target && !is_terraform(target)) ||
+        std::ranges::none_of(options_.mocks.all(), MockTable::is_early))
+      return;
+    const std::set<std::string_view> known(plan.left_out.begin(), plan.left_out.end());
+    Plan later = planned_again(MockTable::Hiding::early);
+    if (!plan.ok) {
+      if (!later.ok) return;
+      later.schemas = plan.schemas;
+      plan = std::move(later);
+      return warn(plan,
+                  "The mocks of resources are left unknown, as in terraform test. Their values "
+                  "would fail an apply.");
+    }
+    const auto is_import = [](const Diagnostic& one) {
+      return one.address == grammar::import_block.name;
+    };
+    if (std::ranges::count_if(later.diagnostics, is_import) >
+        std::ranges::count_if(plan.diagnostics, is_import))
+      warn(plan,
+           "terraform test cannot plan an import that depends on the mock of a resource. Give "
+           "that mock override_during = plan.");
+    for (const std::string& address : later.left_out) {
+      if (known.contains(address)) continue;
+      warn(plan, joined({"terraform test cannot plan ", address,
+                         ", whose instances depend on the mock of a resource. Give that mock "
+                         "override_during = plan."}));
+    }
+  }
+
+  /// Says where the run of a test would plan something else.
+  void warn_of_choices(Plan& plan) const {
+    const auto last_name = [](std::string_view path) {
+      path = path.substr(0, path.find_last_not_of("/.") + 1);
+      return path.substr(path.rfind('/') + 1);
+    };
+    for (const TestSettings::Entry& choice : options_.mocks.settings().choices) {
+      const bool is_source = choice.name == "source";
+      const std::string_view source = is_source ? choice.value.node().text() : "";
+      if (is_source &&
+          (last_name(source).empty() || last_name(source) == last_name(module_.path())))
+        continue;
+      warn(plan, is_source ? joined({"The run plans the module ", quoted_text(source),
+                                     ", not this one. Pass its directory to plan_offline."})
+                           : "The run has a target, but an offline plan has all objects.");
+    }
+    const TestSettings& test = options_.mocks.settings();
+    if (!test.folder.empty() &&
+        ModuleFolders::identity_of(test.folder) != ModuleFolders::identity_of(module_.path())) {
+      system::for_each_entry(test.folder, [&](std::string_view name) {
+        if (FileName(name).is_automatic()) warn_of_values(joined({test.folder, name}), plan);
+      });
+    }
+    for (const TestSettings::Entry& passed : test.providers) {
+      const std::string_view name = passed.value.node().text();
+      if (!test.configurations.empty() &&
+          std::ranges::find(test.configurations, name, &TestSettings::Entry::name) ==
+              test.configurations.end())
+        warn(plan,
+             joined({"The run passes the provider ", name, ", which the test does not define."}));
+    }
+    if (!test.unread_sources.empty() && !test.has_mock_file)
+      warn(plan, joined({"The source of the mock provider ", test.unread_sources.front(),
+                         " is not read. Load its files, and pass them to Mocks::add."}));
+  }
+
+  /// Names the variables that only a file beside the test would set.
+  void warn_of_values(const std::string& path, Plan& plan) const {
+    const std::vector<TestSettings::Entry>& own = options_.mocks.settings().variables;
+    const Loaded file = load_file(path);
+    if (!file) warn(plan, joined({"terraform test also reads ", path, ", which has errors."}));
+    for (const ArgumentView& value : DocumentAccess::header(*file).arguments()) {
+      if (text::is_identifier(value.name) && module_->find(joined({"var.", value.name})) &&
+          !inputs_.variables.contains(value.name) &&
+          std::ranges::find(own, value.name, &TestSettings::Entry::name) == own.end())
+        warn(plan, joined({"terraform test takes var.", value.name, " from ", path,
+                           ". Pass that value in OfflineOptions::variables."}));
+    }
+  }
+
+  static void warn(Plan& plan, std::string_view detail) {
+    Diagnostic warning = to_diagnostic({rules::invalid_mock, text::printable(detail)});
+    warning.severity = Severity::warning;
+    plan.diagnostics.add(std::move(warning));
+  }
+
+  const OfflineOptions& options_;
+  const PlanInputs& inputs_;
+  const LoadedDirectory& module_;
+  const RemoteStates& states_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
