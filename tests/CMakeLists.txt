@@ -385,6 +385,7 @@ tfpp_add_test(project RANDOM
   edit/deep_merge.test.cpp
   impl/project/folder_update.test.cpp
   impl/project/move_recorder.test.cpp
+  impl/project/root_state.test.cpp
   impl/project/plan/offline_planner.test.cpp
   impl/project/plan/plan_conditions.test.cpp
   impl/project/plan/plan_references.test.cpp

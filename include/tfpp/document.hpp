@@ -38,6 +38,8 @@ struct Source {
   std::optional<Target> target{};
   /// Distinguishes an empty text from a document that was built.
   bool is_loaded = false;
+  /// Whether loading reported errors, so that parts of the text may be missing.
+  bool has_errors = false;
   /// The schemas that were used for loading; see `schemas_of`.
   Opaque schemas{};
   Syntax syntax = Syntax::json;

@@ -50,8 +50,7 @@ struct LoadOptions {
 class Loaded {
  public:
   /// Combines a `document` with the `diagnostics` from loading it.
-  Loaded(Document document, Diagnostics diagnostics)
-      : document_(std::move(document)), diagnostics_(std::move(diagnostics)) {}
+  Loaded(Document document, Diagnostics diagnostics);
 
   /// Returns true if there are no errors. There may still be warnings.
   [[nodiscard]] explicit operator bool() const noexcept { return !diagnostics_.has_errors(); }

@@ -190,4 +190,19 @@ void f() { Import().id("i-1"); }
 // expect-error: Write ::Template for a type of your own
 struct Template {};
 Template own;
+#elif defined(CASE_resource_without_a_name)
+// expect-first-error: fill a map with emplace
+Resource unnamed;
+#elif defined(CASE_id_as_a_member)
+// expect-first-error: refer to an attribute with attr
+void f() { web.id(); }
+#elif defined(CASE_name_as_a_member)
+// expect-first-error: is the name of the block
+void f() { web.name(); }
+#elif defined(CASE_output_as_a_member)
+// expect-first-error: refer to an output with attr
+void f() { Module("m").output("a"); }
+#elif defined(CASE_index_into_locals)
+// expect-first-error: refer to a value with local
+void f() { Locals()["a"]; }
 #endif

@@ -42,4 +42,7 @@ Expr f(const std::string& format) { return tmpl(format, x); }
 #elif defined(CASE_argument_that_is_no_value)
 // expect-first-error: a character is neither a string nor a number
 Expr e = tmpl("{}", 'c');
+#elif defined(CASE_placeholder_with_a_format)
+// expect-error: a_placeholder_takes_no_format
+void f() { (void)tmpl("{:.2f}", 1.5); }
 #endif

@@ -463,6 +463,32 @@ BOOST_AUTO_TEST_CASE(a_test_gives_no_elements_to_a_nested_attribute) {
   BOOST_TEST(says(plan.diagnostics.text(), {"warning", "nested attribute names"}));
 }
 
+BOOST_AUTO_TEST_CASE(a_test_file_with_errors_is_refused) {
+  BOOST_CHECK_THROW(Mocks().add(*load("variable { v = 1 }", {.name = "a.tftest.hcl"})), Error);
+  BOOST_CHECK_EXCEPTION(Mocks().add(*load_file("none.tftest.hcl")), Error,
+                        [](const Error& error) { return says(error.what(), {"is missing"}); });
+}
+
+BOOST_AUTO_TEST_CASE(what_a_run_cannot_use_is_named) {
+  BOOST_TEST(says(tested("run r {\nvariables { w = 1 }\n}").diagnostics.text(), {"var.w"}));
+  BOOST_TEST(tested("variables { w = 1 }").diagnostics.text() == "");
+  const Plan plan = plan_of_files({{"main.tf", "ephemeral a_key k {}"}},
+                                  {.mocks = mocks_in("mock_provider a {}")});
+  BOOST_TEST(says(plan.diagnostics.text(), {"Ephemeral resource of a mock provider"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_mock_provider_supplies_no_defaults) {
+  const std::string root = "resource a_vm v {}\noutput o { value = \"x${a_vm.v.size}\" }";
+  BOOST_TEST(tested("", root).ok);
+  BOOST_TEST(!tested("mock_provider a {}", root).ok);
+}
+
+BOOST_AUTO_TEST_CASE(a_guard_knows_the_built_in_type_beside_other_schemas) {
+  const Plan plan = tested("", "resource terraform_data a { count = 0 }");
+  BOOST_TEST(none(plan, creates("terraform_data")).message().find("no known type") ==
+             std::string::npos);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace plan_overrides_tests

@@ -210,7 +210,7 @@ BOOST_AUTO_TEST_CASE(a_document_finds_modules_and_files_in_its_directory) {
   BOOST_TEST(has_diagnostic(plan("w"), "unknown-module-argument"));
 }
 
-BOOST_AUTO_TEST_CASE(fileset_names_a_broken_link) {
+BOOST_AUTO_TEST_CASE(fileset_names_a_broken_link, *tfpp_test::needs_posix("symbolic links")) {
   const tfpp_test::ScratchDirectory folder;
   folder.write({{"main.tf", "output o { value = fileset(\"d\", \"*\") }"}, {"d/a", ""}});
   std::filesystem::create_symlink("none", folder.path() / "d/gone");

@@ -220,6 +220,7 @@ BOOST_AUTO_TEST_CASE(what_is_ambiguous_in_a_table_names_its_cause) {
            {"", "expected a header"},
            {"a,1\nb,2", "expected a header with the columns name, account_id"},
            {"a,1\nname,account_id", ":1: this row is above the header"},
+           {"a,1,2\n,,\nname,account_id,size\nb,1,2", ":1: this row is above the header"},
            {"name\na\nname,account_id\nb,1", ":1: this row is above the header"},
            {"a,1\nname,account_id,size\nc,3,4", ":1: this row is above the header"},
            {"name,account_id,size\na,1,2\nname,account_id,\nb,2,",

@@ -112,7 +112,7 @@ class Lifecycle : public FluentBody<Lifecycle>, public WithPreconditions<Lifecyc
   /// Sets whether a replacement is created before the old object is destroyed.
   ///
   ///     .create_before_destroy(true)  // "create_before_destroy": true
-  Lifecycle& create_before_destroy(bool on) TFPP_LIFETIMEBOUND {
+  Lifecycle& create_before_destroy(bool on = true) TFPP_LIFETIMEBOUND {
     return set("create_before_destroy", on, detail::no_location);
   }
 
@@ -120,7 +120,7 @@ class Lifecycle : public FluentBody<Lifecycle>, public WithPreconditions<Lifecyc
   /// OpenTofu 1.12 also accepts an expression.
   ///
   ///     .prevent_destroy(true)  // "prevent_destroy": true
-  Lifecycle& prevent_destroy(const ValueView& on,
+  Lifecycle& prevent_destroy(const ValueView& on = true,
                              std::source_location where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
     return set("prevent_destroy", on, where);

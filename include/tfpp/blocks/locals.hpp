@@ -26,6 +26,10 @@ class Locals : public FluentBody<Locals> {
       : Locals(where) {
     set_once(values);
   }
+  /// @cond
+  TFPP_MISTAKE("refer to a value with local(name), and define one with set(name, value)",
+               void operator[](std::string_view) const);
+  /// @endcond
 
   /// Returns a reference to a local value.
   ///

@@ -56,6 +56,9 @@ class Module : public FluentBody<Module>,  // Write ::Module for a type of your 
   explicit Module(std::string_view name,
                   const std::source_location& where = std::source_location::current())
       : FluentBody(grammar::module_block, "module", {&name, 1}, where) {}
+  /// @cond
+  TFPP_MISTAKE("refer to an output with attr(name)", void output(std::string_view) const);
+  /// @endcond
 
   /// Sets the location of the module: a local path, a registry address or a URL. Required.
   ///

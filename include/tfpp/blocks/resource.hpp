@@ -106,6 +106,13 @@ class Resource : public ProviderObject<Resource> {  // Write ::Resource for a ty
            const std::source_location& where = std::source_location::current())
       : ProviderObject(grammar::resource_block, "resource", detail::TypeAndName(type, name),
                        where) {}
+  /// @cond
+  TFPP_MISTAKE("a Resource needs a type and a name; fill a map with emplace, and read it with at",
+               Resource());
+  TFPP_MISTAKE("refer to an attribute with attr(\"id\")", void id() const);
+  TFPP_MISTAKE("label(1) is the name of the block, and attr(\"name\") its attribute",
+               void name() const);
+  /// @endcond
 
   /// Adds the connection settings for all provisioners of this resource.
   ///

@@ -12,7 +12,7 @@ namespace tfpp {
 inline namespace v1 {
 
 /// How serious a finding is.
-enum class Severity : std::uint8_t {
+enum class Severity : std::uint8_t {  // Write ::Severity for a type of your own.
   error,    ///< Terraform would reject the configuration or misinterpret it.
   warning,  ///< Terraform accepts the configuration, but it probably contains a mistake.
   note      ///< tfpp could not check something. `Diagnostics::notes` lists these apart.

@@ -95,6 +95,7 @@ namespace detail {
 // Deliberately not constexpr: calling one at compile time puts its name in the compiler's error.
 void placeholder_count_does_not_match_argument_count();
 void literal_brace_in_template_must_be_doubled();
+void a_placeholder_takes_no_format_so_pass_the_result_of_fn_format();
 void for_a_reference_write_empty_braces_without_dollar_and_for_text_double_the_braces();
 
 /// What the compiler has found out about the format of `tmpl`.
@@ -130,6 +131,8 @@ class TemplateFormat {
         parsed_.is_plain = false;
       } else if (i != 0 && text[i - 1] == '$') {
         for_a_reference_write_empty_braces_without_dollar_and_for_text_double_the_braces();
+      } else if (text[i] == '{' && next == ':') {
+        a_placeholder_takes_no_format_so_pass_the_result_of_fn_format();
       } else {
         literal_brace_in_template_must_be_doubled();
       }

@@ -138,7 +138,7 @@ class Mocks {
   ///
   ///     .add(*load_file("aws.tfmock.hcl"))
   ///
-  /// @throws Error for any other kind of document.
+  /// @throws Error for any other kind of document, or one that was loaded with errors.
   Mocks& add(const Document& file) TFPP_LIFETIMEBOUND;
 
   /// Internal: returns the mocks in the order in which they were added.

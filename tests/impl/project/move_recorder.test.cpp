@@ -28,26 +28,6 @@ Root root_with(const std::string& path, const std::string& name) {
 
 BOOST_AUTO_TEST_SUITE(move_recorder)
 
-BOOST_AUTO_TEST_CASE(a_renamed_root_with_the_same_state_keeps_its_moves) {
-  const Folder out;
-  const Body state{{"path", "../s.tfstate"}};
-  save(root_with("a", "x").backend("local", state), out);
-  save(root_with("a", "y").backend("local", state), out);
-  const SaveReport report = save(root_with("b", "z").backend("local", state), out);
-  BOOST_TEST(report.moves.size() == 1U, report);
-  BOOST_TEST(says(tfpp_test::read_file(out.path() / "b/moved.tf.json"),
-                  {"terraform_data.x", "terraform_data.y", "terraform_data.z"}));
-}
-
-BOOST_AUTO_TEST_CASE(a_state_that_is_left_behind_is_reported) {
-  const Folder out;
-  save(root_with("a", "x"), out);
-  BOOST_TEST(says(save(root_with("b", "x"), out).text(), {"the state of a", "left behind"}));
-  BOOST_TEST(save(root_with("b", "x"), out).moves.empty());
-  BOOST_TEST(says(save(root_with("b", "x").backend("local", {{"path", "new"}}), out).text(),
-                  {"the state of b"}));
-}
-
 BOOST_AUTO_TEST_CASE(a_data_file_counts_whoever_keeps_it_and_however_large_it_is) {
   const Root root = Root("a").add(
       Resource("terraform_data", "x").for_each(expr(R"(jsondecode(file("u.json")))")));
@@ -162,27 +142,6 @@ BOOST_AUTO_TEST_CASE(a_variable_file_counts_unless_it_is_new_or_belongs_to_anoth
   }
 }
 
-BOOST_AUTO_TEST_CASE(a_move_a_backend_or_a_named_file_that_is_edited_by_hand_is_reported) {
-  const Root root = Root("a").add(
-      Variable("f"), Resource("terraform_data", "x").for_each(expr("jsondecode(file(var.f))")));
-  const std::string removed = "removed {\nfrom = t_a.c\nlifecycle { destroy = ";
-  const std::string backend = "terraform {\nbackend local { path = ";
-  for (const auto& [path, before, after] : std::vector<std::array<std::string, 3>>{
-           {"a/h.tf", "moved {\nfrom = t_a.a\nto = t_a.b\n}", ""},
-           {"a/h.tf", removed + "false }\n}", removed + "true }\n}"},
-           {"a/h.tf", backend + "\"a\" }\n}", backend + "\"b\" }\n}"},
-           {"a/h.tf", "", backend + "\"b\" }\n}"},
-           {"a/h.tf", backend + "\"a\" }\n}", ""},
-           {"a/lists/p.list", R"({"k": 1})", "{}"}}) {
-    const Folder out;
-    out.write({{path, before}});
-    save(root, out);
-    out.write({{path, after}});
-    BOOST_TEST(says(save(root, out).text(), {"outside a save with moves"}), before);
-    BOOST_TEST(save(root, out).moves.empty(), before);
-  }
-}
-
 BOOST_AUTO_TEST_CASE(a_folder_is_current_only_if_what_was_added_by_hand_is_recorded) {
   const Root root = Root("a").add(Variable("n"), Resource("terraform_data", "x").count(var("n")));
   const Folder out;
@@ -204,17 +163,6 @@ BOOST_AUTO_TEST_CASE(a_folder_is_current_only_if_what_was_added_by_hand_is_recor
   BOOST_TEST(is_current());
   BOOST_TEST(says(save(Root(root).file("mine.tfvars", "n = 1"), out).text(),
                   {"terraform_data.x", "mine.tfvars", "terraform.tfvars"}));
-}
-
-BOOST_AUTO_TEST_CASE(a_renamed_root_keeps_its_moves_if_its_backend_is_moved_by_hand) {
-  const Folder out;
-  out.write({{"a/backend.tf", "terraform {\nbackend local { path = \"../s\" }\n}"}});
-  for (const char* name : {"x", "y"}) save(root_with("a", name), out);
-  std::filesystem::create_directory(out.path() / "b");
-  std::filesystem::rename(out.path() / "a/backend.tf", out.path() / "b/backend.tf");
-  const SaveReport report = save(root_with("b", "y"), out);
-  BOOST_TEST(report.moves.empty(), report);
-  BOOST_TEST(says(tfpp_test::read_file(out.path() / "b/moved.tf.json"), {"terraform_data.x"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_first_save_beside_variables_and_overrides_reports_nothing) {
@@ -251,70 +199,6 @@ BOOST_AUTO_TEST_CASE(a_guard_sees_the_shared_variable_files_of_a_project_that_is
   BOOST_TEST(testing::keeps_addresses(with("n = 1"), with("n = 2")));
   BOOST_TEST(testing::keeps_addresses(with("n = 3"), before).undecided());
   BOOST_TEST(testing::keeps_addresses(with("n = 2"), with("n = 1")).undecided());
-}
-
-BOOST_AUTO_TEST_CASE(a_guard_cannot_tell_if_the_backend_names_another_state) {
-  const auto with = [](const Body& settings) {
-    return Document().add(Terraform().backend("s3", settings), Resource("terraform_data", "x"));
-  };
-  const Document before = with({{"key", "a"}});
-  BOOST_TEST(testing::keeps_addresses(before, with({{"key", "a"}, {"encrypt", true}})));
-  BOOST_TEST(says(testing::keeps_addresses(before, with({{"key", "b"}})).message(), {"backend"}));
-  const Document local = Document().add(Resource("terraform_data", "x"));
-  BOOST_TEST(testing::keeps_addresses(before, local).undecided());
-  BOOST_TEST(testing::keeps_addresses(local, before).undecided());
-  BOOST_TEST(testing::keeps_addresses(before, with({{"key", "a"}, {"workspace_key_prefix", "w"}}))
-                 .undecided());
-  BOOST_TEST(testing::keeps_addresses(with({{"bucket", "ab"}, {"key", "c"}}),
-                                      with({{"bucket", "a"}, {"key", "bc"}}))
-                 .undecided());
-  BOOST_TEST(
-      testing::keeps_addresses(local, Document(local).add(Terraform().backend("local", {}))));
-}
-
-BOOST_AUTO_TEST_CASE(a_guard_compares_every_kind_of_state) {
-  const auto keeps = [](const std::string& before, const std::string& after) {
-    const Folder out;
-    const std::string object = "resource terraform_data x {}\n";
-    out.write({{"a/main.tf", object + before}, {"b/main.tf", object + after}});
-    const LoadOptions options{.target = target(opentofu, "1.10")};
-    return testing::keeps_addresses(load_directory(out.path() / "a", options),
-                                    load_directory(out.path() / "b", options));
-  };
-  const std::string computed = "terraform {\nbackend local { path = local.p }\n}\nlocals { p = ";
-  for (const auto& [start, end] : std::vector<std::array<std::string, 2>>{
-           {"terraform {\nbackend etcd { path = ", " }\n}"},
-           {"terraform {\ncloud {\nworkspaces { name = ", " }\n}\n}"},
-           {"terraform {\ncloud {\nworkspaces { tags = [", "] }\n}\n}"},
-           {computed, " }"}}) {
-    BOOST_TEST(keeps(start + "\"a\"" + end, start + "\"a\"" + end), start);
-    BOOST_TEST(says(keeps(start + "\"a\"" + end, start + "\"b\"" + end).message(), {"backend"}));
-  }
-}
-
-BOOST_AUTO_TEST_CASE(a_document_may_lack_a_backend_that_has_its_own_file) {
-  const Folder out;
-  out.write({{"main.tf", "resource terraform_data x {}"},
-             {"backend.tf", "terraform {\nbackend s3 { key = \"a\" }\n}"}});
-  const Document doc = Document().add(Resource("terraform_data", "x"));
-  const LoadedDirectory before = load_directory(out.path());
-  BOOST_TEST(testing::keeps_addresses(before, doc));
-  std::filesystem::remove(out.path() / "backend.tf");
-  BOOST_TEST(testing::keeps_addresses(before, load_directory(out.path())).undecided());
-}
-
-BOOST_AUTO_TEST_CASE(a_state_whose_computed_location_changes_is_reported) {
-  const Folder out;
-  const auto with = [&](const char* name) {
-    const Root root = root_with("a", "x")
-                          .add(Locals().set("p", name))
-                          .backend("local", {{"path", tmpl("{}.tfstate", local("p"))}});
-    return Project().add(root).save(
-        out.path(), {.write = {.target = target(opentofu, "1.10")}, .moves = MoveHistory{}});
-  };
-  with("a");
-  BOOST_TEST(with("a").moves.empty());
-  BOOST_TEST(says(with("b").text(), {"the state of a"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_secret_counts_by_the_addresses_that_follow_from_it) {
@@ -611,37 +495,6 @@ BOOST_AUTO_TEST_CASE(a_new_line_in_a_variable_file_may_replace_the_value_of_anot
       says(save(Root(root).file("prod.tfvars", "n = 1"), out).text(), {"terraform_data.x[2]"}));
 }
 
-BOOST_AUTO_TEST_CASE(a_guard_sees_that_a_generated_file_with_the_backend_is_gone) {
-  const Root plain = root_with("a", "x");
-  Root with = plain;
-  with.document("backend.tf.json").add(Terraform().backend("local", {{"path", "s"}}));
-  const Folder out;
-  save(with, out);
-  BOOST_TEST(testing::keeps_addresses(with, plain).undecided());
-  BOOST_TEST(testing::keeps_addresses(plain, with).undecided());
-  BOOST_TEST(testing::keeps_addresses(out.path() / "a", plain).undecided());
-  BOOST_TEST(testing::keeps_addresses(out.path() / "a", with));
-}
-
-BOOST_AUTO_TEST_CASE(a_file_of_backend_settings_names_a_state) {
-  const Root root = root_with("a", "x").backend("local", {});
-  const auto with = [&](const char* text) { return Root(root).file("p.tfbackend", text); };
-  const Folder out;
-  save(with("path = \"a\""), out);
-  BOOST_TEST(save(with("path=\"a\" # The same."), out).moves.empty());
-  BOOST_TEST(says(testing::keeps_addresses(out.path() / "a", with("path = \"b\"")).message(),
-                  {"p.tfbackend"}));
-  BOOST_TEST(says(save(with("path = \"b\""), out).text(), {"p.tfbackend", "left behind"}));
-  for (const char* path : {"a/own.tfbackend", "env/own.tfbackend"}) {
-    const Folder own;
-    own.write({{path, "path = \"a\""}});
-    save(root, own);
-    BOOST_TEST(save(root, own).moves.empty());
-    own.write({{path, "path = \"b\""}});
-    BOOST_TEST(says(save(root, own).text(), {"own.tfbackend"}), path);
-  }
-}
-
 BOOST_AUTO_TEST_CASE(a_change_of_form_or_place_is_not_reported) {
   const auto counted = Resource("terraform_data", "x").count(expr("var.n > 1 ? var.n : 0"));
   const auto at = [&](const char* path, const char* file) {
@@ -660,15 +513,6 @@ BOOST_AUTO_TEST_CASE(a_change_of_form_or_place_is_not_reported) {
   const Root other = root_with("c", "y").add(Variable("n"));
   const SaveReport report =
       Project().add(at("b", "x.tf")).add(other).save(out.path(), {.moves = MoveHistory{}});
-  BOOST_TEST(report.moves.empty(), report);
-}
-
-BOOST_AUTO_TEST_CASE(a_backend_may_pass_from_a_hand_written_file_to_the_program) {
-  const Folder out;
-  out.write({{"a/backend.tf", "terraform {\nbackend local { path = \"s\" }\n}"}});
-  save(root_with("a", "x"), out);
-  std::filesystem::remove(out.path() / "a/backend.tf");
-  const SaveReport report = save(root_with("a", "x").backend("local", {{"path", "s"}}), out);
   BOOST_TEST(report.moves.empty(), report);
 }
 

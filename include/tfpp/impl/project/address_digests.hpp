@@ -45,8 +45,10 @@ class AddressDigests {
       digests_[block] = fingerprint(digests_[block] + effect);
     // A checkout may lack any file that version control ignores, so each is recorded by itself.
     if (!deciding_.empty()) add_variable_files(version, usual);
-    for (const auto& [path, state] : states_by_file(version))
-      add_file(path, {{backend_key, state}});
+    for (const auto& [path, place] :
+         places_of(**version.directory, version, backend_files_of(version)))
+      if (!path.empty())
+        add_file(path, {{backend_key, joined({place.key, "\n", place.workspaces})}});
   }
 
   [[nodiscard]] const Digests& all() const noexcept { return digests_; }

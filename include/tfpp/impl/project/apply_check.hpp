@@ -145,19 +145,9 @@ class ApplyCheck {
         settings.override_with(name, value);
         continue;
       }
-      // The file is the body of a backend block.
       const std::string path = path_of(backend.root(), value);
-      std::string text = contents_of(path);
-      text.erase(0, text::byte_order_mark_length(text));
-      const Loaded file = path.ends_with(".json")
-                              ? load(joined({R"({"terraform": {"backend": {"b": )", text, "}}}"}))
-                              : load(joined({"terraform {\nbackend \"b\" {\n", text, "\n}\n}\n"}),
-                                     {.name = "b.tf"});
-      if (!file)
-        reject(
-            {"the backend settings in ", path, " are not valid: ", file.diagnostics()[0].summary});
-      for (const BlockView& block : file->blocks(grammar::terraform_block.name))
-        settings.override_with(block.block("backend"));
+      const std::string error = settings.override_with_file(path, contents_of(path));
+      if (!error.empty()) reject({"the backend settings in ", path, " are not valid: ", error});
     }
     return settings;
   }

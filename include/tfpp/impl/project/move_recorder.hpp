@@ -36,7 +36,8 @@ class MoveRecorder {
     before_.add_roots_before(after_);
     return_moved_backends();
     for (const auto& [root, state] : before_.roots())
-      if (state.is_exact || !after_.roots().contains(root)) by_state_.emplace(state.key, root);
+      if (was_saved(root) && (state.is_exact || !after_.roots().contains(root)))
+        by_state_.emplace(state.key, root);
     if (saved.has_lost_report())
       found_["."].unknown.push_back(
           {"the previous save",
@@ -112,11 +113,14 @@ class MoveRecorder {
     }
   }
 
+  /// Returns whether a folder has generated files, and not only those that someone has put there.
+  bool was_saved(const std::string& root) { return before_.files().folders().contains(root); }
+
   /// Returns the root that had the state of `root`, or else `root` itself.
-  [[nodiscard]] std::string former_path_of(const std::string& root) const {
+  std::string former_path_of(const std::string& root) {
     const std::string& key = after_.roots().at(root).key;
     const auto own = before_.roots().find(root);
-    const bool stays = own != before_.roots().end() && own->second.key == key;
+    const bool stays = own != before_.roots().end() && own->second.key == key && was_saved(root);
     return stays || by_state_.count(key) != 1 ? root : by_state_.find(key)->second;
   }
 
@@ -126,6 +130,7 @@ class MoveRecorder {
     auto saved = std::exchange(manifest_.addresses, {});
     const bool has_record = !saved.empty();
     if (!has_record) report_edited_files();
+    const std::set<std::string> roots(assembly_.order().begin(), assembly_.order().end());
     for (const std::string& root : assembly_.order()) {
       const std::string former = former_path_of(root);
       const AddressRecord recorded(std::exchange(saved[former], {}));
@@ -139,10 +144,13 @@ class MoveRecorder {
       std::set<std::string> blocks;
       for (const auto& change : changed) blocks.insert(change.first);
       for (const auto& [block, file] : recorded.changed_in(AddressRecord(before_.root(former)))) {
-        if (!blocks.contains(block)) continue;
+        // A file that the roots shared may now belong to a new one.
+        if (!blocks.contains(block) ||
+            (file.starts_with('/') && is_in_any(shown_file(file), roots)))
+          continue;
         // A checkout without someone's own file is still current.
         has_other_edits_ = has_other_edits_ || !now.lacks_file(file);
-        found_[root].unknown.push_back({block, edit_of(block, file)});
+        found_[root].unknown.push_back({block, edit_of(block, file, former)});
       }
     }
     for (const auto& [root, digests] : saved) {
@@ -155,9 +163,12 @@ class MoveRecorder {
   }
 
   /// Explains an entry of `AddressRecord::changed_in`.
-  static std::string edit_of(const std::string& block, const std::string& file) {
+  std::string edit_of(const std::string& block, const std::string& file, const std::string& root) {
+    if (const LoadedDirectory& last = before_.files().load(root); !last && !last.files().empty())
+      return "it has changed, and the saved files do not load beside those that are kept by hand; "
+             "add a moved block if it has moved, and read the plan";
     if (!file.empty()) {
-      return joined({"it depends on ", file.substr(file.starts_with('/') ? 1 : 0),
+      return joined({"it depends on ", shown_file(file),
                      ", which was changed or removed outside a save with moves; read the plan"});
     }
     if (block == AddressDigests::backend_key)
@@ -203,38 +214,44 @@ class MoveRecorder {
   }
 
   void report_abandoned_states() {
+    const auto name_of = [](const StatePlace& place, const std::string& root) {
+      return place.is_exact ? place.key : place.key + root;
+    };
     std::map<std::string, std::string> in_use;
-    for (const auto& [root, state] : after_.roots())
-      in_use.emplace(state.is_exact ? state.key : state.key + root, state.workspaces);
+    std::map<std::string, const StatePlaces*> heirs;
+    for (const auto& [root, state] : after_.roots()) {
+      heirs.emplace(former_path_of(root), &state.places);
+      for (const auto& [file, place] : state.places)
+        in_use.emplace(name_of(place, root), place.workspaces);
+    }
     for (const auto& [root, state] : before_.roots()) {
-      const auto heir = in_use.find(state.is_exact ? state.key : state.key + root);
-      const bool is_kept = heir != in_use.end();
-      if (after_.roots().contains(root)) {
-        for (const std::string& file : files_of_lost_states(states_by_file(before_.root(root)),
-                                                            states_by_file(after_.root(root))))
-          report_abandoned(root, joined({"the state that ", file, " named for "}));
+      if ((!state.is_evident && !was_saved(root)) || has_recorded_backend(root)) continue;
+      const auto heir = heirs.find(root);
+      for (const auto& [file, place] : state.places) {
+        const auto user = in_use.find(name_of(place, root));
+        const bool is_swapped = !file.empty() && heir != heirs.end() &&
+                                heir->second->contains(file) &&
+                                heir->second->at(file).key != place.key;
+        const bool is_kept = user != in_use.end() && !is_swapped;
+        if (is_kept && (!state.may_have_workspaces || user->second == place.workspaces)) continue;
+        found_[root].unknown.push_back(
+            {joined({"the state of ", is_kept ? "any other workspace of " : "", root,
+                     file.empty() ? "" : " with ", shown_file(file)}),
+             joined({after_.roots().contains(root) ? "its backend settings have changed"
+                                                   : "no root is known to use it now",
+                     ", so it may be left behind with its objects; read the plan, and if it is, "
+                     "move it or destroy them with the previous version"})});
       }
-      if (is_kept && (!state.may_have_workspaces || heir->second == state.workspaces)) continue;
-      // Someone deleted a backend by hand, and the program now generates it.
-      if (has_recorded_backend(root)) continue;
-      report_abandoned(root, is_kept ? "the state of any other workspace of " : "the state of ");
     }
   }
 
-  /// Returns whether a root gets the backend that it had at the last save.
+  /// Returns whether the program now gives a root the backend that someone has deleted by hand.
   bool has_recorded_backend(const std::string& root) {
     const auto recorded = manifest_.addresses.find(root);
     return after_.roots().contains(root) && recorded != manifest_.addresses.end() &&
            !RootState(*before_.files().load(root), options_.write.target).has_backend() &&
+           RootState(*after_.files().load(root), options_.write.target).has_backend() &&
            AddressRecord(recorded->second).backend() == AddressRecord(after_.root(root)).backend();
-  }
-
-  void report_abandoned(const std::string& root, const std::string& state) {
-    found_[root].unknown.push_back(
-        {state + root,
-         joined({after_.roots().contains(root) ? "its backend has changed and " : "",
-                 "no root is known to use it now, so it is left behind with its objects; move it "
-                 "to the new location, or destroy them with the previous version"})});
   }
 
   void report(const std::string& root, MoveSuggestions news) {

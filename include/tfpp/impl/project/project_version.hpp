@@ -20,14 +20,13 @@ namespace detail {
 class ProjectVersion {
  public:
   struct State {
-    /// Equal for equal settings.
+    StatePlaces places{};
+    /// Equal for roots with equal settings, apart from those in files beside the roots.
     std::string key{};
-    /// Whether an equal key means the same state.
-    bool is_exact = false;
+    /// Whether an equal key means the same states.
+    bool is_exact = true;
     /// Whether the folder has a backend or a state file, which no module has.
     bool is_evident = false;
-    /// Where the other workspaces are, and whether there may be any.
-    std::string workspaces{};
     bool may_have_workspaces = false;
   };
 
@@ -111,14 +110,23 @@ class ProjectVersion {
 
   State state_of(const std::string& path) { return state_of(path, files_.load(path)); }
   State state_of(const std::string& path, const LoadedDirectory& module) {
-    const RootState state(*module, target_, path, StateContext{saved_.folder()});
+    const StateContext context{saved_.folder()};
+    const RootState state(*module, target_, path, context);
     const auto has = [&](std::string_view name) {
       return system::type_of(saved_.path_of(path_in(path, name))) != system::FileType::missing;
     };
     const bool has_workspaces = has(grammar::local_workspaces.fallback);
-    return {state.key(root(path)), state.is_exact(),
-            state.has_backend() || has(grammar::default_state_file) || has_workspaces,
-            state.workspaces(), state.has_workspaces_elsewhere() || has_workspaces};
+    const RootVersion version = root(path);
+    State out{
+        .places = places_of(*module, version, backend_files_of(version), path, context),
+        .is_evident = state.has_backend() || has(grammar::default_state_file) || has_workspaces,
+        .may_have_workspaces = state.has_workspaces_elsewhere() || has_workspaces};
+    for (const auto& [file, place] : out.places) {
+      if (file.starts_with('/') || (!file.empty() && out.places.contains(""))) continue;
+      out.key += place.key + '\n';
+      out.is_exact = out.is_exact && place.is_exact;
+    }
+    return out;
   }
 
   std::string remote_output(const std::string& reader, const std::string& state,

@@ -1,18 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/native.hpp>
-#include <tfpp/impl/project/folder_access.hpp>
-#include <tfpp/impl/project/manifest.hpp>
 #include <tfpp/impl/project/refactor/possible_losses.hpp>
-#include <tfpp/impl/project/refactor/surroundings.hpp>
 #include <tfpp/impl/project/state_location.hpp>
 
-#include <algorithm>
-#include <filesystem>
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -25,31 +18,29 @@ namespace detail {
 class RootState {
  public:
   /// @param path The root's path in `context`, which locates a local state.
-  /// @param overrides The settings from a file for `-backend-config`.
+  /// @param file The path of a file for `-backend-config`, or empty.
   RootState(const Document& module, const std::optional<Target>& target,
             const std::string& path = ".", const StateContext& context = {},
-            const BlockView& overrides = {}) {
+            const std::string& file = {}) {
     FolderContent folder{path};
     folder.documents.emplace("main.tf.json", module);
     const RootBackend backend(folder, target);
     BackendSettings settings(backend);
-    settings.override_with(overrides);
+    int error = 0;
+    if (!file.empty()) settings.override_with_file(file, read_file(file, error));
     const StateLocation location(settings, context);
     location_ = location.key();
     workspaces_ = location.workspaces();
     is_exact_ = location.is_comparable();
     has_backend_ = backend.block().exists();
+    is_partial_ = !is_exact_ || settings.values().empty();
     has_workspaces_elsewhere_ =
         backend.type() != "local" || backend.block().get(grammar::local_workspaces.names);
     if (is_exact_) return;
     for (const auto& [name, value] : settings.values())
       if (name.starts_with(grammar::workspace_tags_setting))
         location_ += joined({"\n", name, "=", value.value_or("")});
-    for (const ValueReader& value : settings.expressions()) {
-      const bool is_template = value.is_string() && parse_template(value.as_string()).ok();
-      expressions_.push_back(is_template ? Value(template_expr(value.as_string()))
-                                         : value.to_value());
-    }
+    expressions_ = settings.expressions();
   }
 
   /// Returns text that is equal for equal settings. `values` describes those that are expressions.
@@ -69,6 +60,8 @@ class RootState {
   /// Returns whether an equal key means the same state.
   [[nodiscard]] bool is_exact() const noexcept { return is_exact_; }
   [[nodiscard]] bool has_backend() const noexcept { return has_backend_; }
+  /// Returns whether the backend seems to expect more settings from `-backend-config`.
+  [[nodiscard]] bool is_partial() const noexcept { return has_backend_ && is_partial_; }
   /// Returns what locates the workspaces other than the default one, apart from the key.
   [[nodiscard]] const std::string& workspaces() const noexcept { return workspaces_; }
   /// Returns whether those are not in the usual directory of the local backend.
@@ -80,21 +73,35 @@ class RootState {
   std::vector<Value> expressions_{};
   bool is_exact_ = false;
   bool has_backend_ = false;
+  bool is_partial_ = false;
   bool has_workspaces_elsewhere_ = false;
 };
 
-/// Returns a key for the state that each `.tfbackend` file in or beside a root selects.
-inline std::map<std::string, std::string> states_by_file(const RootVersion& version) {
+/// A state that a deployment of a root may use.
+struct StatePlace {
+  std::string key{};
+  std::string workspaces{};
+  bool is_exact = false;
+
+  friend bool operator==(const StatePlace&, const StatePlace&) = default;
+};
+
+/// By the file for `-backend-config` that selects it. The empty name stands for none, and the name
+/// of a file beside the root starts with `/`.
+using StatePlaces = std::map<std::string, StatePlace>;
+
+/// Returns the full paths of the files for `-backend-config`, by such names.
+inline std::map<std::string, std::string> backend_files_of(const RootVersion& version) {
   std::map<std::string, std::string> out;
-  const Document& module = **version.directory;
-  if (!RootState(module, version.target).has_backend()) return out;
-  if (version.fetch_below)
-    version.fetch_below({}, joined({"*", file_suffix(FileKind::backend, Syntax::native), "*"}));
+  if (!RootState(**version.directory, version.target).has_backend()) return out;
+  std::vector<std::string_view> patterns;
+  for (std::string_view rest = grammar::backend_file_names; !rest.empty();) {
+    patterns.push_back(grammar::take_word(rest));
+    if (version.fetch_below) version.fetch_below({}, patterns.back());
+  }
   const auto add = [&](const std::string& name, const std::string& path) {
-    if (file_kind(name) != FileKind::backend) return;
-    const Loaded file = load_file(path);
-    const RootState state(module, version.target, ".", {}, DocumentAccess::header(*file).view());
-    out[name] = joined({state.key(version), "\n", state.workspaces()});
+    for (const std::string_view pattern : patterns)
+      if (matches_glob(pattern, name.substr(name.rfind('/') + 1))) out.emplace(name, path);
   };
   const std::string& folder = version.directory->path();
   for (const std::string& path : files_below(folder)) add(path, joined({folder, "/", path}));
@@ -104,54 +111,31 @@ inline std::map<std::string, std::string> states_by_file(const RootVersion& vers
   return out;
 }
 
-/// Returns the files of `before` whose state no file of `after` selects.
-inline std::vector<std::string> files_of_lost_states(
-    const std::map<std::string, std::string>& before,
-    const std::map<std::string, std::string>& after) {
-  std::set<std::string_view> kept;
-  for (const auto& [path, state] : after) kept.insert(state);
-  std::vector<std::string> out;
-  for (const auto& [path, state] : before)
-    if (!kept.contains(state)) out.push_back(path.substr(path.starts_with('/') ? 1 : 0));
+/// Returns the states of a root. A partial backend has none of its own if a file completes it.
+/// @param module Has the backend.
+inline StatePlaces places_of(const Document& module, const RootVersion& version,
+                             const std::map<std::string, std::string>& files,
+                             const std::string& path = ".", const StateContext& context = {}) {
+  const auto place_of = [&](const RootState& state) {
+    return StatePlace{state.key(version), state.workspaces(), state.is_exact()};
+  };
+  const RootState usual(module, version.target, path, context);
+  const StatePlace own = place_of(usual);
+  StatePlaces out;
+  bool is_completed = false;
+  for (const auto& [name, file] : files) {
+    const StatePlace place = place_of(RootState(module, version.target, path, context, file));
+    if (place == own) continue;
+    out.emplace(name, place);
+    is_completed = is_completed || (usual.is_partial() && !name.starts_with('/'));
+  }
+  if (!is_completed) out.emplace("", own);
   return out;
 }
 
-/// Returns whether `own` may lack the backend of `other` only because it is not saved: that backend
-/// is in a file without objects, which is kept by hand or comes from another document.
-inline bool leaves_backend_to(const ComparedVersion& own, const ComparedVersion& other) {
-  if (own.is_saved() || !other.is_saved() || RootState(*own.root, {}).has_backend()) return false;
-  const std::string top = own.staged_top.empty() ? "" : project_around(other.root.path());
-  const std::string path = joined({top, manifest_file});
-  const Manifest manifest = top.empty() ? Manifest() : Manifest::parse(read_existing(path), path);
-  return std::ranges::any_of(other.root.files(), [&](const LoadedFile& file) {
-    const std::filesystem::path name = filesystem_path(file.path).filename();
-    const std::string real = PathText(real_path(filesystem_path(other.root.path())) / name);
-    return file.document.resources().empty() && file.document.modules().empty() &&
-           RootState(file.document, {}).has_backend() &&
-           !(real.starts_with(top) && manifest.files.contains(real.substr(top.size())));
-  });
-}
-
-/// Returns what may name another state in the later version of a root, or nothing.
-inline std::string source_of_other_state(const ComparedVersion& before,
-                                         const ComparedVersion& after,
-                                         const std::optional<Target>& target) {
-  if (leaves_backend_to(before, after) || leaves_backend_to(after, before)) return {};
-  RootVersion last = root_of(before, after, target);
-  RootVersion next = root_of(after, before, target);
-  add_projects(last, before, next, after);
-  const RootState old_state(*before.root, target);
-  const RootState new_state(*after.root, target);
-  if (old_state.workspaces() != new_state.workspaces() ||
-      old_state.key(last) != new_state.key(next))
-    return "the backend";
-  std::map<std::string, std::string> olds = states_by_file(last);
-  const std::map<std::string, std::string> news = states_by_file(next);
-  // What is not saved lacks the files that are kept by hand.
-  if (!after.is_saved())
-    std::erase_if(olds, [&](const auto& entry) { return !news.contains(entry.first); });
-  const std::vector<std::string> files = files_of_lost_states(olds, news);
-  return files.empty() ? "" : files.front();
+/// Returns a name in `StatePlaces` as messages show it.
+inline std::string shown_file(const std::string& name) {
+  return name.substr(name.starts_with('/') ? 1 : 0);
 }
 
 }  // namespace detail

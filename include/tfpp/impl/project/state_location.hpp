@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/expr/native.hpp>
 #include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/project/connection_text.hpp>
@@ -36,9 +37,7 @@ class BackendSettings {
     return values_;
   }
   /// Returns the settings that are expressions, except credentials.
-  [[nodiscard]] const std::vector<ValueReader>& expressions() const noexcept {
-    return expressions_;
-  }
+  [[nodiscard]] const std::vector<Value>& expressions() const noexcept { return expressions_; }
 
   /// Replaces the settings that `body` has, as a file for `-backend-config` does.
   void override_with(const BlockView& body, const std::string& prefix = {}) {
@@ -50,6 +49,17 @@ class BackendSettings {
       erase(joined({prefix, nested.type()}));
       override_with(nested, joined({prefix, nested.type(), "."}));
     }
+  }
+  /// Reads such a file, which is the body of a backend block. Returns its first error, or nothing.
+  std::string override_with_file(std::string_view path, std::string_view body) {
+    body.remove_prefix(text::byte_order_mark_length(body));
+    const Loaded file =
+        path.ends_with(".json")
+            ? load(joined({R"({"terraform": {"backend": {"b": )", body, "}}}"}))
+            : load(joined({"terraform {\nbackend \"b\" {\n", body, "\n}\n}\n"}), {.name = "b.tf"});
+    for (const BlockView& block : file->blocks(grammar::terraform_block.name))
+      override_with(block.block("backend"));
+    return file ? std::string() : file.diagnostics()[0].summary;
   }
   void override_with(const std::string& name, const std::string& value) {
     erase(name);
@@ -65,7 +75,10 @@ class BackendSettings {
       add(name, value[0]);
     } else if (backend_->is_expression(value) || (value && holds_expression(value.node()))) {
       values_[name] = std::nullopt;
-      if (!grammar::is_credential(backend_->type(), name, {})) expressions_.push_back(value);
+      if (grammar::is_credential(backend_->type(), name, {})) return;
+      const bool is_template = value.is_string() && parse_template(value.as_string()).ok();
+      expressions_.push_back(is_template ? Value(template_expr(value.as_string()))
+                                         : value.to_value());
     } else if (!value.is_null()) {
       override_with(name, value.is_string() ? value.as_string() : value.json());
     }
@@ -79,7 +92,7 @@ class BackendSettings {
 
   const RootBackend* backend_;
   std::map<std::string, std::optional<std::string>, std::less<>> values_{};
-  std::vector<ValueReader> expressions_{};
+  std::vector<Value> expressions_{};
 };
 
 /// What is known about the place where Terraform runs.

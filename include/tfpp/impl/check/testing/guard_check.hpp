@@ -148,7 +148,11 @@ struct GuardCheck {
         if (entry->first == type && is_slip_of(name, entry->second))
           return warning({joined({"there is no ", address_of(name)}), address_of(entry->second)});
     }
-    if (!kind || type == "*" || !selectable().empty()) return {};
+    if (!kind || type == "*" || !selectable().empty() ||
+        grammar::find_built_in_resource(
+            *kind == SchemaKind::resource ? grammar::resource_block : grammar::data_block, type) !=
+            nullptr)
+      return {};
     std::string_view meant;
     for (const NameIndex* index : present) {
       for (const std::string_view other : index->types()) {

@@ -111,5 +111,10 @@ TFPP_INLINE Loaded load_file(const PathText& path, LoadOptions options) {
   return {Document(), std::move(diagnostics)};
 }
 
+TFPP_INLINE Loaded::Loaded(Document document, Diagnostics diagnostics)
+    : document_(std::move(document)), diagnostics_(std::move(diagnostics)) {
+  if (diagnostics_.has_errors()) detail::DocumentAccess::source(document_).has_errors = true;
+}
+
 }  // namespace v1
 }  // namespace tfpp

@@ -170,7 +170,7 @@ class TableData {
     const bool is_like_title =
         filled(row) == 1
             ? is_first || has_words(row) || is_short || is_apart || follows_empty_row(start)
-            : is_first && (is_apart || (is_short && is_padded(row)));
+            : is_first && filled(row) <= 2 && (is_apart || (is_short && is_padded(row)));
     const bool is_title = members_.size == 0
                               ? is_first && is_apart
                               : is_like_title && titles_ <= most_titles && start != first_names_;

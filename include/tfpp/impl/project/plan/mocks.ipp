@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
 #include <tfpp/plan/mocks.hpp>
@@ -119,6 +120,12 @@ TFPP_INLINE Mocks& Mocks::add(const BlockView& block) TFPP_LIFETIMEBOUND {
 }
 
 TFPP_INLINE Mocks& Mocks::add(const Document& file) TFPP_LIFETIMEBOUND {
+  if (const detail::Source& source = detail::DocumentAccess::source(file); source.has_errors) {
+    detail::fail(
+        {"cannot take mocks from ",
+         source.name.empty() ? "this file" : detail::text::printable(source.name),
+         ", because it is missing or has errors; print the result of load_file to see why"});
+  }
   if (file.kind() != FileKind::test && file.kind() != FileKind::mock)
     throw Error("cannot take mocks from this document; it must be a test file or a mock file");
   settings_.has_mock_file = settings_.has_mock_file || file.kind() == FileKind::mock;

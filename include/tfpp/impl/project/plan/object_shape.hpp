@@ -38,8 +38,11 @@ class ObjectShape {
         may_have_defaults_(schema && (block.type() == grammar::data_block.name
                                           ? !is_built_in(facts, block)
                                           : schema["id"].is_optional())) {}
-  explicit ObjectShape(const BlockInstances& block)
-      : ObjectShape(block.module.facts, block.block, block.schema) {}
+  /// @param is_mocked whether the provider is a mock, which supplies no defaults
+  explicit ObjectShape(const BlockInstances& block, bool is_mocked = false)
+      : ObjectShape(block.module.facts, block.block, block.schema) {
+    is_mocked_ = is_mocked;
+  }
 
   static bool is_built_in(const ModuleFacts& facts, const BlockView& block) {
     const ModuleSchemas& schemas = facts.module.schemas();
@@ -63,7 +66,8 @@ class ObjectShape {
     const bool is_block = item.is_block();
     const bool is_timeouts =
         is_block && item.name() == timeouts_block_name && !type.is_collection();
-    if ((may_have_defaults_ && !is_timeouts) || item.is_computed() || item.is_write_only() ||
+    if ((may_have_defaults_ && !is_mocked_ && !is_timeouts) || item.is_computed() ||
+        item.is_write_only() ||
         (is_block &&
          (item.nesting() == NestingMode::group || (type.is_collection() && type.has_dynamic()))))
       return marked(EvaluatedValue::unknown(type), item);
@@ -128,6 +132,7 @@ class ObjectShape {
  private:
   SchemaTypes& types_;
   bool may_have_defaults_;
+  bool is_mocked_ = false;
 };
 
 }  // namespace detail

@@ -154,8 +154,13 @@ class OfflineSession {
   /// The planner has not seen the values of the instances that it left out, but `check` knows their
   /// types. Terraform fails only if there are such instances.
   static void warn_of_gaps(Plan& plan, const Diagnostics& checked) {
+    std::set<std::pair<std::string, std::size_t>> said;
+    for (const Diagnostic& own : plan.diagnostics)
+      said.emplace(own.range.file, own.range.start.offset);
     for (Diagnostic problem : checked) {
-      if (!problem.violates(rules::planned_value)) continue;
+      if (!problem.violates(rules::planned_value) ||
+          said.contains({problem.range.file, problem.range.start.offset}))
+        continue;
       problem.severity = Severity::warning;
       plan.diagnostics.add(std::move(problem));
     }

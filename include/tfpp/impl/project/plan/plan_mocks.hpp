@@ -93,11 +93,12 @@ class PlanMocks {
     return table_.values(own, misfit_of, plan_.findings.budget());
   }
 
-  /// Returns whether a test makes up the computed values of an object that no mock gives.
-  bool makes_up(const Site& site) {
-    if (!may_be_mocked(site.block)) return false;
+  /// Notes what a test does with the values of an object that no mock gives.
+  void describe(PlannedObject& object, const Site& site) {
+    if (!may_be_mocked(site.block)) return;
     enter(*site.module);
-    return table_.is_made_up(subject(site), plan_.findings.budget());
+    object.is_made_up = table_.is_made_up(subject(site), plan_.findings.budget());
+    object.has_mock_provider = has_mock_provider(site);
   }
 
   /// Returns whether a test overrides a module, so that Terraform does not evaluate its arguments.
@@ -168,6 +169,10 @@ class PlanMocks {
       calls_.emplace(calls_.begin(), at->call->block, &at->facts.module);
   }
 
+  [[nodiscard]] bool has_mock_provider(const Site& site) const {
+    return table_.has_mock_provider(subject(site));
+  }
+
   [[nodiscard]] bool may_be_mocked(const BlockView& block) const {
     return table_.has(kind_of(block)) || !plan_.inputs.test->configurations.empty();
   }
@@ -208,6 +213,12 @@ class PlanMocks {
       if (row == &grammar::resource_block || row == &grammar::data_block ||
           row == &grammar::module_block)
         declare(facts, place.site(block));
+      if (row == &grammar::ephemeral_block && !module.is_for_opentofu() &&
+          has_mock_provider(place.site(block))) {
+        plan_.findings.warn("Ephemeral resource of a mock provider",
+                            "terraform test may refuse it. Use the real provider.",
+                            place.site(block), part_of(block));
+      }
       if (row != &grammar::check_block) continue;
       for (const BlockView& data : block.blocks(grammar::scoped_data_block.name))
         declare(facts, place.site(data));

@@ -43,7 +43,7 @@ class PlanObject {
       if (given->is_made_up && result.value.size() == 0)
         plan_.inputs.made_up.insert(joined({address_after({}, block_.block), ".", name}));
     } else if (item && !is_imported()) {
-      result.value = ObjectShape(block_).unset(item);
+      result.value = shape().unset(item);
       if (name == "id" && ObjectShape::is_built_in(block_))
         result.value = result.value.never_null();
     }
@@ -64,7 +64,7 @@ class PlanObject {
     for (const PlannedAttribute& given : object_.attributes) result.causes.add(given.causes);
     result.causes.add(cause({}));
     if (block_.schema && !is_imported() && plan_.spend(2 * block_.schema.items().size(), site()))
-      result.value = ObjectShape(block_).referenced(block_.schema, object_.attributes);
+      result.value = shape().referenced(block_.schema, object_.attributes);
     for (std::size_t i = 0; i < result.value.size(); ++i) {
       const SchemaItem item = block_.schema[result.value.key(i)];
       if (item.is_block() || find_attribute(object_.attributes, item.name()) == nullptr)
@@ -75,6 +75,7 @@ class PlanObject {
 
  private:
   [[nodiscard]] Site site() const { return block_.site(index_); }
+  [[nodiscard]] ObjectShape shape() const { return ObjectShape(block_, object_.has_mock_provider); }
   [[nodiscard]] bool is_imported() const { return object_.origin != PlannedOrigin::created; }
 
   // Resources and data sources.
@@ -96,9 +97,9 @@ class PlanObject {
   void evaluate() const {
     object_.origin = PlanImports::origin_of(plan_, site());
     PlanScope scope(plan_, block_.site(index_));
-    const ObjectShape shape(block_);
-    PlannedBody body(scope, shape);
-    object_.is_made_up = PlanMocks(plan_).makes_up(site());
+    PlanMocks(plan_).describe(object_, site());
+    const ObjectShape own = shape();
+    PlannedBody body(scope, own);
     body.make_up_values(object_.is_made_up);
     PlannedBody::Attributes given = body.attributes(block_.block, block_.schema, object_.mock);
     object_.waits = block_.is_data() ? reason_to_wait(given) : 0;

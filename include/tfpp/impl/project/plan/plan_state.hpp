@@ -61,6 +61,7 @@ struct PlannedObject {
   EvaluatedValue mock{};
   /// Whether a test makes up the other computed values when it plans.
   bool is_made_up = false;
+  bool has_mock_provider = false;
 };
 
 /// What a plan adds to the instances of a block.

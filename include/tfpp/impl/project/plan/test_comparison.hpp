@@ -124,6 +124,11 @@ class TestComparison {
         if (FileName(name).is_automatic()) warn_of_values(joined({test.folder, name}), plan);
       });
     }
+    for (const TestSettings::Entry& value : test.variables) {
+      if (value.is_of_run && !is_declared(value.name))
+        warn(plan,
+             joined({"The run sets var.", value.name, ", which the module does not declare."}));
+    }
     for (const TestSettings::Entry& passed : test.providers) {
       const std::string_view name = passed.value.node().text();
       if (!test.configurations.empty() &&
@@ -143,12 +148,15 @@ class TestComparison {
     const Loaded file = load_file(path);
     if (!file) warn(plan, joined({"terraform test also reads ", path, ", which has errors."}));
     for (const ArgumentView& value : DocumentAccess::header(*file).arguments()) {
-      if (text::is_identifier(value.name) && module_->find(joined({"var.", value.name})) &&
-          !inputs_.variables.contains(value.name) &&
+      if (is_declared(value.name) && !inputs_.variables.contains(value.name) &&
           std::ranges::find(own, value.name, &TestSettings::Entry::name) == own.end())
         warn(plan, joined({"terraform test takes var.", value.name, " from ", path,
                            ". Pass that value in OfflineOptions::variables."}));
     }
+  }
+
+  [[nodiscard]] bool is_declared(std::string_view variable) const {
+    return text::is_identifier(variable) && module_->find(joined({"var.", variable}));
   }
 
   static void warn(Plan& plan, std::string_view detail) {

@@ -4,8 +4,8 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/language/diagnostic/secrets.hpp>
+#include <tfpp/impl/project/predicates/state_comparison.hpp>
 #include <tfpp/impl/project/predicates/subject_versions.hpp>
-#include <tfpp/impl/project/root_state.hpp>
 #include <tfpp/predicates/moves.hpp>
 
 #include <optional>
