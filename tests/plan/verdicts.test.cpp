@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/offline_plans.hpp"
+#include "support/preconditions.hpp"
 #include "support/sanitized.hpp"
 #include "support/written.hpp"
 #include <tfpp/check.hpp>
