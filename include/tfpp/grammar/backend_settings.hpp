@@ -58,9 +58,10 @@ constexpr const BackendRow* find_backend(std::string_view type) noexcept {
   return nullptr;
 }
 
-/// Internal. Patterns for the usual names of files for `-backend-config`.
+/// Internal. Patterns for the usual paths of files for `-backend-config`.
 inline constexpr std::string_view backend_file_names =
-    "*.tfbackend *.tfbackend.json *backend*.hcl *backend*.conf *backend*.tfvars";
+    "*.tfbackend *.tfbackend.json *backend*.hcl *backend*.conf *backend*.config "
+    "*backend*.tfvars *backend*.tfvars.json";
 
 /// Internal. The name of a state's file if no setting gives one.
 inline constexpr std::string_view default_state_file = "terraform.tfstate";

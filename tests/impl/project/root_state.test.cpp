@@ -229,6 +229,32 @@ BOOST_AUTO_TEST_CASE(each_file_of_backend_settings_must_keep_its_state) {
   BOOST_TEST(after(partial, local_at("a")).find("the state") == std::string::npos);
 }
 
+BOOST_AUTO_TEST_CASE(a_state_is_compared_with_whichever_root_uses_it_now) {
+  const auto at = [](const char* path, const char* name, const char* state) {
+    return root_with(path, name).backend("local", {{"path", state}});
+  };
+  const Root both = root_with("app", "x")
+                        .backend("local", {})
+                        .file("backends/dev.hcl", "path = \"../dev\"")
+                        .file("backends/prod.hcl", "path = \"../prod\"");
+  const Project split = Project().add(at("dev", "y", "../dev")).add(at("prod", "z", "../prod"));
+  const Folder out;
+  save(both, out);
+  const SaveReport report = split.save(out.path(), {.moves = MoveHistory{}});
+  BOOST_TEST(report.moves.size() == 2U, report);
+  BOOST_TEST(report.moves.at("dev").moves.size() == 1U);
+  BOOST_TEST(report.moves.at("prod").moves.size() == 1U);
+  BOOST_TEST(says(save(both, out).text(), {"the state of prod", "app uses it now"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_file_of_settings_that_is_left_over_keeps_no_state_in_use) {
+  const Folder out;
+  out.write({{"a/prod.tfbackend", "path = \"../prod\""}});
+  save(root_with("a", "x").backend("local", {{"path", "../dev"}}), out);
+  BOOST_TEST(says(save(root_with("b", "x").backend("local", {{"path", "../dev"}}), out).text(),
+                  {"the state of a with prod.tfbackend"}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace root_state_tests

@@ -36,8 +36,10 @@ class MoveRecorder {
     before_.add_roots_before(after_);
     return_moved_backends();
     for (const auto& [root, state] : before_.roots())
-      if (was_saved(root) && (state.is_exact || !after_.roots().contains(root)))
-        by_state_.emplace(state.key, root);
+      if (was_saved(root) && !after_.roots().contains(root)) by_state_.emplace(state.key, root);
+    for (const auto& [root, state] : before_.roots())
+      for (const std::string& key : own_states_of(state))
+        if (was_saved(root)) by_place_.emplace(key, root);
     if (saved.has_lost_report())
       found_["."].unknown.push_back(
           {"the previous save",
@@ -93,6 +95,8 @@ class MoveRecorder {
   [[nodiscard]] bool has_other_edits() const noexcept { return has_other_edits_; }
 
  private:
+  using Deletions = std::map<std::string, unsigned>;
+
   /// Someone who renames a root moves its hand-written backend to the new folder before the save.
   void return_moved_backends() {
     std::map<std::string, std::vector<std::string>> heirs;
@@ -116,8 +120,25 @@ class MoveRecorder {
   /// Returns whether a folder has generated files, and not only those that someone has put there.
   bool was_saved(const std::string& root) { return before_.files().folders().contains(root); }
 
+  static std::vector<std::string> own_states_of(const ProjectVersion::State& state) {
+    std::vector<std::string> keys;
+    for (const auto& [file, place] : state.places)
+      if (place.is_exact && !file.starts_with('/')) keys.push_back(place.key);
+    return keys;
+  }
+
+  /// Returns the earlier roots that certainly had one of the states of `root`.
+  [[nodiscard]] std::set<std::string> earlier_users_of(const std::string& root) const {
+    std::set<std::string> out;
+    for (const std::string& key : own_states_of(after_.roots().at(root)))
+      for (auto [at, end] = by_place_.equal_range(key); at != end; ++at) out.insert(at->second);
+    return out;
+  }
+
   /// Returns the root that had the state of `root`, or else `root` itself.
   std::string former_path_of(const std::string& root) {
+    if (const std::set<std::string> users = earlier_users_of(root); !users.empty())
+      return users.contains(root) ? root : *users.begin();
     const std::string& key = after_.roots().at(root).key;
     const auto own = before_.roots().find(root);
     const bool stays = own != before_.roots().end() && own->second.key == key && was_saved(root);
@@ -130,10 +151,12 @@ class MoveRecorder {
     auto saved = std::exchange(manifest_.addresses, {});
     const bool has_record = !saved.empty();
     if (!has_record) report_edited_files();
+    std::set<std::string> inherited;
     const std::set<std::string> roots(assembly_.order().begin(), assembly_.order().end());
     for (const std::string& root : assembly_.order()) {
       const std::string former = former_path_of(root);
-      const AddressRecord recorded(std::exchange(saved[former], {}));
+      const AddressRecord recorded(saved[former]);
+      inherited.insert(former);
       const RootVersion next = after_.root(root);
       const AddressRecord now = *next.directory ? AddressRecord(next) : recorded;
       manifest_.addresses[root] = now.digests();
@@ -154,7 +177,7 @@ class MoveRecorder {
       }
     }
     for (const auto& [root, digests] : saved) {
-      if (digests.empty() || before_.roots().contains(root)) continue;
+      if (digests.empty() || inherited.contains(root) || before_.roots().contains(root)) continue;
       has_other_edits_ = true;
       found_[root].unknown.push_back(
           {"the root " + root,
@@ -220,9 +243,18 @@ class MoveRecorder {
     std::map<std::string, std::string> in_use;
     std::map<std::string, const StatePlaces*> heirs;
     for (const auto& [root, state] : after_.roots()) {
-      heirs.emplace(former_path_of(root), &state.places);
+      const std::string former = former_path_of(root);
+      if (former == root || !after_.roots().contains(former)) heirs.emplace(former, &state.places);
+      // A complete backend is hardly meant for a file beside the root.
       for (const auto& [file, place] : state.places)
-        in_use.emplace(name_of(place, root), place.workspaces);
+        if (state.is_partial || !file.starts_with('/'))
+          in_use.emplace(name_of(place, root), place.workspaces);
+      for (const std::string& other : earlier_users_of(root)) {
+        if (other == former) continue;
+        found_[root].unknown.push_back(
+            {"the state of " + other,
+             joined({root, " uses it now, but was compared with ", former, "; read the plan"})});
+      }
     }
     for (const auto& [root, state] : before_.roots()) {
       if ((!state.is_evident && !was_saved(root)) || has_recorded_backend(root)) continue;
@@ -232,6 +264,7 @@ class MoveRecorder {
         const bool is_swapped = !file.empty() && heir != heirs.end() &&
                                 heir->second->contains(file) &&
                                 heir->second->at(file).key != place.key;
+        if (file.starts_with('/') && !state.is_partial && !is_swapped) continue;
         const bool is_kept = user != in_use.end() && !is_swapped;
         if (is_kept && (!state.may_have_workspaces || user->second == place.workspaces)) continue;
         found_[root].unknown.push_back(
@@ -347,9 +380,11 @@ class MoveRecorder {
     return news;
   }
 
-  std::map<std::string, unsigned>& deleted_in(const std::string& root, const std::string& former) {
-    std::map<std::string, unsigned>& deleted = manifest_.deleted[root];
-    if (former != root) deleted = std::exchange(manifest_.deleted[former], {});
+  Deletions& deleted_in(const std::string& root, const std::string& former) {
+    Deletions& deleted = manifest_.deleted[root];
+    if (const auto earlier = deleted_before_.find(former); former != root)
+      deleted = earlier == deleted_before_.end() ? Deletions() : earlier->second;
+    if (!after_.roots().contains(former)) manifest_.deleted.erase(former);
     std::erase_if(deleted,
                   [&](const auto& entry) { return entry.second < options_.moves->drop_before; });
     return deleted;
@@ -357,7 +392,7 @@ class MoveRecorder {
 
   void record_deletions(const std::string& root, const PossibleLosses& losses,
                         const MoveSuggestions& news) {
-    std::map<std::string, unsigned>& deleted = manifest_.deleted[root];
+    Deletions& deleted = manifest_.deleted[root];
     for (const MoveWarning& object : news.lost)
       if (InstanceAddress::parse(object.address)) deleted[object.address] = new_version();
     for (const auto& [address, entry] : losses.entries()) {
@@ -406,9 +441,13 @@ class MoveRecorder {
   const SavedFolder& saved_;
   Manifest& manifest_;
   const ProjectOptions& options_;
+  /// Several roots may inherit from one.
+  const std::map<std::string, Deletions> deleted_before_ = manifest_.deleted;
   ProjectVersion before_;
   ProjectVersion after_;
-  /// The earlier roots whose state another root may have taken over, by its key.
+  /// The earlier roots, by the key of each state that is certain.
+  std::multimap<std::string, std::string> by_place_{};
+  /// Those that are gone, by the key of all their settings.
   std::multimap<std::string, std::string> by_state_{};
   std::map<std::string, MoveSuggestions> found_{};
   bool has_other_edits_ = false;

@@ -23,8 +23,7 @@ class ProjectVersion {
     StatePlaces places{};
     /// Equal for roots with equal settings, apart from those in files beside the roots.
     std::string key{};
-    /// Whether an equal key means the same states.
-    bool is_exact = true;
+    bool is_partial = false;
     /// Whether the folder has a backend or a state file, which no module has.
     bool is_evident = false;
     bool may_have_workspaces = false;
@@ -119,12 +118,12 @@ class ProjectVersion {
     const RootVersion version = root(path);
     State out{
         .places = places_of(*module, version, backend_files_of(version), path, context),
+        .is_partial = state.is_partial(),
         .is_evident = state.has_backend() || has(grammar::default_state_file) || has_workspaces,
         .may_have_workspaces = state.has_workspaces_elsewhere() || has_workspaces};
     for (const auto& [file, place] : out.places) {
       if (file.starts_with('/') || (!file.empty() && out.places.contains(""))) continue;
       out.key += place.key + '\n';
-      out.is_exact = out.is_exact && place.is_exact;
     }
     return out;
   }

@@ -33,6 +33,7 @@ class RootState {
     workspaces_ = location.workspaces();
     is_exact_ = location.is_comparable();
     has_backend_ = backend.block().exists();
+    takes_files_ = backend.block().type() == grammar::backend_block.name;
     is_partial_ = !is_exact_ || settings.values().empty();
     has_workspaces_elsewhere_ =
         backend.type() != "local" || backend.block().get(grammar::local_workspaces.names);
@@ -60,6 +61,8 @@ class RootState {
   /// Returns whether an equal key means the same state.
   [[nodiscard]] bool is_exact() const noexcept { return is_exact_; }
   [[nodiscard]] bool has_backend() const noexcept { return has_backend_; }
+  /// Returns whether `-backend-config` applies, which it does not to `cloud`.
+  [[nodiscard]] bool takes_files() const noexcept { return takes_files_; }
   /// Returns whether the backend seems to expect more settings from `-backend-config`.
   [[nodiscard]] bool is_partial() const noexcept { return has_backend_ && is_partial_; }
   /// Returns what locates the workspaces other than the default one, apart from the key.
@@ -73,6 +76,7 @@ class RootState {
   std::vector<Value> expressions_{};
   bool is_exact_ = false;
   bool has_backend_ = false;
+  bool takes_files_ = false;
   bool is_partial_ = false;
   bool has_workspaces_elsewhere_ = false;
 };
@@ -93,15 +97,16 @@ using StatePlaces = std::map<std::string, StatePlace>;
 /// Returns the full paths of the files for `-backend-config`, by such names.
 inline std::map<std::string, std::string> backend_files_of(const RootVersion& version) {
   std::map<std::string, std::string> out;
-  if (!RootState(**version.directory, version.target).has_backend()) return out;
+  if (!RootState(**version.directory, version.target).takes_files()) return out;
   std::vector<std::string_view> patterns;
   for (std::string_view rest = grammar::backend_file_names; !rest.empty();) {
     patterns.push_back(grammar::take_word(rest));
-    if (version.fetch_below) version.fetch_below({}, patterns.back());
+    if (version.fetch_below)
+      version.fetch_below({}, patterns.back().substr(patterns.back().rfind('*')));
   }
   const auto add = [&](const std::string& name, const std::string& path) {
     for (const std::string_view pattern : patterns)
-      if (matches_glob(pattern, name.substr(name.rfind('/') + 1))) out.emplace(name, path);
+      if (matches_glob(pattern, name)) out.emplace(name, path);
   };
   const std::string& folder = version.directory->path();
   for (const std::string& path : files_below(folder)) add(path, joined({folder, "/", path}));
