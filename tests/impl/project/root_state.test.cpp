@@ -114,8 +114,10 @@ BOOST_AUTO_TEST_CASE(a_guard_compares_every_kind_of_state) {
            {"terraform {\ncloud {\nworkspaces { name = ", " }\n}\n}"},
            {"terraform {\ncloud {\nworkspaces { tags = [", "] }\n}\n}"},
            {computed, " }"}}) {
-    BOOST_TEST(keeps(start + "\"a\"" + end, start + "\"a\"" + end), start);
-    BOOST_TEST(says(keeps(start + "\"a\"" + end, start + "\"b\"" + end).message(), {"backend"}));
+    const std::string first = std::string(start).append("\"a\"").append(end);
+    const std::string second = std::string(start).append("\"b\"").append(end);
+    BOOST_TEST(keeps(first, first), start);
+    BOOST_TEST(says(keeps(first, second).message(), {"backend"}), start);
   }
 }
 
