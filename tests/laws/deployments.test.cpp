@@ -133,7 +133,14 @@ Project project_of(const std::vector<Part>& parts, const std::string& path) {
   for (const Part& part : parts) part.write(app_files, net_files, beside);
   const Root net = Root("net").file("main.tf", net_files["main.tf"]);
   Root app(path);
-  app.backend("local", {{"path", "../app.tfstate"}, {"workspace_dir", "../workspaces"}});
+  if (path == "app") {
+    app.backend("local", {{"path", "../app.tfstate"}, {"workspace_dir", "../workspaces"}});
+  } else {
+    // The renamed root names the same state in a file, and gains another state.
+    app.backend("local", {})
+        .file("app.tfbackend", "path = \"../app.tfstate\"\nworkspace_dir = \"../workspaces\"\n")
+        .file("new.tfbackend", "path = \"../new.tfstate\"\nworkspace_dir = \"../new\"\n");
+  }
   app.add(Output("read").value(app.read(net)));
   for (const auto& [name, text] : app_files) app.file(name, text);
   return Project().add(net, app).file("env/prod.tfvars", beside["env/prod.tfvars"]);
@@ -156,7 +163,9 @@ WorkingDirectory prepared(const std::filesystem::path& folder, const std::string
   const TerraformProgram program(tfpp_test::TerraformJudge::program());
   BOOST_TEST_REQUIRE(WorkingDirectory(program, folder / "net").apply({.run = deployment(0)}));
   WorkingDirectory app(program, folder / path);
-  BOOST_TEST_REQUIRE(app.init({.run = deployment(0)}));
+  InitOptions options{.run = deployment(0)};
+  if (path != "app") options.backend_config_files = {folder / path / "app.tfbackend"};
+  BOOST_TEST_REQUIRE(app.init(options));
   return app;
 }
 

@@ -5,6 +5,7 @@
 #include "support/terraform.hpp"
 #include "support/without_settings.hpp"
 #include <tfpp/check.hpp>
+#include <tfpp/load_directory.hpp>
 #include <tfpp/plan.hpp>
 #include <tfpp/terraform/working_directory.hpp>
 #include <tfpp/tfpp.hpp>
@@ -14,6 +15,8 @@
 #include <filesystem>
 #include <set>
 #include <string>
+#include <utility>
+#include <vector>
 
 namespace terraform_real_providers_tests {
 
@@ -23,8 +26,8 @@ using tfpp_test::TerraformJudge;
 using tfpp_test::without_settings;
 
 /// Saves `doc` in `folder` and installs its providers from the mirror only.
-WorkingDirectory initialized(const TemporaryDirectory& folder, const Document& doc) {
-  WorkingDirectory directory(TerraformProgram(TerraformJudge::program()), folder.path());
+WorkingDirectory initialized(const std::filesystem::path& folder, const Document& doc) {
+  WorkingDirectory directory(TerraformProgram(TerraformJudge::program()), folder);
   directory.save("main.tf.json", doc, {.write = {.target = TerraformJudge::target()}});
   const auto mirror = std::filesystem::absolute(tfpp_test::environment_variable("TFPP_PROVIDERS"));
   const InitResult init =
@@ -64,7 +67,7 @@ BOOST_AUTO_TEST_CASE(resources_are_created_and_destroyed, *needs_providers()) {
           Output("name").value(name.attr("id")), Output("year").value(start.attr("year")),
           Output("certificate").value(certificate.attr("cert_pem")));
   const TemporaryDirectory folder;
-  const WorkingDirectory directory = initialized(folder, doc);
+  const WorkingDirectory directory = initialized(folder.path(), doc);
 
   const ApplyResult apply = directory.apply({.run = without_settings()});
   BOOST_TEST_REQUIRE(apply.ok, apply.diagnostics.text());
@@ -84,7 +87,7 @@ BOOST_AUTO_TEST_CASE(a_plan_shows_what_the_provider_replaces, *needs_providers()
   const auto length = Variable("length").type(types::number).default_(2);
   doc.add(length, Resource("random_pet", "name").set("length", length));
   const TemporaryDirectory folder;
-  const WorkingDirectory directory = initialized(folder, doc);
+  const WorkingDirectory directory = initialized(folder.path(), doc);
   BOOST_TEST_REQUIRE(directory.apply({.run = without_settings()}).ok);
 
   const Plan plan = directory.plan({.variables = {{"length", 3}}, .run = without_settings()});
@@ -100,7 +103,7 @@ BOOST_AUTO_TEST_CASE(check_finds_with_the_schemas_what_validate_finds, *needs_pr
   Document doc;
   doc.add(key, certificate_of(key));
   const TemporaryDirectory folder;
-  WorkingDirectory directory = initialized(folder, doc);
+  WorkingDirectory directory = initialized(folder.path(), doc);
   const Schemas schemas = directory.schemas(without_settings());
   const CheckOptions options{.target = TerraformJudge::target(), .schemas = &schemas};
   BOOST_TEST(check(doc, options).text() == "");
@@ -118,12 +121,45 @@ BOOST_AUTO_TEST_CASE(an_ephemeral_resource_is_not_a_change, *needs_providers()) 
   Document doc;
   doc.add(Ephemeral("random_password", "secret").set("length", 8), Resource("random_pet", "name"));
   const TemporaryDirectory folder;
-  const WorkingDirectory directory = initialized(folder, doc);
+  const WorkingDirectory directory = initialized(folder.path(), doc);
   BOOST_TEST_REQUIRE(directory.apply({.run = without_settings()}).ok);
 
   const Plan plan = directory.plan({.run = without_settings()});
   BOOST_TEST_REQUIRE(plan.ok, plan.diagnostics.text());
   BOOST_TEST(testing::is_no_op(plan));
+}
+
+// Law E2, for the values that a mock provider makes up.
+BOOST_AUTO_TEST_CASE(an_offline_plan_with_mocks_fails_if_the_test_does, *needs_providers()) {
+  const auto certificates = Data("tls_certificate", "c").set("content", "none");
+  const auto shuffle = Resource("random_shuffle", "s").set("input", List{"a"});
+  const std::string tls = "mock_provider tls {}\n";
+  const std::string early = tls + "mock_provider random {\noverride_during = plan\n";
+  std::vector<std::pair<std::string, Expr>> cases{
+      {tls, certificates.attr("certificates")[0]},
+      {tls, fn::length(certificates.attr("certificates"))}};
+  const Target judge = TerraformJudge::target();
+  if (judge.product == Product::terraform && judge.version >= grammar::Version{1, 11}) {
+    cases.emplace_back(early + "}\n", shuffle.attr("result")[0]);
+    cases.emplace_back(early + "mock_resource random_shuffle {}\n}\n", shuffle.attr("result")[0]);
+  }
+  const tfpp_test::ScratchDirectory folder;
+  WorkingDirectory directory = initialized(folder.path(), Document().add(certificates, shuffle));
+  const Schemas schemas = directory.schemas(without_settings());
+  std::set<bool> verdicts;
+  for (const auto& [mocks, value] : cases) {
+    directory.save("output.tf.json", Document().add(Output("o").value(value)));
+    folder.write({{"a.tftest.hcl", mocks + "run r { command = plan }\n"}});
+    const Plan plan =
+        plan_offline(load_directory(folder.path()),
+                     {.schemas = &schemas,
+                      .target = judge,
+                      .mocks = Mocks().add(*load_file(folder.path() / "a.tftest.hcl"))});
+    const TestResult test = directory.test({.run = without_settings()});
+    BOOST_TEST(plan.ok == test.ok, mocks << plan.diagnostics << test);
+    verdicts.insert(test.ok);
+  }
+  BOOST_TEST(verdicts.size() == 2U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
