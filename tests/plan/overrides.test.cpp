@@ -451,16 +451,20 @@ BOOST_AUTO_TEST_CASE(a_mocked_list_may_be_a_set_unless_a_schema_says_otherwise) 
   BOOST_TEST(says(plan.diagnostics.text(), {"Invalid for_each", "OfflineOptions::schemas"}));
 }
 
-BOOST_AUTO_TEST_CASE(a_test_gives_no_elements_to_a_nested_attribute) {
+BOOST_AUTO_TEST_CASE(a_value_that_a_test_cannot_give_is_named) {
   const Schemas schemas = *parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
     "registry.terraform.io/hashicorp/a": {"data_source_schemas": {"a_zones": {"version": 0,
-      "block": {"attributes": {"names": {"computed": true, "nested_type": {"nesting_mode": "map",
+      "block": {"attributes": {"one": {"computed": true, "type": ["object", {"a": "string"}]},
+        "names": {"computed": true, "nested_type": {"nesting_mode": "map",
         "attributes": {"a": {"type": "string", "computed": true}}}}}}}}}}})");
   const Plan plan =
       plan_of_files({{"main.tf", zones}},
                     {.schemas = &schemas, .mocks = mocks_in(with_values("names = {k = {a = 1}}"))});
   BOOST_TEST(output_is(plan, "names", Object{}));
   BOOST_TEST(says(plan.diagnostics.text(), {"warning", "nested attribute names"}));
+  const Plan without = plan_of_files(
+      {{"main.tf", zones}}, {.schemas = &schemas, .mocks = mocks_in(with_values("one = null"))});
+  BOOST_TEST(says(without.diagnostics.text(), {"refuses null for the object one"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_test_file_with_errors_is_refused) {

@@ -142,12 +142,15 @@ class PlanMocks {
     MockMisfit operator()(const Mock& mock, std::string_view name,
                           const EvaluatedValue& value) const {
       const bool is_own = mock.origin == Mock::Origin::call;
-      if (const SchemaItem item = schema[name]; !is_own && is_for_terraform && item &&
-                                                item.is_computed() && item.is_nested_attribute() &&
-                                                shape.types().exact(item.type()).is_collection()) {
-        return {joined({"terraform test cannot give elements to the nested attribute ", name,
-                        ", and refuses a list for it."}),
-                true};
+      if (const SchemaItem item = schema[name];
+          !is_own && is_for_terraform && item && item.is_computed()) {
+        const EvaluatedType& type = shape.types().exact(item.type());
+        if (item.is_nested_attribute() && type.is_collection())
+          return {joined({"terraform test cannot give elements to the nested attribute ", name,
+                          ", and refuses a list for it."}),
+                  true};
+        if (value.is_null() && type.is(EvaluatedKind::object))
+          return {joined({"terraform test refuses null for the object ", name, "."}), true};
       }
       if (schema)
         return misfit(schema, name, value, shape.types(), is_own && shape.may_have_defaults(),
