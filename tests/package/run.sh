@@ -84,7 +84,6 @@ try_consumers() {
   try 'find_package of the core, no Boost' core_only/run.sh "$work/whole"
   try 'pkg-config' pkg_config/run.sh "$work/whole"
   try 'header-only, <tfpp/src.hpp> and both mixed' modes/run.sh "$work/whole"
-  try 'tfpp::terraform' terraform/run.sh "$work/whole"
   try "the README's CMake and pkg-config lines" ../readme/consumers.test.sh "$source_dir/README.md" g++
   try 'add_subdirectory' add_subdirectory/run.sh
   try 'the single header' works_as_a_single_header
@@ -98,6 +97,8 @@ try_consumers() {
 
 try_vendored() {
   try 'tfpp::compiled' compiled/run.sh "$work/whole"
+  try 'tfpp::terraform' terraform/run.sh "$work/whole"
+  try 'all of <tfpp/src.hpp>' compiled/src_hpp.sh "$work/whole"
   try 'FetchContent' ./fetch_content.sh
   try 'CPM' ./fetch_content.sh cpm
   try 'Conan' ./package_managers.sh conan
@@ -122,6 +123,5 @@ try 'the Debian package' packs_for_debian
 try 'docs/start.md with that package' ./start.sh "$work/root/usr"
 try 'a new project with two providers' ./providers.sh "$work/command"
 try 'install of the headers alone' installs_headers_only
-try 'all of <tfpp/src.hpp>' compiled/src_hpp.sh "$work/whole"
 wait $! || failed=1
 exit "$failed"
