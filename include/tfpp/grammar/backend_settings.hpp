@@ -88,8 +88,6 @@ struct LocationSetting {
   /// The environment variable that supplies the setting.
   std::string_view variable{};
 };
-/// Internal. The setting before which the S3 backend puts the name of another workspace.
-inline constexpr LocationSetting s3_key{"s3", "key"};
 inline constexpr LocationSetting location_settings[] = {
     {"azurerm", "storage_account_name"},
     {"azurerm", "container_name"},
@@ -124,7 +122,7 @@ inline constexpr LocationSetting location_settings[] = {
     {"remote", "organization", Unset::ambient, "", "TF_CLOUD_ORGANIZATION"},
     {"remote", "workspaces.name workspaces.prefix"},
     {"s3", "bucket"},
-    s3_key,
+    {"s3", "key"},
     {"s3", "endpoints.s3 endpoint", Unset::fallback, "", "AWS_ENDPOINT_URL_S3"},
     {"s3", "region", Unset::ambient, "", "AWS_REGION"},
 };
@@ -135,6 +133,19 @@ inline constexpr LocationSetting local_workspaces{"local", "workspace_dir", Unse
 /// Internal. What the S3 backend puts before the key of the other workspaces.
 inline constexpr LocationSetting s3_workspaces{"s3", "workspace_key_prefix", Unset::fallback,
                                                "env:"};
+/// Internal. How a workspace other than the default one changes a setting that locates a state.
+struct WorkspaceAffix {
+  std::string_view backend{};
+  std::string_view setting{};
+  /// What stands between the setting and the name of the workspace, which follows it.
+  std::string_view separator{};
+  /// If set, this setting and the name come first instead.
+  const LocationSetting* start = nullptr;
+};
+inline constexpr WorkspaceAffix workspace_affixes[] = {
+    {"azurerm", "key", "env:"}, {"consul", "path", "-env:"},        {"cos", "prefix", "/"},
+    {"oss", "prefix", "/"},     {"s3", "key", "/", &s3_workspaces},
+};
 /// Internal. The setting to which the remote backend appends the selected workspace.
 inline constexpr std::string_view workspace_prefix_setting = "workspaces.prefix";
 /// Internal. The setting of `cloud` that says which workspaces can be selected.

@@ -64,7 +64,10 @@ BOOST_AUTO_TEST_CASE(a_move_a_backend_or_a_named_file_that_is_edited_by_hand_is_
     out.write({{path, before}});
     save(root, out);
     out.write({{path, after}});
-    BOOST_TEST(says(save(root, out).text(), {"outside a save with moves"}), before);
+    BOOST_TEST(!Project().add(root).is_current(out.path(), {.moves = MoveHistory{}}), before);
+    const bool is_backend = (before + after).starts_with(backend);
+    BOOST_TEST(says(save(root, out).text(), {is_backend ? "left behind" : "outside a save"}),
+               before);
     BOOST_TEST(save(root, out).moves.empty(), before);
   }
 }
@@ -255,6 +258,116 @@ BOOST_AUTO_TEST_CASE(a_file_of_settings_that_is_left_over_keeps_no_state_in_use)
   save(root_with("a", "x").backend("local", {{"path", "../dev"}}), out);
   BOOST_TEST(says(save(root_with("b", "x").backend("local", {{"path", "../dev"}}), out).text(),
                   {"the state of a with prod.tfbackend"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_new_root_may_take_the_state_of_a_workspace) {
+  struct Case {
+    const char* backend;
+    Body usual;
+    Body workspace;
+    Body other;
+  };
+  const auto with = [](const char* name, const char* value) {
+    return Body{{"bucket", "b"}}.set(name, value);
+  };
+  const auto azure = [](const char* key) {
+    return Body{{"storage_account_name", "s"}, {"container_name", "c"}, {"key", key}};
+  };
+  for (const Case& each :
+       std::vector<Case>{{"local",
+                          {},
+                          {{"path", "../a/terraform.tfstate.d/p/terraform.tfstate"}},
+                          {{"path", "../a/terraform.tfstate.d/p/q/terraform.tfstate"}}},
+                         {"s3", with("key", "k"), with("key", "env:/p/k"), with("key", "env:/p/l")},
+                         {"oss", with("prefix", "x"), with("prefix", "x/p"), with("prefix", "xp")},
+                         {"cos", with("key", "k"), with("key", "p/k"), with("key", "p/l")},
+                         {"azurerm", azure("k"), azure("kenv:p"), azure("kp")},
+                         {"consul", {{"path", "k"}}, {{"path", "k-env:p"}}, {{"path", "k-p"}}}}) {
+    const Root first = root_with("a", "x").backend(each.backend, each.usual);
+    const auto second_save = [&](const Body& settings) {
+      const Folder out;
+      save(first, out);
+      const Project both =
+          Project().add(first, root_with("b", "y").backend(each.backend, settings));
+      const SaveReport report = both.save(out.path(), {.moves = MoveHistory{}});
+      BOOST_TEST(both.save(out.path(), {.moves = MoveHistory{}}).moves.empty(), each.backend);
+      return report;
+    };
+    BOOST_TEST(says(second_save(each.workspace).text(),
+                    {"a certain workspace", "the state of a workspace of a"}),
+               each.backend);
+    const SaveReport apart = second_save(each.other);
+    BOOST_TEST((apart.moves.empty() && apart.warnings.empty()), apart);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(hand_written_settings_that_move_with_a_root_keep_their_state_or_are_reported) {
+  const auto renamed = [](const char* settings, const char* own_path) {
+    const Folder out;
+    const Body own = *own_path == 0 ? Body() : Body{{"path", own_path}};
+    out.write({{"a/p.tfbackend", settings}});
+    save(root_with("a", "x").backend("local", own), out);
+    std::filesystem::create_directory(out.path() / "b");
+    std::filesystem::rename(out.path() / "a/p.tfbackend", out.path() / "b/p.tfbackend");
+    return save(root_with("b", "y").backend("local", own), out);
+  };
+  for (const char* own_path : {"", "../dev"}) {
+    BOOST_TEST(says(renamed("path = \"p\"", own_path).text(), {"a with p.tfbackend", "behind"}));
+    const SaveReport kept = renamed("path = \"../p\"", own_path);
+    BOOST_TEST(kept.moves.size() == 1U, kept);
+    BOOST_TEST(kept.moves.at("b").text() ==
+               "terraform_data.x -> terraform_data.y (same content)\n");
+  }
+}
+
+BOOST_AUTO_TEST_CASE(the_recorded_states_hold_in_another_checkout) {
+  const Project project = Project().add(root_with("a", "x").backend("local", {{"path", "../s"}}));
+  const Folder out;
+  out.write({{"one/a/p.tfbackend", "path = \"p\""}});
+  project.save(out.path() / "one", {.moves = MoveHistory{}});
+  std::filesystem::rename(out.path() / "one", out.path() / "two");
+  const auto is_current = [&] {
+    return project.is_current(out.path() / "two", {.moves = MoveHistory{}});
+  };
+  BOOST_TEST(is_current().message().ends_with("is current"));
+  std::filesystem::remove(out.path() / "two/a/p.tfbackend");
+  BOOST_TEST(is_current());
+  BOOST_TEST(says(is_current().message(), {"would report", "p.tfbackend"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_file_of_settings_that_is_removed_or_damaged_is_reported) {
+  const Root root = root_with("a", "x").backend("local", {{"path", "s"}});
+  const Folder out;
+  out.write({{"env/p.tfbackend", "path = \"p\""}});
+  save(root, out);
+  std::filesystem::remove(out.path() / "env/p.tfbackend");
+  BOOST_TEST(says(save(root, out).text(), {"a with env/p.tfbackend"}));
+  save(Root(root).file("q.tfbackend", "path = \"s\" \""), out);
+  BOOST_TEST(says(save(root, out).text(), {"a with q.tfbackend"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_guard_takes_only_hand_written_files_from_a_saved_version) {
+  const Root root = Root("a").add(Variable("n").default_value(1),
+                                  Resource("terraform_data", "x").count(var("n")));
+  const std::string backend = "terraform {\nbackend local {}\n}";
+  for (const auto& [path, text] :
+       std::vector<std::array<std::string, 2>>{{"a/p.tfbackend", "path = \"p\""},
+                                               {"a/terraform.tfvars", "n = 3"},
+                                               {"env/p.tfvars", "n = 3"}}) {
+    const Folder own;
+    own.write({{"a/backend.tf", backend}, {path, text}});
+    save(root, own);
+    BOOST_TEST(testing::keeps_addresses(own.path() / "a", Project().add(root)), path);
+
+    const Folder out;
+    out.write({{"a/backend.tf", backend}});
+    const Project with = path.starts_with("a/")
+                             ? Project().add(Root(root).file(path.substr(2), text))
+                             : Project().add(root).file(path, text);
+    with.save(out.path());
+    BOOST_TEST(testing::keeps_addresses(out.path() / "a", with), path);
+    BOOST_TEST(!testing::keeps_addresses(out.path() / "a", Project().add(root)), path);
+  }
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -25,6 +25,8 @@ struct HeldFiles {
   std::map<std::string, std::string, std::less<>> texts{};
   /// The names of the `terraform_remote_state` blocks that only a project can write.
   std::vector<std::string> missing_states{};
+  /// Whether it is a whole project, which decides about the files beside its roots too.
+  bool is_project = false;
   /// Checks the holder, which must still exist.
   std::function<Diagnostics(const CheckOptions&)> check{};
   /// Loads the first of `folders` from a temporary copy, which lasts as long as `copy`.

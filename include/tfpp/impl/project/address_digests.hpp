@@ -4,7 +4,6 @@
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/project/refactor/inventory.hpp>
 #include <tfpp/impl/project/refactor/variable_files.hpp>
-#include <tfpp/impl/project/root_state.hpp>
 
 #include <algorithm>
 #include <map>
@@ -20,11 +19,10 @@ namespace detail {
 /// decides them or is known to replace them.
 ///
 /// The key is the block's address. If a variable file gives it another digest, that stands under
-/// the address followed by the file's key. Moves and the backend have entries too.
+/// the address followed by the file's key. Moves have entries too.
 class AddressDigests {
  public:
   using Digests = std::map<std::string, std::string>;
-  static constexpr const char* backend_key = "the backend";
   /// Starts with a line break, because an instance key may hold any other text.
   static constexpr std::string_view file_key = "\n-var-file=";
 
@@ -36,8 +34,8 @@ class AddressDigests {
       if (is_secret_variable(variable)) secrets_.insert(name);
       open_.tags[name] = secrets_.contains(name) ? shape_of(usual) : usual ? usual.json() : "";
     }
-    Inventory inventory(version, &open_);
-    const Digests usual = digests_of(version, inventory);
+    const Inventory inventory(version, &open_);
+    const Digests usual = digests_of(inventory);
     deciding_ = inventory.variables();
     std::erase_if(secrets_, [&](const std::string& name) { return !deciding_.contains(name); });
     digests_ = usual;
@@ -45,10 +43,6 @@ class AddressDigests {
       digests_[block] = fingerprint(digests_[block] + effect);
     // A checkout may lack any file that version control ignores, so each is recorded by itself.
     if (!deciding_.empty()) add_variable_files(version, usual);
-    for (const auto& [path, place] :
-         places_of(**version.directory, version, backend_files_of(version)))
-      if (!path.empty())
-        add_file(path, {{backend_key, joined({place.key, "\n", place.workspaces})}});
   }
 
   [[nodiscard]] const Digests& all() const noexcept { return digests_; }
@@ -68,7 +62,7 @@ class AddressDigests {
     return fingerprint(out);
   }
 
-  static Digests digests_of(const RootVersion& version, Inventory& inventory) {
+  static Digests digests_of(const Inventory& inventory) {
     Digests found;
     for (const InventoryItem& item : inventory.items()) {
       if (!item.is_object()) continue;
@@ -77,8 +71,6 @@ class AddressDigests {
       for (const std::string& unknown : item.unknowns) digest += unknown;
       digest = fingerprint(digest);
     }
-    const RootState state(**version.directory, version.target);
-    found[backend_key] = fingerprint(joined({state.key(inventory), "\n", state.workspaces()}));
     for (const MoveStatement& move : inventory.declarations().moves)
       found["the move from " + MoveStatement::text_of_end(move.from)] =
           fingerprint(MoveStatement::text_of_end(move.to));
@@ -131,8 +123,8 @@ class AddressDigests {
         } else {
           one.values[name] = value;
         }
-        Inventory inventory(version, &one);
-        Digests found = digests_of(version, inventory);
+        const Inventory inventory(version, &one);
+        Digests found = digests_of(inventory);
         for (const auto& [block, digest] : usual)
           if (found[block] != digest) effects[block] += joined({name, "=", found[block]});
       }

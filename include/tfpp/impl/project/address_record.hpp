@@ -24,9 +24,6 @@ class AddressRecord {
 
   [[nodiscard]] const Digests& digests() const noexcept { return digests_; }
 
-  /// Returns the digest of the backend's settings.
-  [[nodiscard]] std::string backend() const { return digest_of(AddressDigests::backend_key, {}); }
-
   /// Returns whether a name from `changed_in` is that of a variable file which is missing here.
   [[nodiscard]] bool lacks_file(const std::string& file) const {
     return !file.empty() && !digests_.contains(joined({file_key, file}));

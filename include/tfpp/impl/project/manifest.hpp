@@ -46,6 +46,9 @@ struct Manifest {
   std::map<std::string, std::map<std::string, std::string>> addresses{};
   /// By root and address: the version that deleted an object, which older states still have.
   std::map<std::string, std::map<std::string, unsigned>> deleted{};
+  /// By root and file for `-backend-config`: a digest of its state's location, as the last save
+  /// with moves saw it.
+  std::map<std::string, std::map<std::string, std::string>> states{};
   /// Whether a save has started and not finished.
   bool is_pending = false;
 
@@ -84,6 +87,7 @@ struct Manifest {
     };
     read("addresses", manifest.addresses);
     read("deleted", manifest.deleted);
+    read("states", manifest.states);
     manifest.is_pending = is_true_in(json, "pending");
     return manifest;
   }
@@ -123,6 +127,7 @@ struct Manifest {
     if (!moves.empty()) json.set("moves", list);
     if (!addresses.empty()) json.set("addresses", addresses);
     if (!deleted.empty()) json.set("deleted", deleted);
+    if (!states.empty()) json.set("states", states);
     return JsonValue(json).json(Layout::pretty) + '\n';
   }
 };

@@ -6,6 +6,7 @@
 #include <tfpp/impl/project/refactor/earlier_moves.hpp>
 #include <tfpp/impl/project/refactor/move_finder.hpp>
 #include <tfpp/impl/project/refactor/skipped_versions.hpp>
+#include <tfpp/impl/project/state_succession.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -31,15 +32,8 @@ class MoveRecorder {
         manifest_(saved.manifest()),
         options_(options),
         before_(saved, saved.is_mixed() ? files : saved.files(), options.write.target),
-        after_(saved, saved.with_kept_line_ends(files), options.write.target) {
-    for (const std::string& root : assembly.order()) after_.add_root(root);
-    before_.add_roots_before(after_);
-    return_moved_backends();
-    for (const auto& [root, state] : before_.roots())
-      if (was_saved(root) && !after_.roots().contains(root)) by_state_.emplace(state.key, root);
-    for (const auto& [root, state] : before_.roots())
-      for (const std::string& key : own_states_of(state))
-        if (was_saved(root)) by_place_.emplace(key, root);
+        after_(saved, saved.with_kept_line_ends(files), options.write.target),
+        states_(with_roots(before_, after_, assembly.order()), after_, manifest_.states) {
     if (saved.has_lost_report())
       found_["."].unknown.push_back(
           {"the previous save",
@@ -60,7 +54,7 @@ class MoveRecorder {
     std::map<std::string, std::vector<RecordedMove>> unused = recorded;
     std::vector<RecordedMove> all;
     for (const std::string& root : assembly_.order()) {
-      const std::string former = former_path_of(root);
+      const std::string& former = states_.former_path_of(root);
       std::vector<RecordedMove> moves = recorded[former];
       for (RecordedMove& move : moves) move.root = root;
       unused.erase(root);
@@ -81,7 +75,8 @@ class MoveRecorder {
            "if its state lives on elsewhere, apply the previous version to it first"});
     }
     if (options_.moves) {
-      report_abandoned_states();
+      states_.report(found_);
+      record_states();
       report_other_edits();
     }
     manifest_.moves = std::move(all);
@@ -97,52 +92,33 @@ class MoveRecorder {
  private:
   using Deletions = std::map<std::string, unsigned>;
 
-  /// Someone who renames a root moves its hand-written backend to the new folder before the save.
-  void return_moved_backends() {
-    std::map<std::string, std::vector<std::string>> heirs;
-    const auto has_backend = [&](const std::string& root) {
-      return RootState(*before_.files().load(root), options_.write.target).has_backend();
-    };
-    for (const auto& [root, state] : before_.roots()) {
-      if (!manifest_.addresses.contains(root) && has_backend(root))
-        heirs[AddressRecord(before_.root(root)).backend()].push_back(root);
+  /// Gives both versions their roots, and returns the earlier one.
+  static ProjectVersion& with_roots(ProjectVersion& before, ProjectVersion& after,
+                                    const std::vector<std::string>& roots) {
+    for (const std::string& root : roots) after.add_root(root);
+    before.add_roots_before(after);
+    return before;
+  }
+
+  void record_states() {
+    auto saved = std::exchange(manifest_.states, {});
+    const bool has_record = !saved.empty();
+    for (const auto& [root, state] : after_.roots()) {
+      std::map<std::string, std::string>& recorded = saved[states_.former_path_of(root)];
+      const auto& now = manifest_.states[root] =
+          after_.files().load(root) || recorded.empty() ? state.digests : recorded;
+      // A checkout without someone's own file is still current.
+      const bool lacks_file =
+          std::ranges::any_of(recorded, [&files = state.files](const auto& entry) {
+            return !entry.first.empty() && !files.contains(entry.first);
+          });
+      const bool has_news = std::ranges::any_of(now, [&](const auto& entry) {
+        const auto earlier = recorded.find(entry.first);
+        return earlier != recorded.end() ? earlier->second != entry.second : !entry.first.empty();
+      });
+      has_other_edits_ =
+          has_other_edits_ || (has_record && (lacks_file ? has_news : now != recorded));
     }
-    for (const auto& [root, digests] : manifest_.addresses) {
-      const auto heir = heirs.find(AddressRecord(digests).backend());
-      if (heir == heirs.end() || heir->second.size() != 1 || after_.roots().contains(root))
-        continue;
-      if (before_.files().load(root).files().empty() || has_backend(root)) continue;
-      before_.take_backend(root, heir->second.front());
-      heirs.erase(heir);
-    }
-  }
-
-  /// Returns whether a folder has generated files, and not only those that someone has put there.
-  bool was_saved(const std::string& root) { return before_.files().folders().contains(root); }
-
-  static std::vector<std::string> own_states_of(const ProjectVersion::State& state) {
-    std::vector<std::string> keys;
-    for (const auto& [file, place] : state.places)
-      if (place.is_exact && !file.starts_with('/')) keys.push_back(place.key);
-    return keys;
-  }
-
-  /// Returns the earlier roots that certainly had one of the states of `root`.
-  [[nodiscard]] std::set<std::string> earlier_users_of(const std::string& root) const {
-    std::set<std::string> out;
-    for (const std::string& key : own_states_of(after_.roots().at(root)))
-      for (auto [at, end] = by_place_.equal_range(key); at != end; ++at) out.insert(at->second);
-    return out;
-  }
-
-  /// Returns the root that had the state of `root`, or else `root` itself.
-  std::string former_path_of(const std::string& root) {
-    if (const std::set<std::string> users = earlier_users_of(root); !users.empty())
-      return users.contains(root) ? root : *users.begin();
-    const std::string& key = after_.roots().at(root).key;
-    const auto own = before_.roots().find(root);
-    const bool stays = own != before_.roots().end() && own->second.key == key && was_saved(root);
-    return stays || by_state_.count(key) != 1 ? root : by_state_.find(key)->second;
   }
 
   /// The earlier version is what the folder holds today. Only the digests from the last save can
@@ -154,7 +130,7 @@ class MoveRecorder {
     std::set<std::string> inherited;
     const std::set<std::string> roots(assembly_.order().begin(), assembly_.order().end());
     for (const std::string& root : assembly_.order()) {
-      const std::string former = former_path_of(root);
+      const std::string& former = states_.former_path_of(root);
       const AddressRecord recorded(saved[former]);
       inherited.insert(former);
       const RootVersion next = after_.root(root);
@@ -173,7 +149,7 @@ class MoveRecorder {
           continue;
         // A checkout without someone's own file is still current.
         has_other_edits_ = has_other_edits_ || !now.lacks_file(file);
-        found_[root].unknown.push_back({block, edit_of(block, file, former)});
+        found_[root].unknown.push_back({block, edit_of(file, former)});
       }
     }
     for (const auto& [root, digests] : saved) {
@@ -186,7 +162,7 @@ class MoveRecorder {
   }
 
   /// Explains an entry of `AddressRecord::changed_in`.
-  std::string edit_of(const std::string& block, const std::string& file, const std::string& root) {
+  std::string edit_of(const std::string& file, const std::string& root) {
     if (const LoadedDirectory& last = before_.files().load(root); !last && !last.files().empty())
       return "it has changed, and the saved files do not load beside those that are kept by hand; "
              "add a moved block if it has moved, and read the plan";
@@ -194,8 +170,6 @@ class MoveRecorder {
       return joined({"it depends on ", shown_file(file),
                      ", which was changed or removed outside a save with moves; read the plan"});
     }
-    if (block == AddressDigests::backend_key)
-      return "it was changed outside a save with moves; move the state to its new location";
     return "it was changed outside a save with moves, or a file that decides or replaces its "
            "instances was; add a moved block if it has moved, and read the plan";
   }
@@ -234,57 +208,6 @@ class MoveRecorder {
            "it was edited or deleted after the last save, so moves may be missing; read the "
            "plan with care"});
     }
-  }
-
-  void report_abandoned_states() {
-    const auto name_of = [](const StatePlace& place, const std::string& root) {
-      return place.is_exact ? place.key : place.key + root;
-    };
-    std::map<std::string, std::string> in_use;
-    std::map<std::string, const StatePlaces*> heirs;
-    for (const auto& [root, state] : after_.roots()) {
-      const std::string former = former_path_of(root);
-      if (former == root || !after_.roots().contains(former)) heirs.emplace(former, &state.places);
-      // A complete backend is hardly meant for a file beside the root.
-      for (const auto& [file, place] : state.places)
-        if (state.is_partial || !file.starts_with('/'))
-          in_use.emplace(name_of(place, root), place.workspaces);
-      for (const std::string& other : earlier_users_of(root)) {
-        if (other == former) continue;
-        found_[root].unknown.push_back(
-            {"the state of " + other,
-             joined({root, " uses it now, but was compared with ", former, "; read the plan"})});
-      }
-    }
-    for (const auto& [root, state] : before_.roots()) {
-      if ((!state.is_evident && !was_saved(root)) || has_recorded_backend(root)) continue;
-      const auto heir = heirs.find(root);
-      for (const auto& [file, place] : state.places) {
-        const auto user = in_use.find(name_of(place, root));
-        const bool is_swapped = !file.empty() && heir != heirs.end() &&
-                                heir->second->contains(file) &&
-                                heir->second->at(file).key != place.key;
-        if (file.starts_with('/') && !state.is_partial && !is_swapped) continue;
-        const bool is_kept = user != in_use.end() && !is_swapped;
-        if (is_kept && (!state.may_have_workspaces || user->second == place.workspaces)) continue;
-        found_[root].unknown.push_back(
-            {joined({"the state of ", is_kept ? "any other workspace of " : "", root,
-                     file.empty() ? "" : " with ", shown_file(file)}),
-             joined({after_.roots().contains(root) ? "its backend settings have changed"
-                                                   : "no root is known to use it now",
-                     ", so it may be left behind with its objects; read the plan, and if it is, "
-                     "move it or destroy them with the previous version"})});
-      }
-    }
-  }
-
-  /// Returns whether the program now gives a root the backend that someone has deleted by hand.
-  bool has_recorded_backend(const std::string& root) {
-    const auto recorded = manifest_.addresses.find(root);
-    return after_.roots().contains(root) && recorded != manifest_.addresses.end() &&
-           !RootState(*before_.files().load(root), options_.write.target).has_backend() &&
-           RootState(*after_.files().load(root), options_.write.target).has_backend() &&
-           AddressRecord(recorded->second).backend() == AddressRecord(after_.root(root)).backend();
   }
 
   void report(const std::string& root, MoveSuggestions news) {
@@ -445,10 +368,7 @@ class MoveRecorder {
   const std::map<std::string, Deletions> deleted_before_ = manifest_.deleted;
   ProjectVersion before_;
   ProjectVersion after_;
-  /// The earlier roots, by the key of each state that is certain.
-  std::multimap<std::string, std::string> by_place_{};
-  /// Those that are gone, by the key of all their settings.
-  std::multimap<std::string, std::string> by_state_{};
+  StateSuccession states_;
   std::map<std::string, MoveSuggestions> found_{};
   bool has_other_edits_ = false;
 };

@@ -203,6 +203,7 @@ TFPP_INLINE void Project::edit_modules(detail::ModuleEdit edit) {
 
 TFPP_INLINE void Project::present(detail::HeldFiles& files) const {
   files.check = [this](const CheckOptions& options) { return check(*this, options); };
+  files.is_project = true;
   for (const Root& root : roots_) files.folders.push_back(root.path());
   if (roots_.empty())
     for (const LocalModule& module : modules_) files.folders.push_back(module.path());
@@ -237,7 +238,9 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   if (folder.empty())
     throw Error("cannot save a project without a folder; write \".\" for the current one");
   Assembly assembly = assembly_of(*this, options.write.target);
-  require_own_states(assembly.backends(), folder);
+  // The lock creates the folder. One that exists may have hand-written backends.
+  if (system::type_of(folder) == system::FileType::missing)
+    require_own_states(assembly.backends(), folder);
   FileContents files = assembly.render(options.write, options.source_map);
   const FolderLock lock(folder, options.dry_run);
   SavedFolder saved(folder);
@@ -268,7 +271,10 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   }
   if (options.dry_run) return std::move(report);
   // An up-to-date folder of an earlier release stays as it is.
-  if (!needs_digests && !report.has_changes()) saved.manifest().addresses.clear();
+  if (!needs_digests && !report.has_changes()) {
+    saved.manifest().addresses.clear();
+    saved.manifest().states.clear();
+  }
   if (!report.edited.empty() && !options.overwrite_edits) {
     fail({"cannot save the project in ", folder, ": someone else wrote or changed ",
           listed(report.edited),

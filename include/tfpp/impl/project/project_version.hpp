@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/project/folder_preview.hpp>
 #include <tfpp/impl/project/root_state.hpp>
 
@@ -21,12 +22,22 @@ class ProjectVersion {
  public:
   struct State {
     StatePlaces places{};
-    /// Equal for roots with equal settings, apart from those in files beside the roots.
-    std::string key{};
+    /// A digest of each place that is the same in every checkout.
+    std::map<std::string, std::string> digests{};
+    /// The files for `-backend-config`, also those that change nothing.
+    std::map<std::string, std::string> files{};
+    bool has_backend = false;
     bool is_partial = false;
-    /// Whether the folder has a backend or a state file, which no module has.
-    bool is_evident = false;
-    bool may_have_workspaces = false;
+    /// Whether the folder has the file of the default workspace.
+    bool has_state_file = false;
+    /// The usual directory of the other workspaces, as `StatePlace` has it, unless that exists.
+    std::string unused_workspaces{};
+
+    [[nodiscard]] bool has_local_state() const noexcept {
+      return has_state_file || unused_workspaces.empty();
+    }
+    /// Returns whether the folder has a backend or a state, which no module has.
+    [[nodiscard]] bool is_evident() const noexcept { return has_backend || has_local_state(); }
   };
 
   /// @param saved Must outlive this object.
@@ -42,25 +53,20 @@ class ProjectVersion {
     by_reader_name_.emplace(remote_state_name(path), path);
   }
 
-  /// Treats the backend in `folder` as that of `root`, and `folder` as no root.
-  void take_backend(const std::string& root, const std::string& folder) {
-    roots_[root] = state_of(root, files_.load(folder));
-    roots_.erase(folder);
-  }
-
   /// Works out which folders were roots before `next`. The manifest does not say.
   void add_roots_before(ProjectVersion& next) {
     for (const auto& [path, state] : next.roots_) {
       const LoadedDirectory& found = files_.load(path);
-      // A folder that holds only hand-written variables has no state yet.
-      if (!found.files().empty() && (files_.folders().contains(path) || state_of(path).is_evident ||
-                                     !found->resources().empty() || !found->modules().empty()))
+      // A folder that holds only hand-written variables or settings has no state yet.
+      if (!found.files().empty() &&
+          (files_.folders().contains(path) || state_of(path).has_local_state() ||
+           !found->resources().empty() || !found->modules().empty()))
         add_root(path);
     }
     for (const std::string& path : files_.folders()) files_.load(path);
     for (const std::string& path : files_.folders()) {
       if (!roots_.contains(path) &&
-          (state_of(path).is_evident ||
+          (state_of(path).is_evident() ||
            (!files_.is_called(path) && !next.files_.folders().contains(path))))
         add_root(path);
     }
@@ -107,24 +113,25 @@ class ProjectVersion {
     return *shared_values_;
   }
 
-  State state_of(const std::string& path) { return state_of(path, files_.load(path)); }
-  State state_of(const std::string& path, const LoadedDirectory& module) {
-    const StateContext context{saved_.folder()};
-    const RootState state(*module, target_, path, context);
+  State state_of(const std::string& path) {
     const auto has = [&](std::string_view name) {
       return system::type_of(saved_.path_of(path_in(path, name))) != system::FileType::missing;
     };
-    const bool has_workspaces = has(grammar::local_workspaces.fallback);
+    const RootState state(*files_.load(path), target_, path);
     const RootVersion version = root(path);
-    State out{
-        .places = places_of(*module, version, backend_files_of(version), path, context),
-        .is_partial = state.is_partial(),
-        .is_evident = state.has_backend() || has(grammar::default_state_file) || has_workspaces,
-        .may_have_workspaces = state.has_workspaces_elsewhere() || has_workspaces};
+    State out{.files = backend_files_of(state, version),
+              .has_backend = state.has_backend(),
+              .is_partial = state.is_partial(),
+              .has_state_file = has(grammar::default_state_file)};
+    out.places = places_of(state, version, out.files, saved_.folder());
     for (const auto& [file, place] : out.places) {
-      if (file.starts_with('/') || (!file.empty() && out.places.contains(""))) continue;
-      out.key += place.key + '\n';
+      const StatePlace portable = state.place(version, {}, file.empty() ? "" : out.files.at(file));
+      out.digests[file] =
+          joined({fingerprint(portable.key), " ", fingerprint(portable.workspaces)});
     }
+    if (!has(grammar::local_workspaces.fallback))
+      out.unused_workspaces =
+          RootState({}, target_, path).place(version, saved_.folder()).workspaces;
     return out;
   }
 

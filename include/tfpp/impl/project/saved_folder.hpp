@@ -44,6 +44,7 @@ class SavedFolder {
     manifest_.moves = std::move(last.moves);
     manifest_.addresses = std::move(last.addresses);
     manifest_.deleted = std::move(last.deleted);
+    manifest_.states = std::move(last.states);
   }
 
   [[nodiscard]] const std::string& folder() const noexcept { return folder_; }

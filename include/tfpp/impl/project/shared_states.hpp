@@ -70,7 +70,7 @@ class SharedStates {
         for (const auto& [theirs, others] : by_unknown)
           if ((mine | theirs) != 0) compare(group, others, mine | theirs);
     for (const StateLocation& location : locations_) {
-      if (location.backend().type() != "local" || location.workspaces().empty()) continue;
+      if (location.backend().type() != "local" || !location.workspace_part()) continue;
       const auto [other, is_new] = seen.try_emplace(location.workspaces(), &location);
       if (!is_new)
         add(other->second, &location, false,
@@ -99,23 +99,17 @@ class SharedStates {
 
   /// One root may name the place where another keeps the state of a workspace.
   void compare_workspaces() {
-    std::multimap<std::string_view, const StateLocation*> by_text;
+    WorkspaceIndex<const StateLocation*> index;
     for (const StateLocation& location : locations_)
-      if (const auto own = location.other_workspaces();
-          own || location.backend().type() == "remote")
-        by_text.emplace((own ? location.parts()[own->part] : location.parts().back()).text,
-                        &location);
+      if (const auto part = location.workspace_part())
+        index.add(location.workspace_parts()[*part].text, &location);
     for (const StateLocation& location : locations_) {
-      const auto own = location.other_workspaces();
-      if (!own) continue;
-      for (auto at = by_text.lower_bound(own->before);
-           at != by_text.end() && at->first.starts_with(own->before); ++at) {
-        if (at->second == &location || !at->first.ends_with(own->after) ||
-            !may_agree(location, *at->second, own->part))
-          continue;
-        add((std::min)(&location, at->second), (std::max)(&location, at->second), false,
-            "if one of them selects a certain workspace; choose names that cannot overlap");
-        break;
+      for (std::size_t i = 0; i < location.parts().size(); ++i) {
+        for (const StateLocation* owner : index.owners_of(location.parts()[i].text)) {
+          if (owner != &location && owner->workspace_part() == i && may_agree(location, *owner, i))
+            add((std::min)(&location, owner), (std::max)(&location, owner), false,
+                "if one of them selects a certain workspace; choose names that cannot overlap");
+        }
       }
     }
   }

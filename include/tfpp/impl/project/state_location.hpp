@@ -7,6 +7,7 @@
 #include <tfpp/impl/project/connection_text.hpp>
 #include <tfpp/impl/project/real_path.hpp>
 #include <tfpp/impl/project/root_backend.hpp>
+#include <tfpp/impl/project/workspace_index.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -127,6 +128,7 @@ class StateLocation {
     if (parts_.empty()) parts_.push_back(all_of(settings));
     if (type == "local") locate_file(settings, context);
     if (type == "remote") select_workspace(settings, context);
+    add_workspace(settings, context);
     if (grammar::joins_prefix_and_key(type)) join_prefix_and_key();
     if (type == "pg") split_connection();
     for (Part& part : parts_)
@@ -134,54 +136,46 @@ class StateLocation {
     if (type == "kubernetes") select_cluster(context);
     if (type == "s3") select_partition();
     // An apply knows its workspace.
-    if (context.variable) return;
-    if (type == "s3") workspaces_ = part_of(grammar::s3_workspaces, settings, context).text;
-    if (type == "local")
-      workspaces_ =
-          file_named(part_of(grammar::local_workspaces, settings, context).text + "/x", context);
+    if (context.variable || !context.workspace.empty()) return;
+    workspace_parts_ = StateLocation(settings, {context.folder, std::string(any_workspace)}).parts_;
   }
 
   [[nodiscard]] const RootBackend& backend() const noexcept { return *backend_; }
   /// All locations of one type of backend have the same number of parts.
   [[nodiscard]] const std::vector<Part>& parts() const noexcept { return parts_; }
 
-  /// Returns what locates the workspaces other than the default one, apart from the parts.
-  [[nodiscard]] const std::string& workspaces() const noexcept { return workspaces_; }
-  /// What one part is in the workspaces other than the default one.
-  struct Workspaces {
-    std::size_t part = 0;
-    /// The text around the name of the workspace.
-    std::string before{};
-    std::string after{};
-  };
-  /// Returns nothing if no default workspace of another root can be there.
-  [[nodiscard]] std::optional<Workspaces> other_workspaces() const {
-    const Part& last = parts_.back();
-    if (last.name == grammar::workspace_prefix_setting && last.text.ends_with('*'))
-      return Workspaces{parts_.size() - 1, last.text.substr(0, last.text.size() - 1)};
-    if (workspaces_.empty()) return std::nullopt;
-    for (std::size_t i = 0; i < parts_.size(); ++i) {
-      if (parts_[i].name == grammar::s3_key.names)
-        return Workspaces{i, workspaces_ + '/', '/' + parts_[i].text};
+  /// Returns the parts in another workspace, whose name is `any_workspace`. An apply has none.
+  [[nodiscard]] const std::vector<Part>& workspace_parts() const noexcept {
+    return workspace_parts_;
+  }
+  /// Returns the `key` of those parts.
+  [[nodiscard]] std::string workspaces() const { return key_of(workspace_parts_, 0); }
+  /// Returns the index of the known part that has the name of a workspace, if there is one.
+  [[nodiscard]] std::optional<std::size_t> workspace_part() const {
+    for (std::size_t i = 0; i < workspace_parts_.size(); ++i) {
+      if (parts_[i].is_known && workspace_parts_[i].is_known &&
+          workspace_parts_[i].text != parts_[i].text)
+        return i;
     }
-    return Workspaces{0, workspaces_.substr(0, workspaces_.size() - 1),
-                      joined({"/", grammar::default_state_file})};
+    return std::nullopt;
   }
   /// Returns whether an equal `key` means the same state.
   [[nodiscard]] bool is_comparable() const {
     return std::ranges::all_of(parts_, &Part::is_comparable);
   }
   /// @param ignored A bit for each part to leave out.
-  [[nodiscard]] std::string key(unsigned ignored = 0) const {
+  [[nodiscard]] std::string key(unsigned ignored = 0) const { return key_of(parts_, ignored); }
+
+ private:
+  [[nodiscard]] std::string key_of(const std::vector<Part>& parts, unsigned ignored) const {
     std::string out(backend_->type());
-    for (const Part& part : parts_) {
+    for (const Part& part : parts) {
       if ((ignored & 1U) == 0) out.append(1, '\0') += part.text;
       ignored >>= 1U;
     }
     return out;
   }
 
- private:
   static Part part_of(const grammar::LocationSetting& row, const BackendSettings& settings,
                       const StateContext& context) {
     const auto& values = settings.values();
@@ -266,6 +260,22 @@ class StateLocation {
     }
   }
 
+  void add_workspace(const BackendSettings& settings, const StateContext& context) {
+    if (context.workspace.empty() || context.workspace == grammar::default_workspace) return;
+    for (const grammar::WorkspaceAffix& row : grammar::workspace_affixes) {
+      if (row.backend != backend_->type()) continue;
+      Part& part = *std::ranges::find(parts_, row.setting, &Part::name);
+      if (row.start == nullptr) {
+        part.text += joined({row.separator, context.workspace});
+        continue;
+      }
+      const Part start = part_of(*row.start, settings, context);
+      part = {part.name,
+              joined({start.text, row.separator, context.workspace, row.separator, part.text}),
+              part.is_known && start.is_known, part.is_comparable && start.is_comparable};
+    }
+  }
+
   void join_prefix_and_key() {
     const Part key = parts_.back();
     parts_.pop_back();
@@ -295,7 +305,7 @@ class StateLocation {
 
   const RootBackend* backend_;
   std::vector<Part> parts_{};
-  std::string workspaces_{};
+  std::vector<Part> workspace_parts_{};
 };
 
 }  // namespace detail

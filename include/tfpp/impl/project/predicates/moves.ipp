@@ -21,13 +21,15 @@ TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
   for (const Subject* version : {&before, &after})
     if (!version->problem().empty()) return {false, version->problem()};
   const std::optional<Target> target = detail::loaded_target_of(before, after);
-  const detail::ComparedVersion earlier = detail::version_of(before, target);
-  const detail::ComparedVersion later = detail::version_of(after, target);
+  detail::ComparedVersion earlier = detail::version_of(before, target);
+  detail::ComparedVersion later = detail::version_of(after, target);
   if (!earlier.root || !later.root) {
     return {false,
             detail::joined({"the ", earlier.root ? "later" : "earlier", " version does not load:\n",
                             (earlier.root ? later : earlier).root.diagnostics().text()})};
   }
+  detail::note_generated_files(earlier, later, after);
+  detail::note_generated_files(later, earlier, before);
   const auto selects = [&](std::string_view type, std::string_view kind, std::string_view name) {
     return selector.selects(type, kind, name);
   };

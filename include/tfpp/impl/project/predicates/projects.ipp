@@ -15,7 +15,13 @@ TFPP_INLINE testing::Verdict Project::is_current(const PathText& folder,
                                                  ProjectOptions options) const {
   options.dry_run = true;
   const SaveReport report = save(folder, options);
-  if (!report.has_changes()) return {true, detail::joined({folder, " is current"})};
+  if (!report.has_changes()) {
+    std::string doubts;
+    for (const auto& [root, found] : report.moves) doubts += found.text();
+    if (doubts.empty()) return {true, detail::joined({folder, " is current"})};
+    doubts.pop_back();
+    return {true, detail::joined({folder, " is current, but saving would report\n", doubts})};
+  }
   std::string message =
       detail::joined({folder, " is out of date; saving the project would\n", report.diff});
   if (!report.edited.empty())

@@ -2,7 +2,10 @@
 #pragma once
 
 #include <tfpp/impl/check/testing/held_subject.hpp>
+#include <tfpp/impl/project/folder_access.hpp>
+#include <tfpp/impl/project/manifest.hpp>
 #include <tfpp/impl/project/refactor/comparison.hpp>
+#include <tfpp/impl/project/refactor/surroundings.hpp>
 #include <tfpp/plan/offline.hpp>
 #include <tfpp/testing/subject.hpp>
 
@@ -66,6 +69,26 @@ inline ComparedVersion version_of(const testing::Subject& subject,
       return {as_module(version, target)};
     }
   });
+}
+
+/// Tells a version in a saved project which of its files a root or project would take over.
+inline void note_generated_files(ComparedVersion& saved, ComparedVersion& other,
+                                 const testing::Subject& subject) {
+  if (!saved.is_saved() || subject.held() == nullptr) return;
+  const std::string top = project_around(saved.root.path());
+  if (top.empty()) return;
+  const std::string manifest = joined({top, manifest_file});
+  const std::string own = ComparedVersion::real_path_of(saved.root.path() + "/");
+  const Manifest written = Manifest::parse(read_existing(manifest), manifest);
+  for (const auto& file : written.files) {
+    std::string path = ComparedVersion::real_path_of(top + file.first);
+    if (subject.held()->files().is_project || path.starts_with(own))
+      saved.generated.insert(std::move(path));
+  }
+  for (const LoadedFile& file : saved.root.files()) {
+    if (file.document.kind() == FileKind::variables && !saved.lends(saved.path_of(file)))
+      other.is_whole_directory = true;
+  }
 }
 
 }  // namespace detail

@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/load/loaded_directory.hpp>
 
+#include <filesystem>
+#include <map>
 #include <memory>
+#include <set>
 #include <string>
+#include <system_error>
 
 namespace tfpp {
 inline namespace v1 {
@@ -19,9 +24,35 @@ struct ComparedVersion {
   std::shared_ptr<void> copy{};
   /// The folder of the project in that directory, with a final `/`.
   std::string staged_top{};
+  /// The real paths of the files here that saving the other version would replace or remove.
+  std::set<std::string> generated{};
 
   /// Returns whether it is a directory that may have files which are kept by hand.
   [[nodiscard]] bool is_saved() const noexcept { return is_whole_directory && staged_top.empty(); }
+
+  [[nodiscard]] std::string path_of(const LoadedFile& file) const {
+    return PathText(filesystem_path(root.path()) / filesystem_path(file.path).filename());
+  }
+
+  /// Returns whether a version that is not saved lacks one of the files here only for that reason.
+  [[nodiscard]] bool lends(const std::string& path) const {
+    return is_saved() && !generated.contains(real_path_of(path));
+  }
+
+  /// Adds the files that it lends to `own`. Both have the full path of each file under its name.
+  void lend(const std::map<std::string, std::string>& files,
+            std::map<std::string, std::string>& own) const {
+    for (const auto& file : files)
+      if (lends(file.second)) own.insert(file);
+  }
+
+  /// A generated file may be a link, so only its folder is resolved.
+  static std::string real_path_of(const std::string& path) {
+    const std::filesystem::path file = filesystem_path(path);
+    std::error_code error;
+    return PathText(std::filesystem::weakly_canonical(file.parent_path() / ".", error) /
+                    file.filename());
+  }
 };
 
 }  // namespace detail

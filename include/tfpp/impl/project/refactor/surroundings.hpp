@@ -58,7 +58,7 @@ inline std::string project_of(const ComparedVersion& version) {
 }
 
 /// Gives both versions the files beside their roots, if both are in projects. A project that is not
-/// saved takes the variable files that it does not generate from one that is.
+/// saved takes the hand-written variable files from one that is.
 inline void add_projects(RootVersion& last, const ComparedVersion& before, RootVersion& next,
                          const ComparedVersion& after) {
   const std::string old_top = project_of(before);
@@ -70,8 +70,8 @@ inline void add_projects(RootVersion& last, const ComparedVersion& before, RootV
   }
   SharedValues old_files = shared_values_in(old_top);
   SharedValues new_files = shared_values_in(new_top);
-  if (before.is_saved()) new_files.insert(old_files.begin(), old_files.end());
-  if (after.is_saved()) old_files.insert(new_files.begin(), new_files.end());
+  before.lend(old_files, new_files);
+  after.lend(new_files, old_files);
   share_values(last, old_files);
   share_values(next, new_files);
 }

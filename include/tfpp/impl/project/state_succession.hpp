@@ -1,0 +1,244 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/project/project_version.hpp>
+#include <tfpp/impl/project/workspace_index.hpp>
+#include <tfpp/refactor/suggestions.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Which root had the states of each root before a save, and which states none has after it.
+///
+/// People move and edit hand-written backends before they save. So a root had both the states that
+/// its folder names today and those that the manifest has recorded.
+class StateSuccession {
+ public:
+  using Record = std::map<std::string, std::map<std::string, std::string>>;
+
+  /// @param after Must outlive this object.
+  StateSuccession(ProjectVersion& before, const ProjectVersion& after, const Record& record)
+      : after_(after.roots()) {
+    for (const auto* roots : {&before.roots(), &after_})
+      for (const auto& [root, state] : *roots) learn_digests(state);
+    for (const auto& [root, state] : after_) roots_.insert(root);
+    for (const auto& [root, state] : before.roots()) {
+      const bool was_saved = before.files().folders().contains(root);
+      if (!was_saved && !state.is_evident()) continue;
+      const auto recorded = record.find(root);
+      Earlier& earlier = before_[root];
+      earlier =
+          recorded == record.end() ? earlier_of(state, {}) : earlier_of(state, recorded->second);
+      if (was_saved) index(root, earlier);
+    }
+    for (const auto& [root, state] : after_) former_[root] = choose_former(root, state.places);
+  }
+  StateSuccession(const StateSuccession&) = delete;
+  StateSuccession& operator=(const StateSuccession&) = delete;
+
+  /// Returns the root that had the state of `root`, or else `root` itself.
+  [[nodiscard]] const std::string& former_path_of(const std::string& root) const {
+    return former_.at(root);
+  }
+
+  /// Adds the states that no comparison of a root with its former self covers.
+  void report(std::map<std::string, MoveSuggestions>& found) const {
+    std::map<std::string, std::string> in_use;
+    std::map<std::string, const StatePlaces*> heirs;
+    for (const auto& [root, state] : after_) {
+      const std::string& former = former_.at(root);
+      if (former == root || !after_.contains(former)) heirs.emplace(former, &state.places);
+      // A complete backend is hardly meant for a file beside the root.
+      for (const auto& [file, place] : state.places)
+        if (state.is_partial || !is_shared(file))
+          in_use.emplace(name_of(place, root), place.workspaces);
+      report_taken(root, state.places, found);
+    }
+    for (const auto& [root, earlier] : before_) {
+      const auto heir = heirs.find(root);
+      for (const auto& [file, place] : earlier.places) {
+        const StatePlace* const next = heir == heirs.end() ? nullptr : find(*heir->second, file);
+        if (is_shared(file) && !earlier.is_partial &&
+            (heir == heirs.end() || (next != nullptr && next->key == place.key)))
+          continue;
+        const auto user = in_use.find(name_of(place, root));
+        const bool is_swapped = !file.empty() && next != nullptr && next->key != place.key;
+        const bool is_kept = user != in_use.end() && !is_swapped;
+        if (is_kept &&
+            (user->second == place.workspaces || place.workspaces == earlier.unused_workspaces))
+          continue;
+        found[root].unknown.push_back(left_behind(root, file, is_kept));
+      }
+    }
+  }
+
+ private:
+  using State = ProjectVersion::State;
+  struct Earlier {
+    /// By the file that selects it. A file that was edited by hand has two.
+    std::multimap<std::string, StatePlace> places{};
+    bool is_partial = false;
+    std::string unused_workspaces{};
+  };
+
+  static bool is_shared(const std::string& file) { return file.starts_with('/'); }
+
+  static const StatePlace* find(const StatePlaces& places, const std::string& file) {
+    const auto found = places.find(file);
+    return found == places.end() ? nullptr : &found->second;
+  }
+
+  /// What completes the settings of one root need not complete those of another.
+  static std::string name_of(const StatePlace& place, const std::string& root) {
+    return place.is_exact ? place.key : place.key + root;
+  }
+
+  /// Returns text that is equal for roots with equal settings of their own.
+  template <class Places>
+  static std::string settings_of(const Places& places) {
+    std::string out;
+    for (const auto& [file, place] : places)
+      if (file.empty() || (!is_shared(file) && !places.contains(""))) out += place.key + '\n';
+    return out;
+  }
+
+  static std::pair<std::string, std::string> halves_of(const std::string& digest) {
+    const std::size_t space = (std::min)(digest.find(' '), digest.size());
+    return {digest.substr(0, space), digest.substr(space)};
+  }
+
+  void learn_digests(const State& state) {
+    for (const auto& [file, digest] : state.digests) {
+      const auto [key, workspaces] = halves_of(digest);
+      by_digest_.emplace(key, state.places.at(file));
+      by_digest_.emplace(workspaces, state.places.at(file));
+    }
+  }
+
+  /// A place that neither version names is known only by its digest, which equals no key.
+  [[nodiscard]] StatePlace place_of(const std::string& digest) const {
+    const auto [key, workspaces] = halves_of(digest);
+    const StatePlace* const same = find(by_digest_, key);
+    const StatePlace* const others = find(by_digest_, workspaces);
+    return {same != nullptr ? same->key : key, others != nullptr ? others->workspaces : workspaces,
+            same != nullptr && same->is_exact};
+  }
+
+  [[nodiscard]] Earlier earlier_of(const State& state,
+                                   const std::map<std::string, std::string>& recorded) const {
+    Earlier out{{}, state.is_partial, state.unused_workspaces};
+    for (const auto& [file, place] : state.places) {
+      // Without its hand-written settings, a folder names a state that it has never had.
+      const bool lacks_settings =
+          state.has_backend ? state.is_partial && !recorded.contains("") : !state.has_state_file;
+      const auto digest = recorded.find(file);
+      if ((digest != recorded.end() && digest->second == state.digests.at(file)) ||
+          !(file.empty() && !recorded.empty() && lacks_settings))
+        out.places.emplace(file, place);
+    }
+    for (const auto& [file, digest] : recorded) {
+      const auto today = state.digests.find(file);
+      if (today == state.digests.end() || today->second != digest)
+        out.places.emplace(file, place_of(digest));
+    }
+    // A file that the roots shared may now belong to a new one.
+    std::erase_if(out.places, [&](const auto& entry) {
+      return is_shared(entry.first) && is_in_any(shown_file(entry.first), roots_);
+    });
+    return out;
+  }
+
+  void index(const std::string& root, const Earlier& earlier) {
+    by_settings_[settings_of(earlier.places)].insert(root);
+    for (const auto& [file, place] : earlier.places) {
+      if (is_shared(file)) continue;
+      if (place.is_exact) by_place_.emplace(place.key, root);
+      by_workspace_.add(place.workspaces, root);
+    }
+  }
+
+  /// Returns the earlier roots that certainly had one of some states.
+  [[nodiscard]] std::set<std::string> earlier_users_of(const StatePlaces& places) const {
+    std::set<std::string> out;
+    for (const auto& [file, place] : places) {
+      if (!place.is_exact || is_shared(file)) continue;
+      for (auto [at, end] = by_place_.equal_range(place.key); at != end; ++at)
+        out.insert(at->second);
+    }
+    return out;
+  }
+
+  [[nodiscard]] std::string choose_former(const std::string& root,
+                                          const StatePlaces& places) const {
+    if (const std::set<std::string> users = earlier_users_of(places); !users.empty())
+      return users.contains(root) ? root : *users.begin();
+    const auto alike = by_settings_.find(settings_of(places));
+    if (alike == by_settings_.end() || alike->second.contains(root)) return root;
+    std::set<std::string> gone = alike->second;
+    std::erase_if(gone, [&](const std::string& other) { return after_.contains(other); });
+    return gone.size() == 1 ? *gone.begin() : root;
+  }
+
+  void report_taken(const std::string& root, const StatePlaces& places,
+                    std::map<std::string, MoveSuggestions>& found) const {
+    const std::string& former = former_.at(root);
+    for (const std::string& other : earlier_users_of(places)) {
+      if (other == former) continue;
+      found[root].unknown.push_back(
+          {"the state of " + other,
+           joined({root, " uses it now, but was compared with ", former, "; read the plan"})});
+    }
+    std::set<std::string> owners;
+    for (const auto& [file, place] : places) {
+      if (is_shared(file) || had(former, place)) continue;
+      for (const std::string& owner : by_workspace_.owners_of(place.key)) owners.insert(owner);
+    }
+    for (const std::string& owner : owners) {
+      found[root].unknown.push_back(
+          {"the state of a workspace of " + owner,
+           joined({root,
+                   " uses its location now; if that workspace exists, its objects get no "
+                   "moves and may be destroyed, so read the plan"})});
+    }
+  }
+
+  [[nodiscard]] bool had(const std::string& root, const StatePlace& place) const {
+    const auto earlier = before_.find(root);
+    return earlier != before_.end() &&
+           std::ranges::any_of(earlier->second.places,
+                               [&](const auto& entry) { return entry.second.key == place.key; });
+  }
+
+  [[nodiscard]] MoveWarning left_behind(const std::string& root, const std::string& file,
+                                        bool only_workspaces) const {
+    return {joined({"the state of ", only_workspaces ? "any other workspace of " : "", root,
+                    file.empty() ? "" : " with ", shown_file(file)}),
+            joined({after_.contains(root) ? "its backend settings have changed"
+                                          : "no root is known to use it now",
+                    ", so it may be left behind with its objects; read the plan, and if it is, "
+                    "move it or destroy them with the previous version"})};
+  }
+
+  const std::map<std::string, State>& after_;
+  std::set<std::string> roots_{};
+  std::map<std::string, Earlier> before_{};
+  /// The places of both versions, by each half of their digests.
+  StatePlaces by_digest_{};
+  /// These three have the earlier roots that a save has written.
+  std::multimap<std::string, std::string> by_place_{};
+  std::map<std::string, std::set<std::string>> by_settings_{};
+  WorkspaceIndex<std::string> by_workspace_{};
+  std::map<std::string, std::string> former_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
