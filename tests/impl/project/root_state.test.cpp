@@ -370,6 +370,59 @@ BOOST_AUTO_TEST_CASE(a_guard_takes_only_hand_written_files_from_a_saved_version)
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_guard_sees_that_a_root_drops_its_values_or_changes_its_folder) {
+  const auto counted = [](const char* path) {
+    return Root(path).add(Variable("n").default_value(1),
+                          Resource("terraform_data", "x").count(var("n")));
+  };
+  const Root with_values = counted("a").file("terraform.tfvars", "n = 3");
+  BOOST_TEST(says(testing::keeps_addresses(with_values, counted("a")).message(), {"x[2]"}));
+  BOOST_TEST(testing::keeps_addresses(counted("a"), counted("b")).undecided());
+
+  const auto at = [&](const char* path, const char* state) {
+    return counted(path).backend("local", {{"path", state}});
+  };
+  const Folder out;
+  save(at("a", "../s"), out);
+  BOOST_TEST(testing::keeps_addresses(out.path() / "a", at("x/a", "../s")).undecided());
+  BOOST_TEST(testing::keeps_addresses(out.path() / "a", at("x/a", "../../s")));
+  out.write({{"a/terraform.tfvars", "n = 3"}});
+  BOOST_TEST(testing::keeps_addresses(out.path() / "a", at("a", "../s")));
+  BOOST_TEST(says(testing::keeps_addresses(out.path() / "a", at("b", "../s")).message(), {"x[2]"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_root_may_take_a_state_from_outside_the_project) {
+  const Root root = root_with("a", "x").backend("s3", {{"bucket", "b"}, {"key", "k"}});
+  const Folder out;
+  out.write({{"old/main.tf", "terraform {\nbackend s3 {\nbucket = \"b\"\nkey = \"k\"\n}\n}"}});
+  BOOST_TEST(says(save(root, out).text(), {"the state of old", "a uses its location"}));
+  BOOST_TEST(save(root, out).moves.empty());
+  const Folder local;
+  local.write({{"a/terraform.tfstate", "{}"}});
+  BOOST_TEST(says(save(root_with("a", "x"), local).text(), {"a state from outside"}));
+  BOOST_TEST(save(root_with("a", "x"), local).moves.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_checkout_may_lack_a_generated_file) {
+  const Root root = Root("a")
+                        .add(Variable("n"), Resource("terraform_data", "x").count(var("n")))
+                        .file("terraform.tfvars", "n = 3");
+  const Folder out;
+  save(root, out);
+  std::filesystem::remove(out.path() / "a/terraform.tfvars");
+  BOOST_TEST(save(root, out).moves.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_root_may_become_a_module_of_the_root_that_takes_its_state) {
+  const Folder out;
+  save(root_with("a", "x"), out);
+  const LocalModule module = LocalModule("a").add(Resource("terraform_data", "x").set("input", 1));
+  Root root = Root("b").backend("local", {{"path", "../a/terraform.tfstate"}});
+  root.add(root.call("m", module));
+  const SaveReport report = Project().add(root, module).save(out.path(), {.moves = MoveHistory{}});
+  BOOST_TEST(says(report.text(), {"terraform_data.x -> module.m.terraform_data.x"}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace root_state_tests

@@ -31,7 +31,7 @@ class MoveRecorder {
         saved_(saved),
         manifest_(saved.manifest()),
         options_(options),
-        before_(saved, saved.is_mixed() ? files : saved.files(), options.write.target),
+        before_(saved, saved.is_mixed() ? files : saved.files(files), options.write.target),
         after_(saved, saved.with_kept_line_ends(files), options.write.target),
         states_(with_roots(before_, after_, assembly.order()), after_, manifest_.states) {
     if (saved.has_lost_report())
@@ -167,8 +167,9 @@ class MoveRecorder {
       return "it has changed, and the saved files do not load beside those that are kept by hand; "
              "add a moved block if it has moved, and read the plan";
     if (!file.empty()) {
-      return joined({"it depends on ", shown_file(file),
-                     ", which was changed or removed outside a save with moves; read the plan"});
+      return joined(
+          {"it depends on ", shown_file(file),
+           ", which was added, changed or removed outside a save with moves; read the plan"});
     }
     return "it was changed outside a save with moves, or a file that decides or replaces its "
            "instances was; add a moved block if it has moved, and read the plan";

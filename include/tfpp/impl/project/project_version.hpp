@@ -53,7 +53,8 @@ class ProjectVersion {
     by_reader_name_.emplace(remote_state_name(path), path);
   }
 
-  /// Works out which folders were roots before `next`. The manifest does not say.
+  /// Works out which folders were roots before `next`. The manifest knows only those of a save with
+  /// moves.
   void add_roots_before(ProjectVersion& next) {
     for (const auto& [path, state] : next.roots_) {
       const LoadedDirectory& found = files_.load(path);
@@ -66,12 +67,26 @@ class ProjectVersion {
     for (const std::string& path : files_.folders()) files_.load(path);
     for (const std::string& path : files_.folders()) {
       if (!roots_.contains(path) &&
-          (state_of(path).is_evident() ||
+          (saved_.manifest().states.contains(path) || state_of(path).is_evident() ||
            (!files_.is_called(path) && !next.files_.folders().contains(path))))
         add_root(path);
     }
     exclude_roots_of(next);
     next.exclude_roots_of(*this);
+  }
+
+  /// Returns the folders below the project's that have a hand-written backend, by their state.
+  [[nodiscard]] std::multimap<std::string, std::string> hand_written_roots() const {
+    std::multimap<std::string, std::string> out;
+    const LoadedDirectory no_values({}, {}, {}, {});
+    for (const std::string& path : files_below(saved_.folder())) {
+      if (!FileName(path).is_configuration() || saved_.manifest().files.contains(path)) continue;
+      const std::size_t slash = path.rfind('/');
+      const std::string folder = slash == std::string::npos ? "." : path.substr(0, slash);
+      const RootState state(*load_file(saved_.path_of(path)), target_, folder);
+      if (state.has_backend()) out.emplace(state.place({&no_values}, saved_.folder()).key, folder);
+    }
+    return out;
   }
 
   [[nodiscard]] RootVersion root(const std::string& path) {

@@ -23,6 +23,8 @@ struct StatePlace {
   std::string workspaces{};
   /// Whether an equal key means the same state.
   bool is_exact = false;
+  /// Whether it is local, and its file exists.
+  bool exists = false;
 
   friend bool operator==(const StatePlace&, const StatePlace&) = default;
 };
@@ -65,6 +67,12 @@ class RootState {
         location.key(), location.workspaces(),
         location.is_comparable() &&
             std::ranges::all_of(location.workspace_parts(), &StateLocation::Part::is_comparable)};
+    if (!folder.empty() && !location.file().empty()) {
+      // The root's own folder may not exist yet.
+      const auto state_file = filesystem_path(folder) / filesystem_path(folder_.path) /
+                              filesystem_path(location.file());
+      out.exists = system::type_of(PathText(real_path(state_file))) == system::FileType::regular;
+    }
     if (out.is_exact) return out;
     for (const auto& [name, value] : settings.values())
       if (name.starts_with(grammar::workspace_tags_setting))

@@ -37,10 +37,14 @@ class SavedFolder {
       boundary.claim(std::string(name));
     const std::string file = path_of(manifest_file);
     manifest_ = Manifest::parse(read_existing(file), file);
-    if (!manifest_.is_pending) return;
+    if (!manifest_.is_pending) {
+      committed_.files = manifest_.files;
+      return;
+    }
     if (const auto journal = read_existing(path_of(journal_file))) read_journal(*journal);
     if (is_mixed()) return;
     Manifest last = Manifest::parse(former_[std::string(manifest_file)], path_of(journal_file));
+    committed_.files = std::move(last.files);
     manifest_.moves = std::move(last.moves);
     manifest_.addresses = std::move(last.addresses);
     manifest_.deleted = std::move(last.deleted);
@@ -67,12 +71,18 @@ class SavedFolder {
   }
 
   /// Returns the generated files.
-  [[nodiscard]] FileContents files() const {
+  /// @param next Supplies those that are missing, as in a checkout that ignores them, if it has
+  /// the same bytes.
+  [[nodiscard]] FileContents files(const FileContents& next = {}) const {
     FileContents out;
     for (const auto& [path, fingerprints] : manifest_.files) {
       const auto former = former_.find(path);
-      if (auto text = former != former_.end() ? former->second : read_existing(path_of(path)))
+      if (auto text = former != former_.end() ? former->second : read_existing(path_of(path))) {
         out[path].text = *std::move(text);
+      } else if (const auto same = next.find(path);
+                 same != next.end() && committed_.accepts(path, fingerprint(same->second.text))) {
+        out[path].text = same->second.text;
+      }
     }
     return out;
   }
@@ -197,6 +207,8 @@ class SavedFolder {
 
   std::string folder_;
   Manifest manifest_{};
+  /// Has the files of the last complete save.
+  Manifest committed_{};
   std::map<std::string, std::optional<std::string>> former_{};
 };
 

@@ -144,6 +144,8 @@ class StateLocation {
   /// All locations of one type of backend have the same number of parts.
   [[nodiscard]] const std::vector<Part>& parts() const noexcept { return parts_; }
 
+  /// Returns the path of a local state as it is written, or nothing.
+  [[nodiscard]] const std::string& file() const noexcept { return file_; }
   /// Returns the parts in another workspace, whose name is `any_workspace`. An apply has none.
   [[nodiscard]] const std::vector<Part>& workspace_parts() const noexcept {
     return workspace_parts_;
@@ -211,6 +213,7 @@ class StateLocation {
       part = part_of(grammar::local_workspaces, settings, context);
       part.text += joined({"/", context.workspace, "/", grammar::default_state_file});
     }
+    file_ = part.text;
     part.text = file_named(part.text, context);
   }
 
@@ -306,6 +309,7 @@ class StateLocation {
   const RootBackend* backend_;
   std::vector<Part> parts_{};
   std::vector<Part> workspace_parts_{};
+  std::string file_{};
 };
 
 }  // namespace detail

@@ -39,7 +39,12 @@ class StateSuccession {
           recorded == record.end() ? earlier_of(state, {}) : earlier_of(state, recorded->second);
       if (was_saved) index(root, earlier);
     }
-    for (const auto& [root, state] : after_) former_[root] = choose_former(root, state.places);
+    for (const auto& [root, state] : after_) {
+      former_[root] = choose_former(root, state.places);
+      for (const auto& [file, place] : state.places)
+        if (!is_shared(file) && !had(former_[root], place)) new_places_.emplace(root, place);
+    }
+    if (!new_places_.empty()) hand_written_ = after.hand_written_roots();
   }
   StateSuccession(const StateSuccession&) = delete;
   StateSuccession& operator=(const StateSuccession&) = delete;
@@ -60,7 +65,20 @@ class StateSuccession {
       for (const auto& [file, place] : state.places)
         if (state.is_partial || !is_shared(file))
           in_use.emplace(name_of(place, root), place.workspaces);
-      report_taken(root, state.places, found);
+      for (const std::string& other : earlier_users_of(state.places)) {
+        if (other == former) continue;
+        found[root].unknown.push_back(
+            {"the state of " + other,
+             joined({root, " uses it now, but was compared with ", former, "; read the plan"})});
+      }
+    }
+    for (const auto& [root, place] : new_places_) {
+      const std::string owner = by_place_.contains(place.key) ? "" : owner_of(place, root);
+      if (owner.empty()) continue;
+      found[root].unknown.push_back(
+          {owner, joined({root,
+                          " uses its location now; any objects there get no moves and may be "
+                          "destroyed, so read the plan"})});
     }
     for (const auto& [root, earlier] : before_) {
       const auto heir = heirs.find(root);
@@ -187,27 +205,13 @@ class StateSuccession {
     return gone.size() == 1 ? *gone.begin() : root;
   }
 
-  void report_taken(const std::string& root, const StatePlaces& places,
-                    std::map<std::string, MoveSuggestions>& found) const {
-    const std::string& former = former_.at(root);
-    for (const std::string& other : earlier_users_of(places)) {
-      if (other == former) continue;
-      found[root].unknown.push_back(
-          {"the state of " + other,
-           joined({root, " uses it now, but was compared with ", former, "; read the plan"})});
-    }
-    std::set<std::string> owners;
-    for (const auto& [file, place] : places) {
-      if (is_shared(file) || had(former, place)) continue;
-      for (const std::string& owner : by_workspace_.owners_of(place.key)) owners.insert(owner);
-    }
-    for (const std::string& owner : owners) {
-      found[root].unknown.push_back(
-          {"the state of a workspace of " + owner,
-           joined({root,
-                   " uses its location now; if that workspace exists, its objects get no "
-                   "moves and may be destroyed, so read the plan"})});
-    }
+  /// Describes a state that may be at a place which no earlier root had, or returns nothing.
+  [[nodiscard]] std::string owner_of(const StatePlace& place, const std::string& root) const {
+    if (const auto owners = by_workspace_.owners_of(place.key); !owners.empty())
+      return "the state of a workspace of " + owners.front();
+    for (auto [at, end] = hand_written_.equal_range(place.key); place.is_exact && at != end; ++at)
+      if (at->second != root) return "the state of " + at->second;
+    return place.exists ? "a state from outside the project" : "";
   }
 
   [[nodiscard]] bool had(const std::string& root, const StatePlace& place) const {
@@ -237,6 +241,9 @@ class StateSuccession {
   std::map<std::string, std::set<std::string>> by_settings_{};
   WorkspaceIndex<std::string> by_workspace_{};
   std::map<std::string, std::string> former_{};
+  /// By root: the states that its former self did not have.
+  std::multimap<std::string, StatePlace> new_places_{};
+  std::multimap<std::string, std::string> hand_written_{};
 };
 
 }  // namespace detail

@@ -34,14 +34,30 @@ inline std::string source_of_other_state(const ComparedVersion& before,
   RootVersion last = root_of(before, after, target);
   RootVersion next = root_of(after, before, target);
   add_projects(last, before, next, after);
-  const RootState old_state(module_with_backend(before, after), target);
-  const RootState new_state(module_with_backend(after, before), target);
+  // Any other directory may be a copy, which says nothing about the place of the root.
+  const bool has_paths = !before.path_in_project.empty() && !after.path_in_project.empty();
+  const RootState old_state(module_with_backend(before, after), target,
+                            has_paths ? before.path_in_project : ".");
+  const RootState new_state(module_with_backend(after, before), target,
+                            has_paths ? after.path_in_project : ".");
   std::map<std::string, std::string> old_files = backend_files_of(old_state, last);
   std::map<std::string, std::string> new_files = backend_files_of(new_state, next);
   if (!after.is_saved()) before.lend(old_files, new_files);
+  // The usual directory of the workspaces moves with a root. A saved one shows if that matters.
+  const bool lacks_workspaces =
+      before.is_saved() &&
+      system::type_of(joined({before.root.path(), "/", grammar::local_workspaces.fallback})) ==
+          system::FileType::missing;
+  const std::string unused =
+      has_paths && lacks_workspaces
+          ? RootState({}, target, before.path_in_project).place(last).workspaces
+          : "-";
   const StatePlaces news = places_of(new_state, next, new_files);
   for (const auto& [file, place] : places_of(old_state, last, old_files)) {
-    const auto is_same = [&own = place](const auto& other) { return other.second == own; };
+    const auto is_same = [&, &own = place](const auto& other) {
+      return other.second.key == own.key &&
+             (other.second.workspaces == own.workspaces || own.workspaces == unused);
+    };
     const auto heir = news.find(file);
     if (heir != news.end() ? !is_same(*heir) : std::ranges::none_of(news, is_same))
       return file.empty() ? "the backend" : "the backend with " + shown_file(file);

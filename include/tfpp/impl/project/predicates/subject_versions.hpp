@@ -9,9 +9,12 @@
 #include <tfpp/plan/offline.hpp>
 #include <tfpp/testing/subject.hpp>
 
+#include <algorithm>
 #include <concepts>
 #include <memory>
 #include <optional>
+#include <set>
+#include <string>
 #include <utility>
 
 /// Turns two subjects into the versions that the refactor layer compares.
@@ -47,13 +50,9 @@ inline ComparedVersion version_of(const HeldSubject& held, const std::optional<T
   }
   std::shared_ptr<void> copy;
   LoadedDirectory root = files.stage(target, copy);
-  // Without variable files, it uses those of the other version, which a user may keep by hand.
-  bool has_values = false;
-  for (const LoadedFile& file : root.files())
-    has_values = has_values || file.document.kind() == FileKind::variables;
   const std::size_t below = files.folders.front() == "." ? 0 : files.folders.front().size();
   std::string top = root.path().substr(0, root.path().size() - below);
-  return {std::move(root), has_values, std::move(copy), std::move(top)};
+  return {std::move(root), true, std::move(copy), std::move(top), files.folders.front()};
 }
 
 inline ComparedVersion version_of(const testing::Subject& subject,
@@ -71,24 +70,47 @@ inline ComparedVersion version_of(const testing::Subject& subject,
   });
 }
 
-/// Tells a version in a saved project which of its files a root or project would take over.
-inline void note_generated_files(ComparedVersion& saved, ComparedVersion& other,
-                                 const testing::Subject& subject) {
-  if (!saved.is_saved() || subject.held() == nullptr) return;
+/// Returns the real paths of the generated files in the project around a directory, and notes the
+/// directory's own path there.
+inline std::set<std::string> locate_in_project(ComparedVersion& saved) {
   const std::string top = project_around(saved.root.path());
-  if (top.empty()) return;
+  if (top.empty()) return {};
   const std::string manifest = joined({top, manifest_file});
-  const std::string own = ComparedVersion::real_path_of(saved.root.path() + "/");
   const Manifest written = Manifest::parse(read_existing(manifest), manifest);
-  for (const auto& file : written.files) {
-    std::string path = ComparedVersion::real_path_of(top + file.first);
-    if (subject.held()->files().is_project || path.starts_with(own))
-      saved.generated.insert(std::move(path));
-  }
-  for (const LoadedFile& file : saved.root.files()) {
-    if (file.document.kind() == FileKind::variables && !saved.lends(saved.path_of(file)))
-      other.is_whole_directory = true;
-  }
+  std::set<std::string> out;
+  for (const auto& file : written.files)
+    out.insert(ComparedVersion::real_path_of(top + file.first));
+  const std::string own = ComparedVersion::real_path_of(saved.root.path() + "/");
+  for (const LoadedFile& file : saved.root.files())
+    if (out.contains(ComparedVersion::real_path_of(saved.path_of(file))))
+      saved.path_in_project =
+          own == top ? "." : own.substr(top.size(), own.size() - top.size() - 1);
+  return out;
+}
+
+/// Works out which files a directory lends to a root or project that is not saved.
+inline void relate(ComparedVersion& saved, ComparedVersion& other,
+                   const testing::Subject& subject) {
+  if (!saved.is_saved()) return;
+  saved.withheld = locate_in_project(saved);
+  const std::string own = ComparedVersion::real_path_of(saved.root.path() + "/");
+  std::erase_if(saved.withheld, [&](const std::string& path) {
+    return subject.held() == nullptr ||
+           !(subject.held()->files().is_project || path.starts_with(own));
+  });
+  if (subject.held() == nullptr) return;
+  // Hand-written files do not follow a root to another folder.
+  if (!saved.path_in_project.empty() && saved.path_in_project != other.path_in_project)
+    for (const std::string& file : files_below(own))
+      saved.withheld.insert(ComparedVersion::real_path_of(own + file));
+  // Without variable files, it uses those of the directory, if they are all kept by hand.
+  const auto has_values = [](const LoadedFile& file) {
+    return file.document.kind() == FileKind::variables;
+  };
+  other.is_whole_directory = std::ranges::any_of(other.root.files(), has_values) ||
+                             std::ranges::any_of(saved.root.files(), [&](const LoadedFile& file) {
+                               return has_values(file) && !saved.lends(saved.path_of(file));
+                             });
 }
 
 }  // namespace detail

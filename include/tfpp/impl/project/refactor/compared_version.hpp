@@ -24,8 +24,10 @@ struct ComparedVersion {
   std::shared_ptr<void> copy{};
   /// The folder of the project in that directory, with a final `/`.
   std::string staged_top{};
-  /// The real paths of the files here that saving the other version would replace or remove.
-  std::set<std::string> generated{};
+  /// Its path in its project, if it is a generated root.
+  std::string path_in_project{};
+  /// The real paths of the files here that the other version would not have after a save.
+  std::set<std::string> withheld{};
 
   /// Returns whether it is a directory that may have files which are kept by hand.
   [[nodiscard]] bool is_saved() const noexcept { return is_whole_directory && staged_top.empty(); }
@@ -36,7 +38,7 @@ struct ComparedVersion {
 
   /// Returns whether a version that is not saved lacks one of the files here only for that reason.
   [[nodiscard]] bool lends(const std::string& path) const {
-    return is_saved() && !generated.contains(real_path_of(path));
+    return is_saved() && !withheld.contains(real_path_of(path));
   }
 
   /// Adds the files that it lends to `own`. Both have the full path of each file under its name.
