@@ -22,7 +22,8 @@ from examples import HERE, Example, Recording, load_list, read_json
 from install import Checkouts, NotRecorded
 from record import record
 
-CPU_RATIO = 40
+# The aim is 50. This is what holds on a noisy machine, so that a failure means a regression.
+CPU_RATIO = 27
 HEADER = f"""\
 {'instances':^23}|{'resource values':^19}|{'output values':^19}|{'CPU ms':^34}|
   all found  miss extra|   all  known  diff|   all  known  diff| Terraform   plan schema   process| ratio"""

@@ -7,6 +7,7 @@
 #include <tfpp/file_kind.hpp>
 #include <tfpp/fwd.hpp>
 #include <tfpp/grammar/type_keywords.hpp>
+#include <tfpp/impl/base/binary_state.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/included.hpp>
 #include <tfpp/impl/document/model/body_store.hpp>
@@ -416,12 +417,12 @@ namespace detail {
 /// per-thread stack.
 class OpenIterator {
  public:
-  explicit OpenIterator(std::string_view name) noexcept : name_(name), outer_(innermost) {
-    innermost = this;
+  explicit OpenIterator(std::string_view name) noexcept : name_(name), outer_(innermost_iterator) {
+    innermost_iterator = this;
   }
   OpenIterator(const OpenIterator&) = delete;
   OpenIterator& operator=(const OpenIterator&) = delete;
-  ~OpenIterator() { innermost = outer_; }
+  ~OpenIterator() { innermost_iterator = outer_; }
 
   /// Returns whether an enclosing iterator is called `name`.
   static bool is_open(std::string_view name) noexcept;
@@ -433,8 +434,6 @@ class OpenIterator {
 
  private:
   [[nodiscard]] std::size_t foreign_namesakes(Items items) const noexcept;
-
-  TFPP_VISIBLE static inline constinit thread_local const OpenIterator* innermost = nullptr;
 
   std::string_view name_;
   const OpenIterator* outer_;

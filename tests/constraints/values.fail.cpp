@@ -396,6 +396,9 @@ Number one = "1";
 #elif defined(CASE_list_empty)
 // expect-first-error: write size\(\) == 0
 bool f() { return List{1}.empty(); }
+#elif defined(CASE_lifecycle_in_braces)
+// expect-first-error: write lifecycle\(Lifecycle\(\)
+void f() { Resource("a_b", "c").lifecycle({{"prevent_destroy", true}}); }
 #elif defined(CASE_list_push_back)
 // expect-first-error: append to a List with add
 void f() { List{1}.push_back(2); }

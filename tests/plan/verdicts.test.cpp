@@ -95,6 +95,40 @@ BOOST_AUTO_TEST_CASE(values_must_fit_the_schema) {
   BOOST_TEST(with("[1, 2]") == "Too many c blocks");
 }
 
+BOOST_AUTO_TEST_CASE(a_set_with_unknown_elements_generates_its_blocks) {
+  const auto with = [](const std::string& key) {
+    return verdict_on(
+        "resource terraform_data u {}\nvariable k { default = \"" + key +
+        "\" }\nresource a_vm v {\ndynamic disk {\nfor_each = toset([{ id = terraform_data.u.id, n "
+        "= { a = 1 } }, { id = \"x\", n = { a = 2 } }])\ncontent { size = disk.value.n[var.k] "
+        "}\n}\n}");
+  };
+  BOOST_TEST(with("a") == "");
+  BOOST_TEST(with("b") == "Invalid index");
+}
+
+BOOST_AUTO_TEST_CASE(a_sensitive_attribute_counts_only_in_an_instance_that_is_read) {
+  const Schemas schemas = *parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
+    "registry.terraform.io/hashicorp/a": {"resource_schemas": {"a_b": {"block": {
+      "attributes": {"s": {"type": "string", "computed": true, "sensitive": true}}}}}}}})");
+  const auto fails = [&](const std::string& count, const std::string& value) {
+    const std::string text =
+        "variable on { default = true }\nvariable off { default = false }\n"
+        "resource terraform_data u {}\nresource a_b b { count = " +
+        count + " }\noutput o { value = " + value + " }";
+    const bool is_planned = plan_of(text, {.schemas = &schemas}).ok;
+    const Diagnostics found = check(load(text, {.name = "main.tf"}), {.schemas = &schemas});
+    BOOST_TEST((!is_planned || !found.has_errors()), found);
+    BOOST_TEST((is_planned || !found.empty()), text);
+    return !is_planned;
+  };
+  BOOST_TEST(fails("1", "a_b.b[0].s"));
+  BOOST_TEST(fails("var.on ? 1 : 0", "var.on ? a_b.b[0].s : null"));
+  BOOST_TEST(!fails("var.off ? 1 : 0", "var.off ? a_b.b[0].s : null"));
+  BOOST_TEST(!fails("var.off ? 1 : 0", "try(a_b.b[0].s, null)"));
+  BOOST_TEST(!fails("2", "a_b.b[length(terraform_data.u.id)].s"));
+}
+
 BOOST_AUTO_TEST_CASE(a_provider_is_evaluated_if_it_is_used) {
   const std::string provider = "variable k { default = 1 }\nprovider p { x = [1][var.k] }\n";
   BOOST_TEST(verdict_on(provider) == "");

@@ -52,4 +52,5 @@ try 'which has them and binds to itself' shared-state 'parts.o src.o -Wl,-Bsymbo
 try 'with an archive in both' shared-state 'parts.o libsrc.a' 'main.o libparts.so libsrc.a'
 try 'which hides the archive' own-state 'parts.o libsrc.a -Wl,--exclude-libs,ALL -Wl,--version-script=only-parts' \
   'main.o libparts.so libsrc.a'
+try 'which hides only the archive' shared-state 'parts.o libsrc.a -Wl,--exclude-libs,ALL' 'main.o libparts.so libsrc.a'
 try 'compiled, in a header-only program' shared-state 'parts.o libsrc.a' 'main-inline.o libparts.so'

@@ -75,6 +75,10 @@ class ProviderObject : public FluentBody<Derived>,
   Derived& lifecycle(const Lifecycle& lifecycle) TFPP_LIFETIMEBOUND {
     return this->block(lifecycle);
   }
+  /// @cond
+  TFPP_MISTAKE("write lifecycle(Lifecycle().prevent_destroy(true))",
+               Derived& lifecycle(std::initializer_list<MemberView>));
+  /// @endcond
 
   /// Adds the escape block `_`, for provider-defined arguments and blocks whose names clash with
   /// meta-arguments.

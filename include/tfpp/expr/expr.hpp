@@ -315,8 +315,8 @@ class Expr : public detail::ExpressionOperators {
       "tmpl(...); a Value holds either",
       operator std::string() const);
   TFPP_MISTAKE(
-      "only Terraform knows this value, but this needs literal text; where an expression is "
-      "allowed, build it with tmpl(...)",
+      "only Terraform knows this value, but this needs literal text, so join std::strings; "
+      "tmpl(...) fits only where an expression is allowed",
       operator std::string_view() const);
   // NOLINTEND(google-explicit-constructor)
   TFPP_MISTAKE(

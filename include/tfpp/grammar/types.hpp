@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/compat/macros.hpp>
+#include <tfpp/impl/base/binary_state.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 
 #include <compare>
@@ -311,6 +312,8 @@ struct BlockType {
   bool has_required_items = any_required(arguments, blocks);
   /// Internal. The copy of the grammar that this row belongs to; see `own_row`.
   const BlockType* const* table = all_rows;
+  /// Internal.
+  void (*names_state)(const void**) noexcept = detail::name_binary_state;
 };
 
 }  // namespace grammar

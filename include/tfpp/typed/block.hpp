@@ -85,6 +85,10 @@ class ObjectBlock : public ReferableBlock<Derived, Untyped, R> {
   Derived& lifecycle(const Lifecycle& settings) TFPP_LIFETIMEBOUND {
     return this->derived(Untyped::lifecycle(settings));
   }
+  /// @cond
+  TFPP_MISTAKE("write lifecycle(Lifecycle().prevent_destroy(true))",
+               Derived& lifecycle(std::initializer_list<MemberView>));
+  /// @endcond
   /// Adds the connection settings for all provisioners; see `Resource::connection`.
   Derived& connection(const Connection& settings)
       TFPP_LIFETIMEBOUND requires std::same_as<Untyped, Resource> {

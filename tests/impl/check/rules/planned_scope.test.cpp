@@ -63,7 +63,9 @@ BOOST_AUTO_TEST_CASE(carries_sensitive_marks_into_outputs_and_for_each) {
   for (const char* expression :
        {"local.a", "upper(local.a.password)", "shapes_server.a.boot[0].key"})
     BOOST_TEST(showing(expression, R"("boot":{})") == sensitive, expression);
-  BOOST_TEST(showing("shapes_server.a[0].password", unknown) == sensitive);
+  BOOST_TEST(showing("shapes_server.a[0].password", counted) == sensitive);
+  BOOST_TEST(showing("shapes_server.a[0].password", unknown) ==
+             "(Output refers to sensitive values)");
   BOOST_TEST(showing("[local.a.id, nonsensitive(local.a.password)]") == "");
   BOOST_TEST(using_in(R"("for_each":"${toset([shapes_server.a.password])}")") ==
              "Invalid for_each argument");

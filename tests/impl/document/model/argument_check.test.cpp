@@ -330,7 +330,7 @@ BOOST_AUTO_TEST_CASE(messages_say_what_is_expected) {
              "type: expected a type constraint, such as list(string)");
   BOOST_TEST(lifecycle_with("ignore_changes", "tags")
                  .ends_with("ignore_changes: expected \"all\", or a list of attributes of the "
-                            "resource such as \"tags\" or \"tags[\\\"Name\\\"]\""));
+                            "resource such as {\"ami\", \"tags[\\\"Name\\\"]\"}"));
   BOOST_TEST(lifecycle_with("replace_triggered_by", 1)
                  .ends_with("replace_triggered_by: expected a list of expressions, such as "
                             "resource(\"aws_instance\", \"web\")"));

@@ -93,12 +93,13 @@ class PlanCheck : public RuleCheck {
     }
   }
 
-  void report_value(InstanceTree& tree, CheckProblem problem) {
+  void report_value(TypedValues& tree, CheckProblem problem) {
     if (problem.violates(rules::missing_trigger)) return problems_.add(std::move(problem));
     const bool is_about_types = problem.violates(rules::argument_type, rules::unsupported_attribute,
                                                  rules::sensitive_output);
-    const bool is_certain =
-        problem.severity == Severity::error && context_.is_root && is_planned(tree, problem.part);
+    const bool is_certain = problem.severity == Severity::error && context_.is_root &&
+                            is_planned(tree, problem.part) &&
+                            !(problem.violates(rules::sensitive_output) && tree.has_assumed_mark());
     if (!is_about_types && !(is_certain && knows_instances())) return;
     if (!problem.violates(rules::sensitive_output)) problem.rule = &rules::planned_value;
     problem.severity = is_certain ? Severity::error : Severity::warning;

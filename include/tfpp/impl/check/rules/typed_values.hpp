@@ -81,6 +81,9 @@ class TypedValues final : public CertainValues {
                             rules::function_error);
   }
 
+  /// Returns whether a value has the mark of an instance that a plan may lack or cannot select.
+  [[nodiscard]] bool has_assumed_mark() const noexcept { return has_assumed_mark_; }
+
   Traced evaluate(const Site& site, const ValueReader& value) override {
     Scope scope(*this, site);
     EvaluatedArgument result = evaluate_in(scope, value);
@@ -98,7 +101,11 @@ class TypedValues final : public CertainValues {
     const ReferenceSteps steps(reference);
     const std::size_t named = ObjectSteps::read(steps).end;
     std::optional<Traced> all = instances_of(block, steps, named);
-    if (all) all->value = all->value.with_marks(marks_along(reference, named, block.schema));
+    const EvaluatedMarks marks = marks_along(reference, named, block.schema);
+    if (!all || marks == EvaluatedMarks::none) return all;
+    all->value = all->value.with_marks(marks);
+    const bool has_computed_key = steps.rest() && steps.rest()->kind() == SyntaxKind::index;
+    has_assumed_mark_ = has_assumed_mark_ || !block.list.has_any() || has_computed_key;
     return all;
   }
 
@@ -151,6 +158,7 @@ class TypedValues final : public CertainValues {
   CheckProblems& found_;
   bool has_approximated_ = false;
   bool has_assumed_instance_ = false;
+  bool has_assumed_mark_ = false;
 };
 
 }  // namespace detail

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/base/binary_state.hpp>
 
-#include <cstddef>
 #include <string_view>
 
 /// Names that stand in expressions for a while, and must not reach a file.
@@ -17,11 +16,6 @@ inline constexpr std::string_view any_mark = "__tfpp_";
 inline constexpr std::string_view scope_mark = "__tfpp_scope_";
 /// Starts the name of a loop variable until its loop is complete.
 inline constexpr std::string_view loop_mark = "__tfpp_loop_";
-/// Whether this binary has used a scope or a loop. Other programs do not pay for the search. Access
-/// is atomic.
-TFPP_VISIBLE inline constinit bool has_marks = false;
-/// The number of loops that this thread is currently building.
-TFPP_VISIBLE inline constinit thread_local std::size_t open_loops = 0;
 
 }  // namespace detail
 }  // namespace v1

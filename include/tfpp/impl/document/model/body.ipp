@@ -68,7 +68,7 @@ TFPP_INLINE void append_top_level(Tape& tape, const BodyStore& block,
 }
 
 TFPP_INLINE bool OpenIterator::is_open(std::string_view name) noexcept {
-  for (const OpenIterator* open = innermost; open != nullptr; open = open->outer_) {
+  for (const OpenIterator* open = innermost_iterator; open != nullptr; open = open->outer_) {
     if (open->name_ == name) return true;
   }
   return false;

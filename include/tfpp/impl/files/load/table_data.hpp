@@ -160,6 +160,13 @@ class TableData {
     return before != std::string::npos && text[before] == '\n';
   }
 
+  [[nodiscard]] bool has_quotes(std::size_t start) const {
+    const std::string& text = file_.contents();
+    const char opening[] = {header_.separator, '"', '\0'};
+    return std::string_view(text).substr(start, text.find('\n', start) - start).find(opening) !=
+           std::string_view::npos;
+  }
+
   /// Skips a row above the header, unless it may be data or another header.
   void check_title(const Row& row, std::size_t start) {
     constexpr std::size_t most_titles = 4;
@@ -227,6 +234,9 @@ class TableData {
       return "this row may be a note; delete it, or else the empty row above it";
     if (names_in(row) > (is_set_off && rows_ != 0 ? 0U : 1U))
       return "this row may start a second table; move that to a file of its own";
+    if (!has_padding_ && is_padded(row) && filled(row) > 1 && !has_quotes(start))
+      return "this row has a space after each separator, but the header has none; delete them, or "
+             "put the cells that start with one in double quotes";
     if (row[0].starts_with("# ")) return "a table has no comments; delete this row";
     if (rows_ != 0 && row[0].starts_with('#') != starts_with_mark_ && !row[0].empty())
       return "only some rows start with #, but a table has no comments; delete those, or else put "

@@ -351,22 +351,23 @@ class PlannedBody {
     // The blocks take the marks of the collection.
     if (all.size() != 0)
       is_refused(EvaluatedValue::boolean(true).with_marks(all.marks()), dynamic.label(0), source);
-    const bool is_set = all.kind() == EvaluatedKind::set;
-    // The unknown elements of a set may turn out to be equal.
-    const bool has_size = all.has_content() && (!is_set || all.is_wholly_known());
-    if (!has_size) found.causes.add(each.causes);
+    const bool has_size = all.has_content();
+    if (!has_size || !all.has_known_order()) found.causes.add(each.causes);
     found.lacks_size = found.lacks_size || !has_size;
     found.marks = found.marks | all.marks();
     found.is_known = found.is_known && has_size && (all.has_known_order() || found.is_set()) &&
                      (found.item || !dynamic.get("labels"));
-    for (std::size_t i = 0; found.is_known && i < all.size(); ++i) {
+    // Terraform evaluates each block, even if it cannot be placed among the others.
+    bool is_named = has_size;
+    for (std::size_t i = 0; is_named && i < all.size(); ++i) {
       scope_.with_iterator(iterator_of(dynamic.node()), {iterator_at(all, i), each.causes}, [&] {
         const ValueReader name = dynamic.get("labels")[0];
         const EvaluatedValue label =
             name ? convert(scope_.evaluate(name).value, EvaluatedType::string()).value
                  : EvaluatedValue::string("");
-        found.is_known = label.has_content() && scope_.spend(1);
-        if (found.is_known)
+        is_named = label.has_content() && scope_.spend(1);
+        found.is_known = found.is_known && is_named;
+        if (is_named)
           add(found, label.as_string(), dynamic.block(grammar::dynamic_content_block.name));
       });
     }
