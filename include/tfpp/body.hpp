@@ -138,6 +138,10 @@ class FluentBody : public detail::BodyStore {
     return block(type, {}, body, where);
   }
 
+  /// @cond
+  TFPP_MISTAKE("write block(type, {}) for an empty block", Derived& block(const char*));
+  /// @endcond
+
   /// Adds a nested block whose body is built by `fill`.
   ///
   ///     .block("disk", [](Body& body) { body.set("size", 8); })  // "disk": {"size": 8}

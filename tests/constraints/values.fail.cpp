@@ -399,6 +399,15 @@ bool f() { return List{1}.empty(); }
 #elif defined(CASE_lifecycle_in_braces)
 // expect-first-error: write lifecycle\(Lifecycle\(\)
 void f() { Resource("a_b", "c").lifecycle({{"prevent_destroy", true}}); }
+#elif defined(CASE_empty_block)
+// expect-first-error: for an empty block
+void f() { Resource("a_b", "c").block("features"); }
+#elif defined(CASE_address_of_a_resource)
+// expect-first-error: is the address of the block
+void f() { Resource("a_b", "c").address(); }
+#elif defined(CASE_ignored_changes_without_braces)
+// expect-first-error: put the attributes in braces
+void f() { Lifecycle().ignore_changes("a", "b", "c"); }
 #elif defined(CASE_list_push_back)
 // expect-first-error: append to a List with add
 void f() { List{1}.push_back(2); }

@@ -113,6 +113,8 @@ BOOST_AUTO_TEST_CASE(no_state_changes_hands_without_notice, *tfpp_test::random_t
     const tfpp_test::ScratchDirectory out;
     save(first, out);
     for (const Setup& root : first) {
+      // Settings may stay behind in a folder that is no longer a root.
+      if (root.path != second[0].path && root.path != second[1].path && random.flip()) continue;
       for (const char* name : {"b.tf", "p.tfbackend"})
         std::filesystem::remove(out.path() / root.path / name);
     }

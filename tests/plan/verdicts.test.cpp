@@ -129,6 +129,16 @@ BOOST_AUTO_TEST_CASE(a_sensitive_attribute_counts_only_in_an_instance_that_is_re
   BOOST_TEST(!fails("2", "a_b.b[length(terraform_data.u.id)].s"));
 }
 
+BOOST_AUTO_TEST_CASE(a_template_loop_with_an_unknown_piece_loses_its_marks) {
+  const auto over = [](const std::string& piece) {
+    return verdict_on(
+        "resource terraform_data u {}\noutput o { value = \"%{ for x in [sensitive(1), " + piece +
+        "] }${x}%{ endfor }\" }");
+  };
+  BOOST_TEST(over("2") == "Output refers to sensitive values");
+  BOOST_TEST(over("terraform_data.u.id") == "");
+}
+
 BOOST_AUTO_TEST_CASE(a_provider_is_evaluated_if_it_is_used) {
   const std::string provider = "variable k { default = 1 }\nprovider p { x = [1][var.k] }\n";
   BOOST_TEST(verdict_on(provider) == "");

@@ -37,6 +37,7 @@ done
 cd "$work"
 ar rcs libsrc.a src.o
 echo '{ global: _ZN5parts*; local: *; };' >only-parts
+echo '{ local: extern "C++" { tfpp::v1::detail::*; }; };' >no-details
 
 # try WHAT EXPECTED LIBRARY-ARGUMENTS PROGRAM-ARGUMENTS
 try() {
@@ -47,6 +48,7 @@ try() {
 }
 try 'header-only and hidden' shared-state parts-inline.o 'main-inline.o libparts.so'
 try 'header-only with a version script' own-state 'parts-inline.o -Wl,--version-script=only-parts' 'main-inline.o libparts.so'
+try 'header-only with hidden details' shared-state 'parts-inline.o -Wl,--version-script=no-details' 'main-inline.o libparts.so'
 try 'which has the definitions' shared-state 'parts.o src.o' 'main.o libparts.so'
 try 'which has them and binds to itself' shared-state 'parts.o src.o -Wl,-Bsymbolic' 'main.o libparts.so'
 try 'with an archive in both' shared-state 'parts.o libsrc.a' 'main.o libparts.so libsrc.a'

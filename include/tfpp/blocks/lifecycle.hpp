@@ -159,6 +159,10 @@ class Lifecycle : public FluentBody<Lifecycle>, public WithPreconditions<Lifecyc
     return detail::with_collection(*this, "ignore_changes", attributes, where);
   }
 
+  /// @cond
+  TFPP_MISTAKE("put the attributes in braces", void ignore_changes(const char*, const char*, ...));
+  /// @endcond
+
   /// Ignores changes to all attributes.
   ///
   ///     .ignore_all_changes()  // "ignore_changes": "all"

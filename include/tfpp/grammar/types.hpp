@@ -313,7 +313,7 @@ struct BlockType {
   /// Internal. The copy of the grammar that this row belongs to; see `own_row`.
   const BlockType* const* table = all_rows;
   /// Internal.
-  void (*names_state)(const void**) noexcept = detail::name_binary_state;
+  void (*names_state)(const void**) noexcept = name_binary_state;
 };
 
 }  // namespace grammar

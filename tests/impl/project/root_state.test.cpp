@@ -394,12 +394,19 @@ BOOST_AUTO_TEST_CASE(a_guard_sees_that_a_root_drops_its_values_or_changes_its_fo
 BOOST_AUTO_TEST_CASE(a_root_may_take_a_state_from_outside_the_project) {
   const Root root = root_with("a", "x").backend("s3", {{"bucket", "b"}, {"key", "k"}});
   const Folder out;
-  out.write({{"old/main.tf", "terraform {\nbackend s3 {\nbucket = \"b\"\nkey = \"k\"\n}\n}"}});
-  BOOST_TEST(says(save(root, out).text(), {"the state of old", "a uses its location"}));
-  BOOST_TEST(save(root, out).moves.empty());
+  out.write({{"old/main.tf",
+              "resource a_b c {}\nterraform {\nbackend s3 {\nbucket = \"b\"\nkey = \"k\"\n}\n}"}});
+  Project().add(root).save(out.path());
+  BOOST_TEST(says(save(root, out).text(), {"old (hand-written) have the same state"}));
+  const Folder copied;
+  copied.write({{"src/main.tf", tfpp_test::read_file(out.path() / "old/main.tf")}});
+  BOOST_TEST(save(Root("a").copy(".", copied.path() / "src"), copied).warnings.empty());
+  const Folder workspaces;
+  workspaces.write({{"a/terraform.tfstate.d/p/terraform.tfstate", "{}"}});
+  BOOST_TEST(says(save(root_with("a", "x"), workspaces).text(), {"an existing local state"}));
   const Folder local;
   local.write({{"a/terraform.tfstate", "{}"}});
-  BOOST_TEST(says(save(root_with("a", "x"), local).text(), {"a state from outside"}));
+  BOOST_TEST(says(save(root_with("a", "x"), local).text(), {"an existing local state"}));
   BOOST_TEST(save(root_with("a", "x"), local).moves.empty());
 }
 
@@ -421,6 +428,35 @@ BOOST_AUTO_TEST_CASE(a_root_may_become_a_module_of_the_root_that_takes_its_state
   root.add(root.call("m", module));
   const SaveReport report = Project().add(root, module).save(out.path(), {.moves = MoveHistory{}});
   BOOST_TEST(says(report.text(), {"terraform_data.x -> module.m.terraform_data.x"}));
+}
+
+BOOST_AUTO_TEST_CASE(no_root_inherits_the_settings_that_a_removed_one_has_left) {
+  const Folder out;
+  out.write({{"a/p.tfbackend", "path = \"../1\""}, {"b/p.tfbackend", "path = \"../2\""}});
+  const Root kept = root_with("b", "x").backend("local", {});
+  Project()
+      .add(root_with("a", "x").backend("local", {}), kept)
+      .save(out.path(), {.moves = MoveHistory{}});
+  BOOST_TEST(says(save(kept, out).text(), {"the state of a with p.tfbackend"}));
+  BOOST_TEST(save(kept, out).moves.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_guard_cannot_tell_what_depends_on_the_folder_of_a_renamed_root) {
+  const auto keyed = [](const char* path, const char* keys) {
+    return Root(path)
+        .backend("s3", {{"bucket", "b"}, {"key", "k"}})
+        .add(Resource("terraform_data", "x").for_each(expr(keys)));
+  };
+  for (const char* keys : {"toset([basename(path.cwd)])", R"(jsondecode(file("../d.json")))"}) {
+    BOOST_TEST(!testing::keeps_addresses(keyed("a", keys), keyed("eu/b", keys)), keys);
+    BOOST_TEST(testing::keeps_addresses(keyed("a", keys), keyed("a", keys)), keys);
+  }
+  const char* const fixed = "{ k = 1 }";
+  const Folder out;
+  save(keyed("a", fixed), out);
+  BOOST_TEST(testing::keeps_addresses(out.path() / "a", keyed("b", fixed)));
+  out.write({{"b/terraform.tfvars", "n = 0"}});
+  BOOST_TEST(testing::keeps_addresses(out.path() / "a", keyed("b", fixed)).undecided());
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -42,10 +42,16 @@ void print_loops() {
   std::cout << (is_right ? "the loops keep their variables" : text) << '\n';
 }
 
-void print_dynamic_blocks() {
+Dynamic filled_with(const Expr& outer) {
+  Dynamic rules = Dynamic("rule").for_each(var("ys"));
+  parts::fill(rules, outer);
+  return rules;
+}
+
+void print_dynamic_blocks(Dynamic (*inner)(const Expr&)) {
   try {
     const Dynamic outer = Dynamic("rule").for_each(var("xs")).content(
-        [](Body& body, const Iterator& rule) { body.dynamic(parts::rules_with(rule.value)); });
+        [&](Body& body, const Iterator& rule) { body.dynamic(inner(rule.value)); });
     const std::string text = to_json(Document().add(Resource("a_b", "c").dynamic(outer)));
     std::cout << (text.find("rule2.value") != std::string::npos ? "renamed" : text) << '\n';
   } catch (const Error& error) {
@@ -61,7 +67,8 @@ int main() {
     print_document();
     print_stray_mark();
     print_loops();
-    print_dynamic_blocks();
+    print_dynamic_blocks(parts::rules_with);
+    print_dynamic_blocks(filled_with);
   } catch (...) {
     return 1;
   }

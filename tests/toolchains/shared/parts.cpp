@@ -24,6 +24,11 @@ Dynamic rules_with(const Expr& outer) {
       [&](Body& body, const Iterator& rule) { body.set("outer", outer).set("inner", rule.value); });
 }
 
+void fill(Dynamic& rules, const Expr& outer) {
+  rules.content(
+      [&](Body& body, const Iterator& rule) { body.set("outer", outer).set("inner", rule.value); });
+}
+
 Document with_stray_mark() {
   Document doc;
   const Scope scope(doc, "blue");

@@ -9,8 +9,11 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
 class OpenIterator;
+}  // namespace detail
+
+// A version script that hides a namespace must hide this and the tables together.
+namespace grammar {
 
 /// Whether this binary has used a scope or a loop. Other programs do not pay for the search. Access
 /// is atomic.
@@ -18,7 +21,7 @@ TFPP_VISIBLE inline constinit bool has_marks = false;
 /// The number of loops that this thread is currently building.
 TFPP_VISIBLE inline constinit thread_local std::size_t open_loops = 0;
 /// The iterator of the `dynamic` block whose content this thread is building.
-TFPP_VISIBLE inline constinit thread_local const OpenIterator* innermost_iterator = nullptr;
+TFPP_VISIBLE inline constinit thread_local const detail::OpenIterator* innermost_iterator = nullptr;
 
 /// Never called. The grammar names it, so that every object file with the grammar defines this
 /// state too. Then `--exclude-libs` hides both or neither, and a block with the same grammar is
@@ -29,6 +32,12 @@ inline void name_binary_state(const void** addresses) noexcept {
   addresses[2] = static_cast<const void*>(&innermost_iterator);
 }
 
+}  // namespace grammar
+
+namespace detail {
+using grammar::has_marks;
+using grammar::innermost_iterator;
+using grammar::open_loops;
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp

@@ -84,8 +84,7 @@ class Assembly {
     add_folder(own);
     for (const LocalModule& module : modules) add_folder(module.content());
     for (const Root& root : roots) add_folder(root.content());
-    // A single root is neither read nor compared with another.
-    if (roots.size() > 1) add_backends(roots);
+    add_backends(roots);
     for (const Root& root : roots) add_remote_states(root.content());
     add_requested_outputs(roots);
   }
@@ -113,7 +112,7 @@ class Assembly {
   /// Returns the files that are not documents.
   [[nodiscard]] const FileContents& files() const noexcept { return files_; }
 
-  /// Returns the backend of each root, if there are several.
+  /// Returns the backend of each root.
   [[nodiscard]] const std::vector<RootBackend>& backends() const noexcept { return backends_; }
   /// Returns the settings that readers did not get, for each backend that has any.
   [[nodiscard]] const std::map<const RootBackend*, std::vector<std::string>>& omitted_credentials()

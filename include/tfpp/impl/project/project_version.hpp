@@ -56,15 +56,18 @@ class ProjectVersion {
   /// Works out which folders were roots before `next`. The manifest knows only those of a save with
   /// moves.
   void add_roots_before(ProjectVersion& next) {
+    for (const std::string& path : files_.folders()) files_.load(path);
     for (const auto& [path, state] : next.roots_) {
       const LoadedDirectory& found = files_.load(path);
       // A folder that holds only hand-written variables or settings has no state yet.
       if (!found.files().empty() &&
+          (saved_.manifest().states.empty() || saved_.manifest().states.contains(path) ||
+           !files_.is_called(path)) &&
           (files_.folders().contains(path) || state_of(path).has_local_state() ||
            !found->resources().empty() || !found->modules().empty()))
         add_root(path);
     }
-    for (const std::string& path : files_.folders()) files_.load(path);
+
     for (const std::string& path : files_.folders()) {
       if (!roots_.contains(path) &&
           (saved_.manifest().states.contains(path) || state_of(path).is_evident() ||
@@ -73,20 +76,6 @@ class ProjectVersion {
     }
     exclude_roots_of(next);
     next.exclude_roots_of(*this);
-  }
-
-  /// Returns the folders below the project's that have a hand-written backend, by their state.
-  [[nodiscard]] std::multimap<std::string, std::string> hand_written_roots() const {
-    std::multimap<std::string, std::string> out;
-    const LoadedDirectory no_values({}, {}, {}, {});
-    for (const std::string& path : files_below(saved_.folder())) {
-      if (!FileName(path).is_configuration() || saved_.manifest().files.contains(path)) continue;
-      const std::size_t slash = path.rfind('/');
-      const std::string folder = slash == std::string::npos ? "." : path.substr(0, slash);
-      const RootState state(*load_file(saved_.path_of(path)), target_, folder);
-      if (state.has_backend()) out.emplace(state.place({&no_values}, saved_.folder()).key, folder);
-    }
-    return out;
   }
 
   [[nodiscard]] RootVersion root(const std::string& path) {

@@ -112,6 +112,29 @@ class SavedFolder {
     return root;
   }
 
+  /// Returns the folders whose configuration files are all hand-written, and that no `copy` in
+  /// `next` reads.
+  [[nodiscard]] std::set<std::string> hand_written_folders(const FileContents& next) const {
+    std::set<std::string> sources;
+    for (const auto& [path, content] : next) sources.insert(content.source);
+    std::set<std::string> found;
+    std::set<std::string> others;
+    const auto folder_of = [](const std::string& path) {
+      const std::size_t slash = path.rfind('/');
+      return slash == std::string::npos ? "." : path.substr(0, slash);
+    };
+    for (const auto& [path, content] : next)
+      if (FileName(path).is_configuration()) others.insert(folder_of(path));
+    for (const std::string& path : files_below(folder_)) {
+      if (!FileName(path).is_configuration()) continue;
+      const bool is_own = !manifest_.files.contains(path) &&
+                          !sources.contains(PathText(real_path(filesystem_path(path_of(path)))));
+      (is_own ? found : others).insert(folder_of(path));
+    }
+    std::erase_if(found, [&](const std::string& folder) { return others.contains(folder); });
+    return found;
+  }
+
   /// Returns whether an interrupted save may have written something that `next` does not have.
   [[nodiscard]] bool has_other_draft(const FileContents& next) const {
     const auto is_unknown = [&](const auto& file) {

@@ -24,6 +24,12 @@ struct SharedState {
   /// What it depends on and what to do, unless that is an unknown setting.
   std::string_view condition{};
 
+  static std::string name_of(const RootBackend& backend) {
+    const bool is_built = backend.where().line() != 0;
+    return joined(
+        {backend.root().path, " (", is_built ? to_text(backend.where()) : "hand-written", ")"});
+  }
+
   /// Names the roots and the settings. The values may hold secrets, so they are left out.
   [[nodiscard]] std::string text() const {
     std::set<std::string_view> names;
@@ -36,8 +42,7 @@ struct SharedState {
     for (const std::string_view name : names) settings.append(settings.empty() ? "" : ", ") += name;
     const RootBackend& a = first->backend();
     const RootBackend& b = second->backend();
-    const std::string roots = joined({"roots ", a.root().path, " (", to_text(a.where()), ") and ",
-                                      b.root().path, " (", to_text(b.where()), ")"});
+    const std::string roots = joined({"roots ", name_of(a), " and ", name_of(b)});
     if (is_certain) {
       return joined({roots, " have the same state, so applying one destroys the resources of the ",
                      "other; give each its own location (", a.type(), " backend: ", settings, ")"});

@@ -37,6 +37,7 @@ class StateSuccession {
       Earlier& earlier = before_[root];
       earlier =
           recorded == record.end() ? earlier_of(state, {}) : earlier_of(state, recorded->second);
+      earlier_roots_.insert(root);
       if (was_saved) index(root, earlier);
     }
     for (const auto& [root, state] : after_) {
@@ -44,7 +45,6 @@ class StateSuccession {
       for (const auto& [file, place] : state.places)
         if (!is_shared(file) && !had(former_[root], place)) new_places_.emplace(root, place);
     }
-    if (!new_places_.empty()) hand_written_ = after.hand_written_roots();
   }
   StateSuccession(const StateSuccession&) = delete;
   StateSuccession& operator=(const StateSuccession&) = delete;
@@ -61,9 +61,10 @@ class StateSuccession {
     for (const auto& [root, state] : after_) {
       const std::string& former = former_.at(root);
       if (former == root || !after_.contains(former)) heirs.emplace(former, &state.places);
-      // A complete backend is hardly meant for a file beside the root.
+      // A complete backend is hardly meant for a file beside the root, nor any for what another
+      // root has left.
       for (const auto& [file, place] : state.places)
-        if (state.is_partial || !is_shared(file))
+        if (!is_shared(file) || (state.is_partial && !is_in_any(shown_file(file), earlier_roots_)))
           in_use.emplace(name_of(place, root), place.workspaces);
       for (const std::string& other : earlier_users_of(state.places)) {
         if (other == former) continue;
@@ -84,8 +85,8 @@ class StateSuccession {
       const auto heir = heirs.find(root);
       for (const auto& [file, place] : earlier.places) {
         const StatePlace* const next = heir == heirs.end() ? nullptr : find(*heir->second, file);
-        if (is_shared(file) && !earlier.is_partial &&
-            (heir == heirs.end() || (next != nullptr && next->key == place.key)))
+        const bool is_unchanged = next != nullptr && next->key == place.key;
+        if (is_shared(file) && !earlier.is_partial && (is_unchanged || heir == heirs.end()))
           continue;
         const auto user = in_use.find(name_of(place, root));
         const bool is_swapped = !file.empty() && next != nullptr && next->key != place.key;
@@ -209,9 +210,9 @@ class StateSuccession {
   [[nodiscard]] std::string owner_of(const StatePlace& place, const std::string& root) const {
     if (const auto owners = by_workspace_.owners_of(place.key); !owners.empty())
       return "the state of a workspace of " + owners.front();
-    for (auto [at, end] = hand_written_.equal_range(place.key); place.is_exact && at != end; ++at)
-      if (at->second != root) return "the state of " + at->second;
-    return place.exists ? "a state from outside the project" : "";
+    const bool is_adopted =
+        !before_.contains(former_.at(root)) && after_.at(root).has_local_state();
+    return place.exists || is_adopted ? "an existing local state that no earlier root had" : "";
   }
 
   [[nodiscard]] bool had(const std::string& root, const StatePlace& place) const {
@@ -233,6 +234,7 @@ class StateSuccession {
 
   const std::map<std::string, State>& after_;
   std::set<std::string> roots_{};
+  std::set<std::string> earlier_roots_{};
   std::map<std::string, Earlier> before_{};
   /// The places of both versions, by each half of their digests.
   StatePlaces by_digest_{};
@@ -243,7 +245,6 @@ class StateSuccession {
   std::map<std::string, std::string> former_{};
   /// By root: the states that its former self did not have.
   std::multimap<std::string, StatePlace> new_places_{};
-  std::multimap<std::string, std::string> hand_written_{};
 };
 
 }  // namespace detail

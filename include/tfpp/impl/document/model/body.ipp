@@ -129,6 +129,11 @@ TFPP_INLINE std::string Dynamic::choose_iterator() {
   std::string name(named ? named.text() : label(0));
   const bool shadows =
       named ? detail::OpenIterator::is_open(name) : detail::OpenIterator::shadows(name);
+  if (!named && node().is_foreign()) {
+    detail::fail({describe(),
+                  " was created in another shared library, whose iterators are not "
+                  "known here; give this one a name with iterator()"});
+  }
   if (!shadows) return name;
   if (named) {
     detail::fail({describe(), " (", detail::to_text(where()), "): the iterator \"", name,

@@ -60,9 +60,10 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::template_loop(const SyntaxNode& node) 
                budget_.spend(cost::string + cost::of_text(piece.as_string()));
     if (is_known) text += piece.as_string();
   }
-  // Terraform keeps no prefix of a loop.
+  // Terraform keeps neither a prefix of a loop nor the marks of its pieces.
   if (!is_known) text.clear();
-  return text_or_unknown(is_known, text).with_marks(texts.deep_marks());
+  return text_or_unknown(is_known, text)
+      .with_marks(texts.is_wholly_known() ? texts.deep_marks() : texts.marks());
 }
 
 }  // namespace detail

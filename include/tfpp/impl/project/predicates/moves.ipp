@@ -41,6 +41,11 @@ TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
     losses.lines.push_back(detail::joined(
         {"cannot tell whether the state is kept: ", source, " may name another one"}));
   }
+  if (const std::string file = detail::file_in_new_folder(earlier, later); !file.empty()) {
+    losses.lines.push_back(
+        detail::joined({"cannot tell what ", file,
+                        " does to the root in its new folder; save the project with moves"}));
+  }
   std::string message;
   for (const std::string& line : losses.lines)
     message.append(message.empty() ? "" : "\n")

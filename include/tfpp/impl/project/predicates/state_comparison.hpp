@@ -27,6 +27,15 @@ inline const Document& module_with_backend(const ComparedVersion& own,
   return *own.root;
 }
 
+/// Returns a file that awaits a root in its new folder of a saved project, or nothing.
+inline std::string file_in_new_folder(const ComparedVersion& before, const ComparedVersion& after) {
+  if (!before.is_saved() || after.is_saved() || before.path_in_project.empty() ||
+      after.path_in_project.empty() || before.path_in_project == after.path_in_project)
+    return {};
+  const LoadedDirectory found = load_directory(project_of(before) + after.path_in_project);
+  return found.files().empty() ? "" : found.files().front().path;
+}
+
 /// Returns what may name another state in the later version of a root, or nothing.
 inline std::string source_of_other_state(const ComparedVersion& before,
                                          const ComparedVersion& after,
@@ -34,7 +43,6 @@ inline std::string source_of_other_state(const ComparedVersion& before,
   RootVersion last = root_of(before, after, target);
   RootVersion next = root_of(after, before, target);
   add_projects(last, before, next, after);
-  // Any other directory may be a copy, which says nothing about the place of the root.
   const bool has_paths = !before.path_in_project.empty() && !after.path_in_project.empty();
   const RootState old_state(module_with_backend(before, after), target,
                             has_paths ? before.path_in_project : ".");

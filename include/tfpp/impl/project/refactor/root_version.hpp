@@ -131,7 +131,13 @@ struct RootVersion {
     if (filesystem_path(path).has_root_path()) return {};
     const std::size_t star = path.find('*');
     if (fetch && star == std::string::npos) fetch(path);
-    if (star == std::string::npos) return digest_of(joined({directory->path(), "/", path}));
+    if (star == std::string::npos) {
+      std::string digest = digest_of(joined({directory->path(), "/", path}));
+      if (!digest.empty() || !path.starts_with("../")) return digest;
+      // A file that cannot be seen is another one if the root has moved.
+      return PathText(
+          (filesystem_path(path_in_project) / filesystem_path(path)).lexically_normal());
+    }
     const std::size_t fixed = path.rfind('/', star) + 1;
     const bool is_anywhere = path == "*" || path.starts_with("*/");
     const std::string start =

@@ -79,7 +79,10 @@ inline void add_projects(RootVersion& last, const ComparedVersion& before, RootV
 /// Returns a version with the values that it takes from the other.
 inline RootVersion root_of(const ComparedVersion& own, const ComparedVersion& other,
                            const std::optional<Target>& target) {
-  return RootVersion{&own.root, target}.borrow_values(other.root, !own.is_whole_directory);
+  RootVersion version{&own.root, target};
+  // Any other directory may be a copy, which says nothing about the place of the root.
+  if (!other.path_in_project.empty()) version.path_in_project = own.path_in_project;
+  return version.borrow_values(other.root, !own.is_whole_directory);
 }
 
 }  // namespace detail
