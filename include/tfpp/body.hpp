@@ -523,18 +523,20 @@ class Dynamic : public FluentBody<Dynamic> {
     static_assert(takes_iterator ? !detail::takes_copy<F, Body, const Iterator&>()
                                  : detail::BodyFunction<F> && !detail::takes_copy<F, Body>(),
                   "take the body by reference: [](Body& body, const Iterator& it) { ... }");
-    fill_content(where, [&fill](Body& body, [[maybe_unused]] const Iterator& element) {
-      if constexpr (takes_iterator) {
-        fill(body, element);
-      } else if constexpr (detail::BodyFunction<F>) {
-        fill(body);
-      }
-    });
+    fill_content(where, node().is_foreign(),
+                 [&fill](Body& body, [[maybe_unused]] const Iterator& element) {
+                   if constexpr (takes_iterator) {
+                     fill(body, element);
+                   } else if constexpr (detail::BodyFunction<F>) {
+                     fill(body);
+                   }
+                 });
     return *this;
   }
 
  private:
-  void fill_content(const std::source_location& where,
+  /// @param is_foreign whether the caller is another binary than the one that created the block
+  void fill_content(const std::source_location& where, bool is_foreign,
                     detail::FunctionRef<void(Body&, const Iterator&)> fill);
   /// Returns the iterator's name. Sets the `iterator` argument if the default would shadow a name.
   std::string choose_iterator();

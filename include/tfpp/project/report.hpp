@@ -54,7 +54,7 @@ struct SaveReport {
   std::string diff{};
   /// The states that `copy` left out, by the paths of their sources.
   std::vector<std::string> skipped{};
-  /// One message for each pair of roots that may share a state.
+  /// The roots that may share a state, and the hand-written ones whose modules change.
   std::vector<std::string> warnings{};
 
   /// Returns whether any file is written or removed.

@@ -459,6 +459,38 @@ BOOST_AUTO_TEST_CASE(a_guard_cannot_tell_what_depends_on_the_folder_of_a_renamed
   BOOST_TEST(testing::keeps_addresses(out.path() / "a", keyed("b", fixed)).undecided());
 }
 
+BOOST_AUTO_TEST_CASE(a_file_of_settings_must_not_name_a_state_that_is_taken) {
+  const Root root = root_with("a", "x").backend("s3", {{"bucket", "b"}, {"key", "k"}});
+  const auto warnings_beside = [&](const tfpp_test::Files& files) {
+    const Folder out;
+    out.write(files);
+    std::string text;
+    for (const std::string& warning : save(root, out).warnings) text += warning;
+    return text;
+  };
+  const std::string old = "resource a_b c {}\nterraform {\nbackend s3 { bucket = \"b\" }\n}";
+  const std::string other = "key = \"other\"";
+  BOOST_TEST(says(warnings_beside({{"a/p.tfbackend", other}, {"a/q.tfbackend", other}}),
+                  {"a/q.tfbackend names the same state as a/p.tfbackend"}));
+  BOOST_TEST(says(warnings_beside({{"old/main.tf", old}, {"old/p.tfbackend", "key = \"k\""}}),
+                  {"old/p.tfbackend names the same state as the root a"}));
+  BOOST_TEST(says(warnings_beside({{"old/main.tf", old}}), {"may have the same state"}));
+  BOOST_TEST(warnings_beside({{"old/main.tf", old}, {"old/p.tfbackend", other}}) == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_hand_written_root_is_told_that_a_module_has_changed) {
+  const Folder out;
+  out.write({{"old/main.tf", "module m { source = \"../m\" }"}, {"old/terraform.tfstate", "{}"}});
+  const auto with = [&](const char* name) {
+    return Project()
+        .add(LocalModule("m").add(Resource("terraform_data", name)))
+        .save(out.path(), {.moves = MoveHistory{}});
+  };
+  with("x");
+  BOOST_TEST(with("x").warnings.empty());
+  BOOST_TEST(says(with("y").text(), {"the hand-written root old calls a generated module"}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace root_state_tests

@@ -10,6 +10,7 @@
 #include <tfpp/impl/project/folder_update.hpp>
 #include <tfpp/impl/project/lone_folder.hpp>
 #include <tfpp/impl/project/move_recorder.hpp>
+#include <tfpp/impl/project/neighbours.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/impl/project/plan/offline_session.hpp>
 #include <tfpp/impl/project/project_check.hpp>
@@ -81,47 +82,6 @@ TFPP_INLINE void check_apply_setup(const Project& project, const ApplySetup& set
     fail(
         {"cannot apply the project: a save in ", setup.folder, " has not finished; save it again"});
   if (project.roots().size() > 1) ApplyCheck(project.roots(), setup).run();
-}
-
-/// Throws if two roots have the same state. Returns a warning for each pair that might.
-/// @param generated How many of the backends are the project's. The others may be out of use.
-inline std::vector<std::string> require_own_states(const std::vector<RootBackend>& backends,
-                                                   std::size_t generated,
-                                                   const std::string& folder) {
-  const auto is_generated = [&](const StateLocation* location) {
-    return &location->backend() < backends.data() + generated;
-  };
-  const SharedStates shared(locations_of(backends, folder));
-  std::vector<std::string> warnings;
-  for (const SharedState& state : shared.found()) {
-    if (state.is_certain && is_generated(state.second))
-      fail({"cannot save the project in ", folder, ": the ", state.text()});
-    if (is_generated(state.first)) warnings.push_back("the " + state.text());
-  }
-  return warnings;
-}
-
-/// A backend may also be in a file that the user keeps next to the generated ones. A save with
-/// moves searches the whole folder anyway, so it also compares the hand-written roots there.
-inline std::vector<std::string> require_own_states(const Assembly& assembly,
-                                                   const FileContents& files,
-                                                   const SavedFolder& saved,
-                                                   const ProjectOptions& options) {
-  const std::optional<Target>& target = options.write.target;
-  std::list<FolderContent> roots;
-  std::vector<RootBackend> backends;
-  for (const RootBackend& own : assembly.backends())
-    backends.emplace_back(roots.emplace_back(saved.with_own_files(own.root())), target);
-  const auto has_objects = [](const Document& file) {
-    return !file.resources().empty() || !file.modules().empty();
-  };
-  for (const std::string& path :
-       options.moves ? saved.hand_written_folders(files) : std::set<std::string>()) {
-    const FolderContent& root = roots.emplace_back(saved.with_own_files({path}));
-    if (std::ranges::any_of(configuration_of(root, target), has_objects))
-      backends.emplace_back(root, target);
-  }
-  return require_own_states(backends, assembly.backends().size(), saved.folder());
 }
 
 inline std::vector<std::string> skipped_states_of(const Project& project) {
@@ -258,11 +218,14 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   Assembly assembly = assembly_of(*this, options.write.target);
   // The lock creates the folder. One that exists may have hand-written backends.
   if (system::type_of(folder) == system::FileType::missing)
-    require_own_states(assembly.backends(), assembly.backends().size(), folder);
+    require_own_states(assembly.backends(), folder);
   FileContents files = assembly.render(options.write, options.source_map);
   const FolderLock lock(folder, options.dry_run);
   SavedFolder saved(folder);
-  std::vector<std::string> warnings = require_own_states(assembly, files, saved, options);
+  const FolderRoots roots(assembly, saved, options.write.target);
+  std::vector<std::string> warnings = require_own_states(roots.backends(), folder);
+  // A save with moves searches the whole folder anyway.
+  if (options.moves) Neighbours(roots, files, saved, options.write.target).add_warnings(warnings);
   const std::vector<std::string> spared = saved.spare_sources(files);
   bool needs_digests = saved.manifest().is_pending || !saved.manifest().addresses.empty();
   bool has_other_edits = false;

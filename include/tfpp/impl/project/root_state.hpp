@@ -9,7 +9,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -100,20 +99,23 @@ class RootState {
 /// of a file beside the root starts with `/`.
 using StatePlaces = std::map<std::string, StatePlace>;
 
+inline bool is_backend_file(std::string_view path) {
+  for (std::string_view rest = grammar::backend_file_names; !rest.empty();)
+    if (matches_glob(grammar::take_word(rest), path)) return true;
+  return false;
+}
+
 /// Returns the full paths of the files for `-backend-config`, by such names.
 inline std::map<std::string, std::string> backend_files_of(const RootState& state,
                                                            const RootVersion& version) {
   std::map<std::string, std::string> out;
   if (!state.takes_files()) return out;
-  std::vector<std::string_view> patterns;
-  for (std::string_view rest = grammar::backend_file_names; !rest.empty();) {
-    patterns.push_back(grammar::take_word(rest));
-    if (version.fetch_below)
-      version.fetch_below({}, patterns.back().substr(patterns.back().rfind('*')));
+  for (std::string_view rest = grammar::backend_file_names; version.fetch_below && !rest.empty();) {
+    const std::string_view pattern = grammar::take_word(rest);
+    version.fetch_below({}, pattern.substr(pattern.rfind('*')));
   }
   const auto add = [&](const std::string& name, const std::string& path) {
-    for (const std::string_view pattern : patterns)
-      if (matches_glob(pattern, name)) out.emplace(name, path);
+    if (is_backend_file(name)) out.emplace(name, path);
   };
   const std::string& folder = version.directory->path();
   for (const std::string& path : files_below(folder)) add(path, joined({folder, "/", path}));

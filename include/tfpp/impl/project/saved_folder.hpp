@@ -57,6 +57,7 @@ class SavedFolder {
   }
   /// It accepts the files of an interrupted save too.
   [[nodiscard]] Manifest& manifest() noexcept { return manifest_; }
+  [[nodiscard]] const Manifest& manifest() const noexcept { return manifest_; }
   /// Returns whether an interrupted save left no journal, as those of 0.2 and 0.3 did. The manifest
   /// then has the moves of that save, and the files are of no single version.
   [[nodiscard]] bool is_mixed() const noexcept { return manifest_.is_pending && former_.empty(); }
@@ -112,27 +113,15 @@ class SavedFolder {
     return root;
   }
 
-  /// Returns the folders whose configuration files are all hand-written, and that no `copy` in
-  /// `next` reads.
-  [[nodiscard]] std::set<std::string> hand_written_folders(const FileContents& next) const {
-    std::set<std::string> sources;
-    for (const auto& [path, content] : next) sources.insert(content.source);
-    std::set<std::string> found;
-    std::set<std::string> others;
-    const auto folder_of = [](const std::string& path) {
-      const std::size_t slash = path.rfind('/');
-      return slash == std::string::npos ? "." : path.substr(0, slash);
-    };
-    for (const auto& [path, content] : next)
-      if (FileName(path).is_configuration()) others.insert(folder_of(path));
-    for (const std::string& path : files_below(folder_)) {
-      if (!FileName(path).is_configuration()) continue;
-      const bool is_own = !manifest_.files.contains(path) &&
-                          !sources.contains(PathText(real_path(filesystem_path(path_of(path)))));
-      (is_own ? found : others).insert(folder_of(path));
+  /// Returns the files of the last complete save that `next` changes or lacks.
+  [[nodiscard]] std::vector<std::string> changed_by(const FileContents& next) const {
+    std::vector<std::string> out;
+    for (const auto& [path, fingerprints] : committed_.files) {
+      const auto same = next.find(path);
+      if (same == next.end() || !committed_.accepts(path, fingerprint(same->second.text)))
+        out.push_back(path);
     }
-    std::erase_if(found, [&](const std::string& folder) { return others.contains(folder); });
-    return found;
+    return out;
   }
 
   /// Returns whether an interrupted save may have written something that `next` does not have.

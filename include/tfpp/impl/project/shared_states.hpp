@@ -170,6 +170,19 @@ inline std::vector<StateLocation> locations_of(const std::vector<RootBackend>& b
   return locations;
 }
 
+/// Returns a warning for each root that may have the state of another.
+/// @throws Error if one certainly has.
+inline std::vector<std::string> require_own_states(const std::vector<RootBackend>& backends,
+                                                   const std::string& folder) {
+  const SharedStates shared(locations_of(backends, folder));
+  std::vector<std::string> warnings;
+  for (const SharedState& state : shared.found()) {
+    if (state.is_certain) fail({"cannot save the project in ", folder, ": the ", state.text()});
+    warnings.push_back("the " + state.text());
+  }
+  return warnings;
+}
+
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp

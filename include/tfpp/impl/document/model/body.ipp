@@ -108,8 +108,13 @@ TFPP_INLINE Dynamic& Dynamic::set(const Name& name, const ValueView& value,
   return FluentBody::set(name, value, where);
 }
 
-TFPP_INLINE void Dynamic::fill_content(const std::source_location& where,
+TFPP_INLINE void Dynamic::fill_content(const std::source_location& where, bool is_foreign,
                                        detail::FunctionRef<void(Body&, const Iterator&)> fill) {
+  if (is_foreign && node().is_foreign() && !find_value("iterator")) {
+    detail::fail({describe(),
+                  " was created in another shared library, whose iterators are not known here; "
+                  "give this one a name with iterator()"});
+  }
   change_or_restore([&] {
     const std::string name = choose_iterator();
     const detail::OpenIterator open(name);
@@ -129,11 +134,6 @@ TFPP_INLINE std::string Dynamic::choose_iterator() {
   std::string name(named ? named.text() : label(0));
   const bool shadows =
       named ? detail::OpenIterator::is_open(name) : detail::OpenIterator::shadows(name);
-  if (!named && node().is_foreign()) {
-    detail::fail({describe(),
-                  " was created in another shared library, whose iterators are not "
-                  "known here; give this one a name with iterator()"});
-  }
   if (!shadows) return name;
   if (named) {
     detail::fail({describe(), " (", detail::to_text(where()), "): the iterator \"", name,

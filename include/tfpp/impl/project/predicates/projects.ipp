@@ -17,6 +17,8 @@ TFPP_INLINE testing::Verdict Project::is_current(const PathText& folder,
   const SaveReport report = save(folder, options);
   if (!report.has_changes()) {
     std::string doubts;
+    for (const std::string& warning : report.warnings)
+      doubts += detail::joined({"warning: ", warning, "\n"});
     for (const auto& [root, found] : report.moves) doubts += found.text();
     if (doubts.empty()) return {true, detail::joined({folder, " is current"})};
     doubts.pop_back();
