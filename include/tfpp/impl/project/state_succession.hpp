@@ -159,8 +159,8 @@ class StateSuccession {
       const bool lacks_settings =
           state.has_backend ? state.is_partial && !recorded.contains("") : !state.has_state_file;
       const auto digest = recorded.find(file);
-      if ((digest != recorded.end() && digest->second == state.digests.at(file)) ||
-          !(file.empty() && !recorded.empty() && lacks_settings))
+      const bool is_recorded = digest != recorded.end() && digest->second == state.digests.at(file);
+      if (is_recorded || !file.empty() || recorded.empty() || !lacks_settings)
         out.places.emplace(file, place);
     }
     for (const auto& [file, digest] : recorded) {
