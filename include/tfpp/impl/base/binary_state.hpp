@@ -15,17 +15,17 @@ class OpenIterator;
 // A version script that hides a namespace must hide this and the tables together.
 namespace grammar {
 
-/// Whether this binary has used a scope or a loop. Other programs do not pay for the search. Access
-/// is atomic.
+/// Internal. Whether this binary has used a scope or a loop. Other programs do not pay for the
+/// search. Access is atomic.
 TFPP_VISIBLE inline constinit bool has_marks = false;
-/// The number of loops that this thread is currently building.
+/// Internal. The number of loops that this thread is currently building.
 TFPP_VISIBLE inline constinit thread_local std::size_t open_loops = 0;
-/// The iterator of the `dynamic` block whose content this thread is building.
+/// Internal. The iterator of the `dynamic` block whose content this thread is building.
 TFPP_VISIBLE inline constinit thread_local const detail::OpenIterator* innermost_iterator = nullptr;
 
-/// Never called. The grammar names it, so that every object file with the grammar defines this
-/// state too. Then `--exclude-libs` hides both or neither, and a block with the same grammar is
-/// known to be built with the same state.
+/// Internal. Never called. The grammar names it, so that every object file with the grammar defines
+/// this state too. Then `--exclude-libs` hides both or neither, and a block with the same grammar
+/// is known to be built with the same state.
 inline void name_binary_state(const void** addresses) noexcept {
   addresses[0] = &has_marks;
   addresses[1] = &open_loops;
