@@ -289,7 +289,7 @@ BOOST_AUTO_TEST_CASE(a_new_root_may_take_the_state_of_a_workspace) {
       save(first, out);
       const Project both =
           Project().add(first, root_with("b", "y").backend(each.backend, settings));
-      const SaveReport report = both.save(out.path(), {.moves = MoveHistory{}});
+      SaveReport report = both.save(out.path(), {.moves = MoveHistory{}});
       BOOST_TEST(both.save(out.path(), {.moves = MoveHistory{}}).moves.empty(), each.backend);
       return report;
     };
