@@ -116,7 +116,7 @@ class Resource : public ProviderObject<Resource> {  // Write ::Resource for a ty
   TFPP_MISTAKE("refer to an attribute with attr(\"id\")", void id() const);
   TFPP_MISTAKE("label(1) is the name of the block, and attr(\"name\") its attribute",
                void name() const);
-  TFPP_MISTAKE("ref().text() is the address of the block", void address() const);
+  TFPP_MISTAKE("to_native(ref()) is the address of the block", void address() const);
   /// @endcond
 
   /// Adds the connection settings for all provisioners of this resource.
