@@ -512,8 +512,9 @@ class Dynamic : public FluentBody<Dynamic> {
   /// If the default iterator name would shadow an enclosing iterator or a built-in name such as
   /// `var`, a number is appended: `rule2`, `rule3`, and so on.
   ///
-  /// @throws Error if a name set with `iterator` would shadow an enclosing iterator, or if `fill`
-  ///   adds a `dynamic` block from another shared library that shadows this one's.
+  /// @throws Error if a name set with `iterator` would shadow an enclosing iterator, if `fill` adds
+  ///   a `dynamic` block from another shared library that shadows this one's, or if this block is
+  ///   from another shared library and has no `iterator`.
   template <class F>
   requires(std::invocable<F, Body&, const Iterator&> || detail::BodyFunction<F> ||
            detail::Function<F>) Dynamic& content(const F& fill, const std::source_location& where =

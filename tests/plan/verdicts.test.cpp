@@ -107,6 +107,14 @@ BOOST_AUTO_TEST_CASE(a_set_with_unknown_elements_generates_its_blocks) {
   BOOST_TEST(with("b") == "Invalid index");
 }
 
+BOOST_AUTO_TEST_CASE(a_sensitive_collection_marks_the_attributes_of_its_own_blocks) {
+  const Plan plan = plan_of(
+      "resource a_vm v {\ndynamic disk {\nfor_each = sensitive([1])\ncontent { size = 1 }\n}\n"
+      "disk { size = 2 }\n}",
+      {.schemas = tfpp_test::plan_schemas()});
+  BOOST_TEST(plan.changes.at(0).after_sensitive["disk"].json() == R"([{"size":true},{}])");
+}
+
 BOOST_AUTO_TEST_CASE(a_sensitive_attribute_counts_only_in_an_instance_that_is_read) {
   const Schemas schemas = *parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
     "registry.terraform.io/hashicorp/a": {"resource_schemas": {"a_b": {"block": {
@@ -127,6 +135,18 @@ BOOST_AUTO_TEST_CASE(a_sensitive_attribute_counts_only_in_an_instance_that_is_re
   BOOST_TEST(!fails("var.off ? 1 : 0", "var.off ? a_b.b[0].s : null"));
   BOOST_TEST(!fails("var.off ? 1 : 0", "try(a_b.b[0].s, null)"));
   BOOST_TEST(!fails("2", "a_b.b[length(terraform_data.u.id)].s"));
+  const Diagnostics both = check(load(R"(
+    variable n {}
+    resource a_b maybe { count = var.n }
+    resource a_b one {}
+    output doubtful { value = try(a_b.maybe[0].s, null) }
+    output also { value = var.n > 0 ? a_b.maybe[0].s : null }
+    output certain { value = a_b.one.s })",
+                                      {.name = "main.tf"}),
+                                 {.schemas = &schemas});
+  BOOST_TEST(both.has_errors());
+  for (const Diagnostic& found : both)
+    BOOST_TEST((found.severity == Severity::error) == found.detail.starts_with("output.certain"));
 }
 
 BOOST_AUTO_TEST_CASE(a_template_loop_with_an_unknown_piece_loses_its_marks) {

@@ -16,6 +16,13 @@ int main() {
         std::cout << number << " is refused\n";
       }
     }
+    // With -ffast-math it may be refused, but it must not become 0.
+    try {
+      const Document tiny = Document().add(Output("o").value(std::strtod("1e-320", nullptr)));
+      if (to_json(tiny).find("1e-320") == std::string::npos) return 1;
+    } catch (const Error& error) {
+      std::cerr << error.what() << '\n';
+    }
     for (const char* source :
          {"log(-1, 2)", "[0][log(8, 2) - 3]", "[0][0.1 + 0.2 - 0.3]", "pow(10, 400) > 1",
           "[1, 2][4294967296]", "slice([1, 2], 0, 4294967297)"}) {

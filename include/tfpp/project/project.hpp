@@ -103,7 +103,8 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
 
   /// Passes if `save` would change nothing. Otherwise the message says how each file differs. With
   /// `moves`, it also fails until a save has recorded the objects that were changed or added by
-  /// hand.
+  /// hand. What `save` would only report, such as a state that two roots may share, is in the
+  /// message and does not fail it. To fail on that, test the report of a dry run.
   ///
   ///     if (const auto current = project.is_current("out"); !current) std::cerr << current;
   ///

@@ -13,6 +13,7 @@
 #include <cstring>
 #include <string>
 #include <string_view>
+#include <type_traits>
 
 namespace tfpp {
 inline namespace v1 {
@@ -76,7 +77,7 @@ class NumberText {
   }
 
   /// Formats the shortest string that parses back to the same value.
-  /// @throws Error if `value` is NaN or infinite.
+  /// @throws Error if `value` is NaN or infinite, or would become 0.
   template <Real T>
   explicit NumberText(T value) {
     size_ = static_cast<std::size_t>(std::to_chars(text_, text_ + sizeof text_, value).ptr - text_);
@@ -85,11 +86,25 @@ class NumberText {
       throw Error(
           "NaN and infinity are not numbers in JSON or Terraform; use null or a string instead");
     }
+    if (text_[size_ - 1] == '0' && size_ == (text_[0] == '-' ? 2U : 1U) && !is_zero(value)) {
+      throw Error(
+          "with -ffast-math, the processor takes a number this small for 0; pass its digits to "
+          "number() instead");
+    }
   }
 
   [[nodiscard]] std::string_view view() const noexcept { return {text_ + first_, size_}; }
 
  private:
+  /// Looks at the bits, because a comparison may take a subnormal number for 0.
+  template <Real T>
+  static bool is_zero(T value) noexcept {
+    // A wider type has padding, and is not rounded in this way.
+    std::conditional_t<sizeof(T) == sizeof(std::uint32_t), std::uint32_t, std::uint64_t> bits = 0;
+    if constexpr (sizeof(T) == sizeof bits) std::memcpy(&bits, &value, sizeof bits);
+    return bits << 1U == 0;
+  }
+
   char text_[48];
   std::size_t first_ = 0;
   std::size_t size_ = 0;

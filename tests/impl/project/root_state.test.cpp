@@ -471,24 +471,67 @@ BOOST_AUTO_TEST_CASE(a_file_of_settings_must_not_name_a_state_that_is_taken) {
   const std::string old = "resource a_b c {}\nterraform {\nbackend s3 { bucket = \"b\" }\n}";
   const std::string other = "key = \"other\"";
   BOOST_TEST(says(warnings_beside({{"a/p.tfbackend", other}, {"a/q.tfbackend", other}}),
-                  {"a/q.tfbackend names the same state as a/p.tfbackend"}));
+                  {"a with a/p.tfbackend", "a with a/q.tfbackend", "have the same state"}));
   BOOST_TEST(says(warnings_beside({{"old/main.tf", old}, {"old/p.tfbackend", "key = \"k\""}}),
-                  {"old/p.tfbackend names the same state as the root a"}));
+                  {"old with old/p.tfbackend (hand-written) have the same state"}));
   BOOST_TEST(says(warnings_beside({{"old/main.tf", old}}), {"may have the same state"}));
   BOOST_TEST(warnings_beside({{"old/main.tf", old}, {"old/p.tfbackend", other}}) == "");
+  const std::string bare = "resource a_b c {}\nterraform {\nbackend s3 {}\n}";
+  BOOST_TEST(says(warnings_beside({{"old/main.tf", bare}, {"old/p.tfbackend", "key = \"k\""}}),
+                  {"may have the same state"}));
+  // Two hand-written roots with one state do not hide that a generated one may have it too.
+  BOOST_TEST(says(warnings_beside({{"x/main.tf", old}, {"y/main.tf", old}}),
+                  {"x (hand-written) may", "y (hand-written) may"}));
+  BOOST_TEST(says(warnings_beside({{"a/p.tfbackend", "key = \"k"}}), {"a/p.tfbackend cannot be"}));
+  BOOST_TEST(says(warnings_beside({{"old/main.tf", "<<<<<<< HEAD\n"}}), {"old cannot be read"}));
+  BOOST_TEST(warnings_beside({{"a/backend/web.conf", "listen 80;"}}) == "");
+}
+
+BOOST_AUTO_TEST_CASE(files_of_settings_that_leave_a_state_open_must_differ) {
+  const auto warnings_with = [](const char* first, const char* second) {
+    const Folder out;
+    out.write({{"a/p.tfbackend", first}, {"a/q.tfbackend", second}});
+    return save(root_with("a", "x").backend("s3", {}), out).warnings.size();
+  };
+  BOOST_TEST(warnings_with(R"(key = "k")", R"(key = "k")") == 1U);
+  BOOST_TEST(warnings_with(R"(key = "k")", R"(key = "l")") == 0U);
+  BOOST_TEST(warnings_with(R"(key = "k")", R"(bucket = "b")") == 0U);
 }
 
 BOOST_AUTO_TEST_CASE(a_hand_written_root_is_told_that_a_module_has_changed) {
-  const Folder out;
-  out.write({{"old/main.tf", "module m { source = \"../m\" }"}, {"old/terraform.tfstate", "{}"}});
-  const auto with = [&](const char* name) {
-    return Project()
-        .add(LocalModule("m").add(Resource("terraform_data", name)))
-        .save(out.path(), {.moves = MoveHistory{}});
+  const auto calling = [](const std::string& source) {
+    return "module m { source = \"" + source + "\" }";
   };
-  with("x");
-  BOOST_TEST(with("x").warnings.empty());
-  BOOST_TEST(says(with("y").text(), {"the hand-written root old calls a generated module"}));
+  const auto module = [](const char* path, const char* name) {
+    return LocalModule(path).add(Resource("terraform_data", name));
+  };
+  const LocalModule same = module("m", "x");
+  const LocalModule other = module("n", "x");
+  const auto warnings_after = [&](const tfpp_test::Files& files, const Project& next) {
+    const Folder out;
+    out.write(files);
+    Project().add(same, other).save(out.path() / "in", {.moves = MoveHistory{}});
+    std::string text;
+    for (const auto& warning : next.save(out.path() / "in", {.moves = MoveHistory{}}).warnings)
+      text += warning;
+    return text;
+  };
+  for (const tfpp_test::Files& files : std::vector<tfpp_test::Files>{
+           {{"in/old/main.tf", calling("../m")}},
+           {{"in/old/main.tf", calling("./w")}, {"in/old/w/main.tf", calling("../../m/")}},
+           {{"in/old/main.tf", calling("../../w")}, {"w/main.tf", calling("../in/m")}},
+           {{"in/old/main.tf", calling("../m")},
+            {"in/old/terraform.tfstate.d/p/terraform.tfstate", "{}"},
+            {"in/top/main.tf", calling("../old")}}}) {
+    for (const Project& next :
+         {Project().add(module("m", "y"), other), Project().add(other),
+          Project().add(LocalModule(same).file("override.tf", "locals {}"), other)}) {
+      const std::string text = warnings_after(files, next);
+      BOOST_TEST(says(text, {"the hand-written root old calls the generated module m"}));
+      BOOST_TEST(text.find("old/w") == std::string::npos);
+    }
+    BOOST_TEST(warnings_after(files, Project().add(same, module("n", "y"))) == "");
+  }
 }
 
 BOOST_AUTO_TEST_SUITE_END()

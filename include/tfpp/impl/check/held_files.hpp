@@ -5,6 +5,7 @@
 #include <tfpp/impl/document/model/holder.hpp>
 #include <tfpp/load/loaded_directory.hpp>
 
+#include <cstddef>
 #include <functional>
 #include <map>
 #include <memory>
@@ -15,6 +16,12 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
+
+/// Returns the folder that holds a path in a project, or `.` for the project's own.
+inline std::string folder_of(const std::string& path) {
+  const std::size_t slash = path.rfind('/');
+  return slash == std::string::npos ? "." : path.substr(0, slash);
+}
 
 /// The files of a `Holder`. Paths are relative to the project.
 struct HeldFiles {

@@ -35,9 +35,7 @@ class FolderPreview {
         target_(target) {
     for (const auto& [path, content] : generated) {
       write(folder_ / filesystem_path(path), content.text);
-      const std::size_t slash = path.rfind('/');
-      if (FileName(path).is_configuration())
-        folders_.insert(slash == std::string::npos ? "." : path.substr(0, slash));
+      if (FileName(path).is_configuration()) folders_.insert(folder_of(path));
     }
     for (const auto& file : generated) note_if_shared(file.first);
   }

@@ -203,8 +203,7 @@ class MoveRecorder {
           manifest_.is_pending ||
           (found.contains(path) && manifest_.restore_generated(path, found[path].text)))
         continue;
-      const std::size_t slash = path.rfind('/');
-      found_[slash == std::string::npos ? "." : path.substr(0, slash)].unknown.push_back(
+      found_[folder_of(path)].unknown.push_back(
           {path,
            "it was edited or deleted after the last save, so moves may be missing; read the "
            "plan with care"});

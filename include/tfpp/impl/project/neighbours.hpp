@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/impl/project/folder_calls.hpp>
 #include <tfpp/impl/project/root_state.hpp>
 #include <tfpp/impl/project/saved_folder.hpp>
 #include <tfpp/impl/project/shared_states.hpp>
 
-#include <algorithm>
-#include <cstddef>
 #include <list>
 #include <map>
 #include <optional>
@@ -47,7 +45,7 @@ class Neighbours {
   /// The arguments must outlive this object.
   Neighbours(const FolderRoots& roots, const FileContents& next, const SavedFolder& saved,
              const std::optional<Target>& target)
-      : next_(next), saved_(saved) {
+      : saved_(saved) {
     for (const RootBackend& backend : roots.backends()) {
       add_root(backend);
       generated_folders_.insert(backend.root().path);
@@ -56,52 +54,50 @@ class Neighbours {
       if (FileName(path).is_configuration()) generated_folders_.insert(folder_of(path));
       if (is_backend_file(path)) settings_.emplace(path, content.text);
     }
-    for (const std::string& folder : read_own_files()) {
-      const FolderContent& content = contents_.emplace_back(saved.with_own_files({folder}));
-      const std::vector<Document> files = configuration_of(content, target);
-      if (!std::ranges::any_of(files, has_objects)) continue;
-      add_root(hand_written_.emplace_back(content, target));
-      for (const Document& file : files) note_calls(file, hand_written_.back());
-    }
+    const std::set<std::string> files = files_below(saved.folder());
+    FolderCalls calls(saved.folder(), target);
+    for (const std::string& folder : read_own_files(files, next)) add_own_folder(folder, calls);
+    warn_of_states();
+    warn_of_calls(files, saved.folders_changed_by(next), calls);
   }
   Neighbours(const Neighbours&) = delete;
   Neighbours& operator=(const Neighbours&) = delete;
 
-  void add_warnings(std::vector<std::string>& warnings) const {
-    warn_of_states(warnings);
-    const auto is_in_module = [&](const std::string& path) {
-      return generated_folders_.contains(folder_of(path)) && !by_path_.contains(folder_of(path));
-    };
-    if (callers_.empty() || std::ranges::none_of(saved_.changed_by(next_), is_in_module)) return;
-    for (const std::string& root : callers_) {
-      warnings.push_back(joined({"the hand-written root ", root,
-                                 " calls a generated module, and gets no moves when those change, "
-                                 "as one does now; read its plan"}));
-    }
-  }
+  [[nodiscard]] const std::vector<std::string>& warnings() const noexcept { return warnings_; }
 
  private:
-  static std::string folder_of(const std::string& path) {
-    const std::size_t slash = path.rfind('/');
-    return slash == std::string::npos ? "." : path.substr(0, slash);
-  }
-
-  static bool has_objects(const Document& file) {
-    return !file.resources().empty() || !file.modules().empty();
-  }
-
   void add_root(const RootBackend& backend) {
     by_path_.emplace(backend.root().path, &backend);
     roots_.push_back(&backend);
   }
 
+  [[nodiscard]] bool is_generated(const RootBackend& backend) const {
+    return generated_folders_.contains(backend.root().path);
+  }
+
+  /// Returns whether a folder has a backend or a state, which no module has.
+  [[nodiscard]] bool is_evident(const RootBackend& backend) const {
+    const auto has = [&](std::string_view name) {
+      return saved_.has(path_in(backend.root().path, name));
+    };
+    return backend.block() || has(grammar::default_state_file) ||
+           has(grammar::local_workspaces.fallback);
+  }
+
+  void warn_of_unread(const std::string& path) {
+    warnings_.push_back(joined({path,
+                                " cannot be read or has errors, so tfpp cannot tell which state "
+                                "or modules it uses; repair it, or move it out of the folder"}));
+  }
+
   /// Returns the folders whose configuration files are all hand-written, and no source of a `copy`.
-  std::set<std::string> read_own_files() {
+  std::set<std::string> read_own_files(const std::set<std::string>& files,
+                                       const FileContents& next) {
     std::set<std::string> sources;
-    for (const auto& [path, content] : next_) sources.insert(content.source);
+    for (const auto& [path, content] : next) sources.insert(content.source);
     std::set<std::string> found;
     std::set<std::string> others = generated_folders_;
-    for (const std::string& path : files_below(saved_.folder())) {
+    for (const std::string& path : files) {
       const bool is_configuration = FileName(path).is_configuration();
       if (!is_configuration && !is_backend_file(path)) continue;
       const std::string file = saved_.path_of(path);
@@ -109,6 +105,7 @@ class Neighbours {
                           !sources.contains(PathText(real_path(filesystem_path(file))));
       int error = 0;
       const std::string text = is_own ? read_file(file, error) : std::string();
+      if (error != 0) warn_of_unread(path);
       if (is_configuration) (is_own && error == 0 ? found : others).insert(folder_of(path));
       if (!is_configuration && is_own) settings_.emplace(path, text);
     }
@@ -116,18 +113,29 @@ class Neighbours {
     return found;
   }
 
-  /// A folder without a backend or a state is a module, which is compared with the roots that call
-  /// it.
-  void note_calls(const Document& file, const RootBackend& backend) {
-    const std::string& root = backend.root().path;
-    const std::string state = saved_.path_of(path_in(root, grammar::default_state_file));
-    if (!backend.block() && system::type_of(state) == system::FileType::missing) return;
-    for (const BlockView& call : file.modules()) {
-      const std::string_view source = text_in(call.get("source"));
-      const std::string start =
-          PathText((filesystem_path(root) / filesystem_path(source) / "x").lexically_normal());
-      if (ModuleFolders::is_local(source) && generated_folders_.contains(folder_of(start)))
-        callers_.insert(root);
+  /// A folder that holds only settings may await a root, or be left from one.
+  void add_own_folder(const std::string& folder, FolderCalls& calls) {
+    const LoadedDirectory& module = calls.load(folder);
+    if (!module) warn_of_unread(folder);
+    if (module->resources().empty() && module->modules().empty()) return;
+    add_root(hand_written_.emplace_back(contents_.emplace_back(saved_.with_own_files({folder})),
+                                        calls.target()));
+  }
+
+  /// A hand-written module is compared with the generated roots that call it.
+  void warn_of_calls(const std::set<std::string>& files, const std::set<std::string>& changed,
+                     FolderCalls& calls) {
+    if (calls.callers_of(changed).empty()) return;
+    for (const std::string& path : files)
+      if (FileName(path).is_configuration()) calls.load(folder_of(path));
+    const std::map<std::string, std::string> callers = calls.callers_of(changed);
+    for (const RootBackend& backend : hand_written_) {
+      const std::string& root = backend.root().path;
+      const auto module = callers.find(calls.key_of(root));
+      if (module == callers.end() || (calls.is_called(root) && !is_evident(backend))) continue;
+      warnings_.push_back(
+          joined({"the hand-written root ", root, " calls the generated module ", module->second,
+                  ", which changes now; that root gets no moves, so read its plan"}));
     }
   }
 
@@ -141,55 +149,44 @@ class Neighbours {
     return nullptr;
   }
 
-  void warn_of_states(std::vector<std::string>& warnings) const {
-    const StateContext context{saved_.folder()};
-    std::vector<StateLocation> completed;
-    std::vector<std::string> files;
-    std::set<const RootBackend*> has_files;
+  /// Returns the states that files select, by their roots.
+  std::map<const RootBackend*, std::vector<StateLocation>> selected_states() {
+    std::map<const RootBackend*, std::vector<StateLocation>> out;
     for (const auto& [path, text] : settings_) {
       const RootBackend* const owner = owner_of(path);
       if (owner == nullptr) continue;
       BackendSettings settings(*owner);
+      const StateContext context{.folder = saved_.folder(), .settings_file = path};
       const std::string own = StateLocation(settings, context).key();
-      const bool is_read = settings.override_with_file(path, text).empty();
-      StateLocation location(settings, context);
-      if (!is_read || location.key() == own) continue;
-      has_files.insert(owner);
-      completed.push_back(std::move(location));
-      files.push_back(path);
+      if (!settings.override_with_file(path, text).empty()) {
+        // Other programs use the other suffixes too.
+        if (path.find(grammar::backend_file_suffix) != std::string::npos) warn_of_unread(path);
+      } else if (StateLocation location(settings, context); location.key() != own) {
+        out[owner].push_back(std::move(location));
+      }
     }
-    std::vector<StateLocation> usual;
+    return out;
+  }
+
+  void warn_of_states() {
+    auto selected = selected_states();
+    std::vector<StateLocation> all;
     for (const RootBackend* root : roots_) {
-      StateLocation location(BackendSettings(*root), context);
-      if (is_generated(*root) || location.is_comparable() || !has_files.contains(root))
-        usual.push_back(std::move(location));
+      StateLocation usual(BackendSettings(*root), {saved_.folder()});
+      if (usual.is_comparable() || selected[root].empty()) all.push_back(std::move(usual));
+      all.insert(all.end(), selected[root].begin(), selected[root].end());
     }
-    std::map<std::string, std::pair<std::string, const RootBackend*>> users;
-    for (const StateLocation& location : usual)
-      users.try_emplace(location.key(), "the root " + location.backend().root().path,
-                        &location.backend());
-    for (std::size_t i = 0; i < completed.size(); ++i) {
-      const RootBackend* const root = &completed[i].backend();
-      const auto [first, is_new] = users.try_emplace(completed[i].key(), files[i], root);
-      if (is_new || !completed[i].is_comparable() ||
-          !(is_generated(*root) || is_generated(*first->second.second)))
-        continue;
-      warnings.push_back(joined({files[i], " names the same state as ", first->second.first,
-                                 ", so applying one may destroy the resources of the other; give "
-                                 "each its own location"}));
-    }
-    const SharedStates shared(std::move(usual));
-    for (const SharedState& state : shared.found()) {
-      if (is_generated(state.first->backend()) && !is_generated(state.second->backend()))
-        warnings.push_back("the " + state.text());
-    }
+    const auto matters = [&](const StateLocation& a, const StateLocation& b) {
+      if (!is_generated(a.backend())) return false;
+      // The files of one root may be meant to complete each other.
+      if (&a.backend() == &b.backend()) return a.key() == b.key();
+      // `require_own_states` has compared the others.
+      return !is_generated(b.backend()) || !a.settings_file().empty() || !b.settings_file().empty();
+    };
+    const SharedStates shared(std::move(all), matters);
+    for (const SharedState& state : shared.found()) warnings_.push_back("the " + state.text());
   }
 
-  [[nodiscard]] bool is_generated(const RootBackend& backend) const {
-    return generated_folders_.contains(backend.root().path);
-  }
-
-  const FileContents& next_;
   const SavedFolder& saved_;
   /// The project's own come first.
   std::vector<const RootBackend*> roots_{};
@@ -199,8 +196,7 @@ class Neighbours {
   std::set<std::string> generated_folders_{};
   /// The text of each file for `-backend-config`, by its path.
   std::map<std::string, std::string> settings_{};
-  /// The hand-written roots that call a generated module.
-  std::set<std::string> callers_{};
+  std::vector<std::string> warnings_{};
 };
 
 }  // namespace detail

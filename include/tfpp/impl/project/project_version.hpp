@@ -118,9 +118,7 @@ class ProjectVersion {
   }
 
   State state_of(const std::string& path) {
-    const auto has = [&](std::string_view name) {
-      return system::type_of(saved_.path_of(path_in(path, name))) != system::FileType::missing;
-    };
+    const auto has = [&](std::string_view name) { return saved_.has(path_in(path, name)); };
     const RootState state(*files_.load(path), target_, path);
     const RootVersion version = root(path);
     State out{.files = backend_files_of(state, version),

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/leftovers.hpp>
+#include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/project/assembly.hpp>
 #include <tfpp/impl/project/folder_access.hpp>
 #include <tfpp/impl/project/folder_boundary.hpp>
@@ -54,6 +55,9 @@ class SavedFolder {
   [[nodiscard]] const std::string& folder() const noexcept { return folder_; }
   [[nodiscard]] std::string path_of(std::string_view name) const {
     return joined({folder_, "/", name});
+  }
+  [[nodiscard]] bool has(std::string_view name) const {
+    return system::type_of(path_of(name)) != system::FileType::missing;
   }
   /// It accepts the files of an interrupted save too.
   [[nodiscard]] Manifest& manifest() noexcept { return manifest_; }
@@ -113,14 +117,22 @@ class SavedFolder {
     return root;
   }
 
-  /// Returns the files of the last complete save that `next` changes or lacks.
-  [[nodiscard]] std::vector<std::string> changed_by(const FileContents& next) const {
-    std::vector<std::string> out;
-    for (const auto& [path, fingerprints] : committed_.files) {
-      const auto same = next.find(path);
-      if (same == next.end() || !committed_.accepts(path, fingerprint(same->second.text)))
-        out.push_back(path);
-    }
+  /// Returns the folders with configuration files of the last complete save in which `next` adds,
+  /// changes or lacks a file. A file belongs to the nearest such folder above it.
+  [[nodiscard]] std::set<std::string> folders_changed_by(const FileContents& next) const {
+    std::set<std::string> folders;
+    for (const auto& [path, fingerprints] : committed_.files)
+      if (FileName(path).is_configuration()) folders.insert(folder_of(path));
+    std::set<std::string> out;
+    const auto add = [&](std::string path) {
+      if (path.ends_with(source_map_suffix)) return;
+      while (path != "." && !folders.contains(path)) path = folder_of(path);
+      if (folders.contains(path)) out.insert(path);
+    };
+    for (const auto& [path, fingerprints] : committed_.files)
+      if (!next.contains(path) && !path.ends_with(moved_file)) add(path);
+    for (const auto& [path, content] : next)
+      if (!committed_.accepts(path, fingerprint(content.text))) add(path);
     return out;
   }
 

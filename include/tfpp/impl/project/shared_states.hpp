@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -24,10 +25,12 @@ struct SharedState {
   /// What it depends on and what to do, unless that is an unknown setting.
   std::string_view condition{};
 
-  static std::string name_of(const RootBackend& backend) {
+  static std::string name_of(const StateLocation& location) {
+    const RootBackend& backend = location.backend();
+    const std::string& file = location.settings_file();
     const bool is_built = backend.where().line() != 0;
-    return joined(
-        {backend.root().path, " (", is_built ? to_text(backend.where()) : "hand-written", ")"});
+    return joined({backend.root().path, file.empty() ? "" : " with ", file, " (",
+                   is_built ? to_text(backend.where()) : "hand-written", ")"});
   }
 
   /// Names the roots and the settings. The values may hold secrets, so they are left out.
@@ -41,8 +44,7 @@ struct SharedState {
     std::string settings;
     for (const std::string_view name : names) settings.append(settings.empty() ? "" : ", ") += name;
     const RootBackend& a = first->backend();
-    const RootBackend& b = second->backend();
-    const std::string roots = joined({"roots ", name_of(a), " and ", name_of(b)});
+    const std::string roots = joined({"roots ", name_of(*first), " and ", name_of(*second)});
     if (is_certain) {
       return joined({roots, " have the same state, so applying one destroys the resources of the ",
                      "other; give each its own location (", a.type(), " backend: ", settings, ")"});
@@ -57,7 +59,11 @@ struct SharedState {
 /// Finds the roots whose state is not certainly their own, in O(n log n).
 class SharedStates {
  public:
-  explicit SharedStates(std::vector<StateLocation> locations) : locations_(std::move(locations)) {
+  using Filter = std::function<bool(const StateLocation& earlier, const StateLocation& later)>;
+
+  /// @param matters Selects the pairs to report. Of equal rivals, it sees only the earliest.
+  explicit SharedStates(std::vector<StateLocation> locations, Filter matters = {})
+      : locations_(std::move(locations)), matters_(std::move(matters)) {
     std::map<std::string, const StateLocation*> seen;
     // For each backend, the locations by the set of their unknown parts.
     std::map<std::string_view, std::map<unsigned, Group>> groups;
@@ -151,10 +157,12 @@ class SharedStates {
 
   void add(const StateLocation* first, const StateLocation* second, bool is_certain,
            std::string_view condition = {}) {
+    if (matters_ && !matters_(*first, *second)) return;
     if (reported_.insert(second).second) found_.push_back({first, second, is_certain, condition});
   }
 
   std::vector<StateLocation> locations_;
+  Filter matters_;
   std::set<const StateLocation*> reported_{};
   std::vector<SharedState> found_{};
 };

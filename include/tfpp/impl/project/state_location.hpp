@@ -104,6 +104,8 @@ struct StateContext {
   std::string workspace{};
   /// Returns an environment variable, or an empty string. Null if the environment is unknown.
   std::function<std::string(std::string_view)> variable{};
+  /// The file for `-backend-config` that messages should name, or empty.
+  std::string settings_file{};
 };
 
 /// Where a root keeps its state. Different spellings of one place give equal parts.
@@ -121,7 +123,7 @@ class StateLocation {
   };
 
   StateLocation(const BackendSettings& settings, const StateContext& context)
-      : backend_(&settings.backend()) {
+      : backend_(&settings.backend()), settings_file_(context.settings_file) {
     const std::string_view type = backend_->type();
     for (const grammar::LocationSetting& row : grammar::location_settings)
       if (row.backend == type) parts_.push_back(part_of(row, settings, context));
@@ -141,6 +143,7 @@ class StateLocation {
   }
 
   [[nodiscard]] const RootBackend& backend() const noexcept { return *backend_; }
+  [[nodiscard]] const std::string& settings_file() const noexcept { return settings_file_; }
   /// All locations of one type of backend have the same number of parts.
   [[nodiscard]] const std::vector<Part>& parts() const noexcept { return parts_; }
 
@@ -307,6 +310,7 @@ class StateLocation {
   }
 
   const RootBackend* backend_;
+  std::string settings_file_;
   std::vector<Part> parts_{};
   std::vector<Part> workspace_parts_{};
   std::string file_{};

@@ -65,12 +65,32 @@ class PlanCheck : public RuleCheck {
     return false;
   }
 
+  [[nodiscard]] RuleContext context_with(ModuleScope& scope, CheckProblems& found) const {
+    return {module_,           context_.is_root, context_.overrides, scope,
+            context_.children, context_.folders, context_.disabled,  found};
+  }
+
+  /// Returns whether an output is sensitive only through an instance that may not be read.
+  bool rests_on_assumed_mark(const TypedValues& tree, const CheckProblem& problem) {
+    if (!problem.violates(rules::sensitive_output) || !tree.has_assumed_mark()) return false;
+    if (!exposed_) {
+      CheckProblems found(context_.disabled);
+      TypedValues certain(module_, context_.folders, context_.is_root, found);
+      certain.assume_no_marks();
+      TypedValues::RuleScope scope(certain);
+      MarkCheck(context_with(scope, found)).on_finish();
+      exposed_.emplace();
+      for (const CheckProblem& other : found.list())
+        if (other.violates(rules::sensitive_output)) exposed_->insert(other.part.node);
+    }
+    return !exposed_->contains(problem.part.node);
+  }
+
   void check_values() {
     CheckProblems found(context_.disabled);
     TypedValues tree(module_, context_.folders, context_.is_root, found);
     TypedValues::RuleScope scope(tree);
-    const RuleContext in_plan{module_,           context_.is_root, context_.overrides, scope,
-                              context_.children, context_.folders, context_.disabled,  found};
+    const RuleContext in_plan = context_with(scope, found);
     // `report_value` would drop what these find in the other cases.
     if (!problems_.is_disabled(rules::planned_value)) {
       for (const ArgumentView& local : module_.merged().locals())
@@ -98,8 +118,7 @@ class PlanCheck : public RuleCheck {
     const bool is_about_types = problem.violates(rules::argument_type, rules::unsupported_attribute,
                                                  rules::sensitive_output);
     const bool is_certain = problem.severity == Severity::error && context_.is_root &&
-                            is_planned(tree, problem.part) &&
-                            !(problem.violates(rules::sensitive_output) && tree.has_assumed_mark());
+                            is_planned(tree, problem.part) && !rests_on_assumed_mark(tree, problem);
     if (!is_about_types && !(is_certain && knows_instances())) return;
     if (!problem.violates(rules::sensitive_output)) problem.rule = &rules::planned_value;
     problem.severity = is_certain ? Severity::error : Severity::warning;
@@ -136,6 +155,8 @@ class PlanCheck : public RuleCheck {
   const RuleContext& context_;
   /// Values for which another rule has already reported an error.
   std::unordered_set<NodeRef, NodeHash> reported_{};
+  /// The outputs that are sensitive without any assumed mark.
+  std::optional<std::unordered_set<NodeRef, NodeHash>> exposed_{};
   std::set<std::tuple<NodeRef, std::size_t, std::string_view>> seen_{};
 };
 

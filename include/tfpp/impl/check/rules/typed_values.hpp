@@ -83,6 +83,8 @@ class TypedValues final : public CertainValues {
 
   /// Returns whether a value has the mark of an instance that a plan may lack or cannot select.
   [[nodiscard]] bool has_assumed_mark() const noexcept { return has_assumed_mark_; }
+  /// Leaves such marks out. Call it before anything is evaluated.
+  void assume_no_marks() noexcept { assumes_marks_ = false; }
 
   Traced evaluate(const Site& site, const ValueReader& value) override {
     Scope scope(*this, site);
@@ -103,9 +105,10 @@ class TypedValues final : public CertainValues {
     std::optional<Traced> all = instances_of(block, steps, named);
     const EvaluatedMarks marks = marks_along(reference, named, block.schema);
     if (!all || marks == EvaluatedMarks::none) return all;
-    all->value = all->value.with_marks(marks);
     const bool has_computed_key = steps.rest() && steps.rest()->kind() == SyntaxKind::index;
-    has_assumed_mark_ = has_assumed_mark_ || !block.list.has_any() || has_computed_key;
+    const bool is_assumed = !block.list.has_any() || has_computed_key;
+    has_assumed_mark_ = has_assumed_mark_ || is_assumed;
+    if (assumes_marks_ || !is_assumed) all->value = all->value.with_marks(marks);
     return all;
   }
 
@@ -159,6 +162,7 @@ class TypedValues final : public CertainValues {
   bool has_approximated_ = false;
   bool has_assumed_instance_ = false;
   bool has_assumed_mark_ = false;
+  bool assumes_marks_ = true;
 };
 
 }  // namespace detail

@@ -96,12 +96,6 @@ class HeldSubject {
     return path;
   }
 
-  /// Returns the directory of the file at `path`.
-  static std::string folder_of(const std::string& path) {
-    const std::size_t slash = path.rfind('/');
-    return slash == std::string::npos ? "." : path.substr(0, slash);
-  }
-
   /// Returns ` in prod` for that folder, for a message.
   static std::string in_folder(const LoadedDirectory& directory) {
     return directory.path() == "." ? std::string() : joined({" in ", directory.path()});

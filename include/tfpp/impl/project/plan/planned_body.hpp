@@ -320,7 +320,9 @@ class PlannedBody {
     add(found, nested.label(0), nested);
   }
 
-  void add(Blocks& found, std::string_view label, const BlockView& block) {
+  /// @param marks Those of the collection that generates the block, which its attributes take.
+  void add(Blocks& found, std::string_view label, const BlockView& block,
+           EvaluatedMarks marks = EvaluatedMarks::none) {
     const EvaluatedValue mock = mock_for(found.mock, found.shown.size());
     ++found.count;
     const bool has_stack = scope_.plan().findings.has_stack(++depth_, scope_.site());
@@ -328,7 +330,8 @@ class PlannedBody {
     --depth_;
     for (PlannedAttribute& attribute : given) {
       found.causes.add(attribute.causes);
-      attribute.referenced = attribute.referenced.with_marks(found.marks);
+      attribute.shown = attribute.shown.with_marks(marks);
+      attribute.referenced = attribute.referenced.with_marks(marks);
     }
     std::vector<std::string_view> defaults;
     EvaluatedValue shown = shape_.shown(found.item, given, defaults);
@@ -368,7 +371,8 @@ class PlannedBody {
         is_named = label.has_content() && scope_.spend(1);
         found.is_known = found.is_known && is_named;
         if (is_named)
-          add(found, label.as_string(), dynamic.block(grammar::dynamic_content_block.name));
+          add(found, label.as_string(), dynamic.block(grammar::dynamic_content_block.name),
+              all.marks());
       });
     }
   }
@@ -386,7 +390,7 @@ class PlannedBody {
       if (scope_.spend(all.weight()))
         out.referenced = convert(all, shape_.types().exact(found.item.type())).value;
     }
-    out.shown = out.shown.with_marks(found.marks);
+    if (!found.is_known) out.shown = out.shown.with_marks(found.marks);
     return out;
   }
 

@@ -28,8 +28,8 @@ TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
             detail::joined({"the ", earlier.root ? "later" : "earlier", " version does not load:\n",
                             (earlier.root ? later : earlier).root.diagnostics().text()})};
   }
-  detail::relate(earlier, later, after);
-  detail::relate(later, earlier, before);
+  detail::choose_lent_files(earlier, later, after);
+  detail::choose_lent_files(later, earlier, before);
   const auto selects = [&](std::string_view type, std::string_view kind, std::string_view name) {
     return selector.selects(type, kind, name);
   };

@@ -89,8 +89,8 @@ inline std::set<std::string> locate_in_project(ComparedVersion& saved) {
 }
 
 /// Works out which files a directory lends to a root or project that is not saved.
-inline void relate(ComparedVersion& saved, ComparedVersion& other,
-                   const testing::Subject& subject) {
+inline void choose_lent_files(ComparedVersion& saved, ComparedVersion& other,
+                              const testing::Subject& subject) {
   if (!saved.is_saved()) return;
   saved.withheld = locate_in_project(saved);
   const std::string own = ComparedVersion::real_path_of(saved.root.path() + "/");
