@@ -384,6 +384,7 @@ tfpp_add_test(project RANDOM
   compat/stored_data.test.cpp
   edit/deep_merge.test.cpp
   impl/project/folder_update.test.cpp
+  impl/project/hand_written_roots.test.cpp
   impl/project/move_recorder.test.cpp
   impl/project/root_state.test.cpp
   laws/states.test.cpp

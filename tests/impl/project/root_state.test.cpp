@@ -396,8 +396,8 @@ BOOST_AUTO_TEST_CASE(a_root_may_take_a_state_from_outside_the_project) {
   const Folder out;
   out.write({{"old/main.tf",
               "resource a_b c {}\nterraform {\nbackend s3 {\nbucket = \"b\"\nkey = \"k\"\n}\n}"}});
-  Project().add(root).save(out.path());
-  BOOST_TEST(says(save(root, out).text(), {"old (hand-written) have the same state"}));
+  BOOST_TEST(says(Project().add(root).save(out.path()).text(),
+                  {"old (hand-written) have the same state"}));
   const Folder copied;
   copied.write({{"src/main.tf", tfpp_test::read_file(out.path() / "old/main.tf")}});
   BOOST_TEST(save(Root("a").copy(".", copied.path() / "src"), copied).warnings.empty());
@@ -479,7 +479,9 @@ BOOST_AUTO_TEST_CASE(a_file_of_settings_must_not_name_a_state_that_is_taken) {
   const std::string bare = "resource a_b c {}\nterraform {\nbackend s3 {}\n}";
   BOOST_TEST(says(warnings_beside({{"old/main.tf", bare}, {"old/p.tfbackend", "key = \"k\""}}),
                   {"may have the same state"}));
-  // Two hand-written roots with one state do not hide that a generated one may have it too.
+  const std::string whole = "resource a_b c {}\nterraform {\nbackend local { path = \"../s\" }\n}";
+  BOOST_TEST(says(warnings_beside({{"x/main.tf", whole}, {"y/main.tf", whole}}),
+                  {"x (hand-written) and y (hand-written) have the same state"}));
   BOOST_TEST(says(warnings_beside({{"x/main.tf", old}, {"y/main.tf", old}}),
                   {"x (hand-written) may", "y (hand-written) may"}));
   BOOST_TEST(says(warnings_beside({{"a/p.tfbackend", "key = \"k"}}), {"a/p.tfbackend cannot be"}));
@@ -498,40 +500,30 @@ BOOST_AUTO_TEST_CASE(files_of_settings_that_leave_a_state_open_must_differ) {
   BOOST_TEST(warnings_with(R"(key = "k")", R"(bucket = "b")") == 0U);
 }
 
-BOOST_AUTO_TEST_CASE(a_hand_written_root_is_told_that_a_module_has_changed) {
-  const auto calling = [](const std::string& source) {
-    return "module m { source = \"" + source + "\" }";
+BOOST_AUTO_TEST_CASE(a_folder_that_was_never_a_root_leaves_no_state_behind) {
+  const Folder out;
+  out.write({{"old/main.tf", "resource a_b c {}"}, {"old/terraform.tfstate", "{}"}});
+  Project project = Project().add(root_with("a", "x")).file("old/more.tf", "locals {}");
+  Project(project)
+      .add(LocalModule("m").add(Resource("terraform_data", "x")))
+      .save(out.path(), {.moves = MoveHistory{}});
+  BOOST_TEST(project.save(out.path(), {.moves = MoveHistory{}}).moves.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_root_that_is_copied_onto_itself_is_told_what_to_do) {
+  const Folder out;
+  out.write({{"a/main.tf", R"(module m { source = "../m" })"}});
+  const auto save_with = [&](const char* name, bool copies) {
+    Root root("a");
+    if (copies) root.copy(".", out.path() / "a");
+    return Project()
+        .add(root, LocalModule("m").add(Resource("terraform_data", name).set("input", 1)))
+        .save(out.path(), {.moves = MoveHistory{}});
   };
-  const auto module = [](const char* path, const char* name) {
-    return LocalModule(path).add(Resource("terraform_data", name));
-  };
-  const LocalModule same = module("m", "x");
-  const LocalModule other = module("n", "x");
-  const auto warnings_after = [&](const tfpp_test::Files& files, const Project& next) {
-    const Folder out;
-    out.write(files);
-    Project().add(same, other).save(out.path() / "in", {.moves = MoveHistory{}});
-    std::string text;
-    for (const auto& warning : next.save(out.path() / "in", {.moves = MoveHistory{}}).warnings)
-      text += warning;
-    return text;
-  };
-  for (const tfpp_test::Files& files : std::vector<tfpp_test::Files>{
-           {{"in/old/main.tf", calling("../m")}},
-           {{"in/old/main.tf", calling("./w")}, {"in/old/w/main.tf", calling("../../m/")}},
-           {{"in/old/main.tf", calling("../../w")}, {"w/main.tf", calling("../in/m")}},
-           {{"in/old/main.tf", calling("../m")},
-            {"in/old/terraform.tfstate.d/p/terraform.tfstate", "{}"},
-            {"in/top/main.tf", calling("../old")}}}) {
-    for (const Project& next :
-         {Project().add(module("m", "y"), other), Project().add(other),
-          Project().add(LocalModule(same).file("override.tf", "locals {}"), other)}) {
-      const std::string text = warnings_after(files, next);
-      BOOST_TEST(says(text, {"the hand-written root old calls the generated module m"}));
-      BOOST_TEST(text.find("old/w") == std::string::npos);
-    }
-    BOOST_TEST(warnings_after(files, Project().add(same, module("n", "y"))) == "");
-  }
+  save_with("x", true);
+  BOOST_TEST(save_with("y", true).moves["a"].unknown.empty());
+  BOOST_TEST(tfpp_test::rejects([&] { return save_with("y", true); }, {"need no copy"}));
+  BOOST_TEST(save_with("z", false).moves["a"].moves.size() == 1U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -96,6 +96,7 @@ class Assembly {
   }
 
   [[nodiscard]] const std::vector<std::string>& order() const noexcept { return order_; }
+  [[nodiscard]] bool has_module(const std::string& path) const { return modules_.contains(path); }
   [[nodiscard]] const std::map<std::string, Document, std::less<>>& documents() const noexcept {
     return documents_;
   }
@@ -209,6 +210,12 @@ class Assembly {
       const bool is_same_directory = !is_file && !other->second.second &&
                                      other->second.first.compare(0, end, path, 0, end) == 0;
       if (is_same_directory) continue;
+      if (const auto file = files_.find(path);
+          file != files_.end() && !file->second.source.empty()) {
+        fail({"the project writes ", path, " and also copies it from ", file->second.source,
+              "; keep generated files out of what it copies. Hand-written files in a root's own "
+              "folder need no copy"});
+      }
       fail({"the project's files ", other->second.first, " and ", path,
             " cannot both exist on every file system; rename one of them"});
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/project/refactor/root_version.hpp>
 #include <tfpp/impl/project/saved_folder.hpp>
@@ -143,8 +144,13 @@ class FolderPreview {
     if (std::filesystem::is_directory(real, error))
       make_parent_directories(PathText(copy_of(real) / "."));
     if (!std::filesystem::is_regular_file(real, error)) return;
+    // A link to a generated file shows this version of it.
+    const std::filesystem::path target = real_path(real).lexically_relative(real_folder_);
+    const bool is_generated = saved_.manifest().files.contains(PathText(target));
     int failure = 0;
-    const std::string text = read_file(PathText(real), failure);
+    const std::string text =
+        read_file(PathText(is_generated ? copy_of(folder_ / target) : real), failure);
+    if (is_generated && failure != 0) return;
     // Someone else's private file, such as a state, is no reason to stop.
     if (failure != 0 && (failure != EACCES || FileName(PathText(real)).is_configuration()))
       fail_file("read", PathText(real), failure);
@@ -163,6 +169,7 @@ class FolderPreview {
 
   SavedFolder& saved_;
   std::filesystem::path folder_;
+  std::filesystem::path real_folder_ = real_path(folder_);
   std::optional<Target> target_;
   TemporaryDirectory directory_{};
   std::set<std::string> folders_{};

@@ -299,7 +299,7 @@ class MoveRecorder {
     added = without(without(std::move(added), known), written);
     report_removed_forgets(before.declarations(), after.declarations(), added, dropped, news);
     report_reused_addresses(deleted_in(root, former), added, news);
-    record_deletions(root, losses, news);
+    record_deletions(root, losses, after, news);
     return news;
   }
 
@@ -314,14 +314,22 @@ class MoveRecorder {
   }
 
   void record_deletions(const std::string& root, const PossibleLosses& losses,
-                        const MoveSuggestions& news) {
+                        const Inventory& after, const MoveSuggestions& news) {
+    // A module that could not be read looks like one object, which is gone once it can.
+    std::set<std::string> calls;
+    for (const InventoryItem& item : after.items())
+      for (std::size_t size = 1; size < item.place.steps.size(); ++size)
+        calls.insert(prefix_of(item.place, size).without_keys().text());
     Deletions& deleted = manifest_.deleted[root];
+    const Deletions earlier = deleted;
     for (const MoveWarning& object : news.lost)
       if (InstanceAddress::parse(object.address)) deleted[object.address] = new_version();
     for (const auto& [address, entry] : losses.entries()) {
       if (entry.risk == PossibleLosses::Risk::gone || entry.risk == PossibleLosses::Risk::forgotten)
         deleted[entry.item.place.without_keys().text()] = new_version();
     }
+    for (const std::string& call : calls)
+      if (!earlier.contains(call)) deleted.erase(call);
     std::erase_if(manifest_.deleted, [](const auto& entry) { return entry.second.empty(); });
   }
 

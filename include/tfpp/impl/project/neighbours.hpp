@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/project/folder_calls.hpp>
+#include <tfpp/impl/project/hand_written_roots.hpp>
 #include <tfpp/impl/project/root_state.hpp>
 #include <tfpp/impl/project/saved_folder.hpp>
 #include <tfpp/impl/project/shared_states.hpp>
@@ -43,22 +43,20 @@ class FolderRoots {
 class Neighbours {
  public:
   /// The arguments must outlive this object.
-  Neighbours(const FolderRoots& roots, const FileContents& next, const SavedFolder& saved,
-             const std::optional<Target>& target)
-      : saved_(saved) {
-    for (const RootBackend& backend : roots.backends()) {
-      add_root(backend);
-      generated_folders_.insert(backend.root().path);
-    }
-    for (const auto& [path, content] : next) {
-      if (FileName(path).is_configuration()) generated_folders_.insert(folder_of(path));
+  Neighbours(const Assembly& assembly, const FolderRoots& roots, const FileContents& next,
+             SavedFolder& saved, const std::optional<Target>& target)
+      : saved_(saved), generated_(assembly.order().begin(), assembly.order().end()) {
+    for (const RootBackend& backend : roots.backends()) add_root(backend);
+    for (const auto& [path, content] : next)
       if (is_backend_file(path)) settings_.emplace(path, content.text);
+    if (const std::set<std::string> folders = read_own_files(next); !folders.empty()) {
+      try {
+        compare(hand_written_.emplace(assembly, folders, next, saved, target));
+      } catch (const Error& error) {
+        warnings_.push_back(joined({"the hand-written roots cannot be compared: ", error.what()}));
+      }
     }
-    const std::set<std::string> files = files_below(saved.folder());
-    FolderCalls calls(saved.folder(), target);
-    for (const std::string& folder : read_own_files(files, next)) add_own_folder(folder, calls);
     warn_of_states();
-    warn_of_calls(files, saved.folders_changed_by(next), calls);
   }
   Neighbours(const Neighbours&) = delete;
   Neighbours& operator=(const Neighbours&) = delete;
@@ -72,70 +70,48 @@ class Neighbours {
   }
 
   [[nodiscard]] bool is_generated(const RootBackend& backend) const {
-    return generated_folders_.contains(backend.root().path);
-  }
-
-  /// Returns whether a folder has a backend or a state, which no module has.
-  [[nodiscard]] bool is_evident(const RootBackend& backend) const {
-    const auto has = [&](std::string_view name) {
-      return saved_.has(path_in(backend.root().path, name));
-    };
-    return backend.block() || has(grammar::default_state_file) ||
-           has(grammar::local_workspaces.fallback);
+    return generated_.contains(backend.root().path);
   }
 
   void warn_of_unread(const std::string& path) {
     warnings_.push_back(joined({path,
-                                " cannot be read or has errors, so tfpp cannot tell which state "
-                                "or modules it uses; repair it, or move it out of the folder"}));
+                                " cannot be read or has errors, so tfpp cannot tell what it "
+                                "uses; repair it, or move it out of the folder"}));
   }
 
-  /// Returns the folders whose configuration files are all hand-written, and no source of a `copy`.
-  std::set<std::string> read_own_files(const std::set<std::string>& files,
-                                       const FileContents& next) {
+  /// Returns the other folders with hand-written configuration files that are no source of a
+  /// `copy`.
+  std::set<std::string> read_own_files(const FileContents& next) {
     std::set<std::string> sources;
     for (const auto& [path, content] : next) sources.insert(content.source);
     std::set<std::string> found;
-    std::set<std::string> others = generated_folders_;
-    for (const std::string& path : files) {
+    std::set<std::string> others = generated_;
+    for (const std::string& path : files_below(saved_.folder())) {
       const bool is_configuration = FileName(path).is_configuration();
-      if (!is_configuration && !is_backend_file(path)) continue;
+      if ((!is_configuration && !is_backend_file(path)) || saved_.manifest().files.contains(path))
+        continue;
       const std::string file = saved_.path_of(path);
-      const bool is_own = !saved_.manifest().files.contains(path) &&
-                          !sources.contains(PathText(real_path(filesystem_path(file))));
+      if (sources.contains(PathText(real_path(filesystem_path(file))))) continue;
       int error = 0;
-      const std::string text = is_own ? read_file(file, error) : std::string();
+      const std::string text = read_file(file, error);
       if (error != 0) warn_of_unread(path);
-      if (is_configuration) (is_own && error == 0 ? found : others).insert(folder_of(path));
-      if (!is_configuration && is_own) settings_.emplace(path, text);
+      if (is_configuration) (error == 0 ? found : others).insert(folder_of(path));
+      if (!is_configuration) settings_.emplace(path, text);
     }
     std::erase_if(found, [&](const std::string& folder) { return others.contains(folder); });
     return found;
   }
 
-  /// A folder that holds only settings may await a root, or be left from one.
-  void add_own_folder(const std::string& folder, FolderCalls& calls) {
-    const LoadedDirectory& module = calls.load(folder);
-    if (!module) warn_of_unread(folder);
-    if (module->resources().empty() && module->modules().empty()) return;
-    add_root(hand_written_.emplace_back(contents_.emplace_back(saved_.with_own_files({folder})),
-                                        calls.target()));
-  }
-
-  /// A hand-written module is compared with the generated roots that call it.
-  void warn_of_calls(const std::set<std::string>& files, const std::set<std::string>& changed,
-                     FolderCalls& calls) {
-    if (calls.callers_of(changed).empty()) return;
-    for (const std::string& path : files)
-      if (FileName(path).is_configuration()) calls.load(folder_of(path));
-    const std::map<std::string, std::string> callers = calls.callers_of(changed);
-    for (const RootBackend& backend : hand_written_) {
-      const std::string& root = backend.root().path;
-      const auto module = callers.find(calls.key_of(root));
-      if (module == callers.end() || (calls.is_called(root) && !is_evident(backend))) continue;
-      warnings_.push_back(
-          joined({"the hand-written root ", root, " calls the generated module ", module->second,
-                  ", which changes now; that root gets no moves, so read its plan"}));
+  void compare(HandWrittenRoots& roots) {
+    for (const std::string& folder : roots.damaged()) warn_of_unread(folder);
+    for (const RootState& state : roots.states()) add_root(state.backend());
+    for (const RootState& state : roots.states()) {
+      const std::string& root = state.backend().root().path;
+      if (const std::string harm = roots.harm_to(root); !harm.empty()) {
+        warnings_.push_back(
+            joined({"the hand-written root ", root, " may lose ", harm,
+                    ", because generated files change; it gets no moves, so read its plan"}));
+      }
     }
   }
 
@@ -177,7 +153,7 @@ class Neighbours {
       all.insert(all.end(), selected[root].begin(), selected[root].end());
     }
     const auto matters = [&](const StateLocation& a, const StateLocation& b) {
-      if (!is_generated(a.backend())) return false;
+      if (!is_generated(a.backend())) return a.is_comparable() && a.key() == b.key();
       // The files of one root may be meant to complete each other.
       if (&a.backend() == &b.backend()) return a.key() == b.key();
       // `require_own_states` has compared the others.
@@ -191,9 +167,8 @@ class Neighbours {
   /// The project's own come first.
   std::vector<const RootBackend*> roots_{};
   std::map<std::string, const RootBackend*> by_path_{};
-  std::list<FolderContent> contents_{};
-  std::list<RootBackend> hand_written_{};
-  std::set<std::string> generated_folders_{};
+  std::set<std::string> generated_;
+  std::optional<HandWrittenRoots> hand_written_{};
   /// The text of each file for `-backend-config`, by its path.
   std::map<std::string, std::string> settings_{};
   std::vector<std::string> warnings_{};

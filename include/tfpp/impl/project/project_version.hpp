@@ -68,12 +68,8 @@ class ProjectVersion {
         add_root(path);
     }
 
-    for (const std::string& path : files_.folders()) {
-      if (!roots_.contains(path) &&
-          (saved_.manifest().states.contains(path) || state_of(path).is_evident() ||
-           (!files_.is_called(path) && !next.files_.folders().contains(path))))
-        add_root(path);
-    }
+    for (const std::string& path : files_.folders())
+      if (!roots_.contains(path) && was_root(path, next)) add_root(path);
     exclude_roots_of(next);
     next.exclude_roots_of(*this);
   }
@@ -98,26 +94,7 @@ class ProjectVersion {
             }};
   }
 
- private:
-  /// The variable files of a root that comes or goes are not meant for the others.
-  void exclude_roots_of(const ProjectVersion& other) {
-    for (const auto& [path, state] : other.roots_)
-      if (!roots_.contains(path)) others_.insert(path);
-    shared_values_.reset();
-  }
-
-  const SharedValues& shared_values() {
-    const auto load = [this](const std::string& folder) -> const LoadedDirectory& {
-      return files_.load(folder);
-    };
-    if (shared_values_) return *shared_values_;
-    shared_values_ = shared_variable_files(files_.top(), load);
-    std::erase_if(*shared_values_,
-                  [&](const auto& file) { return is_in_any(file.first, others_); });
-    return *shared_values_;
-  }
-
-  State state_of(const std::string& path) {
+  [[nodiscard]] State state_of(const std::string& path) {
     const auto has = [&](std::string_view name) { return saved_.has(path_in(path, name)); };
     const RootState state(*files_.load(path), target_, path);
     const RootVersion version = root(path);
@@ -135,6 +112,35 @@ class ProjectVersion {
       out.unused_workspaces =
           RootState({}, target_, path).place(version, saved_.folder()).workspaces;
     return out;
+  }
+
+ private:
+  /// Decides about a folder with generated files that is no root in `next`.
+  bool was_root(const std::string& path, ProjectVersion& next) {
+    const auto& recorded = saved_.manifest().states;
+    if (recorded.contains(path)) return true;
+    const bool stays = next.files_.folders().contains(path);
+    if (!state_of(path).is_evident()) return recorded.empty() && !stays && !files_.is_called(path);
+    // A hand-written root may get some of its files from the project.
+    return (recorded.empty() && !stays) || !has_objects(saved_.with_own_files({path}), target_);
+  }
+
+  /// The variable files of a root that comes or goes are not meant for the others.
+  void exclude_roots_of(const ProjectVersion& other) {
+    for (const auto& [path, state] : other.roots_)
+      if (!roots_.contains(path)) others_.insert(path);
+    shared_values_.reset();
+  }
+
+  const SharedValues& shared_values() {
+    const auto load = [this](const std::string& folder) -> const LoadedDirectory& {
+      return files_.load(folder);
+    };
+    if (shared_values_) return *shared_values_;
+    shared_values_ = shared_variable_files(files_.top(), load);
+    std::erase_if(*shared_values_,
+                  [&](const auto& file) { return is_in_any(file.first, others_); });
+    return *shared_values_;
   }
 
   std::string remote_output(const std::string& reader, const std::string& state,

@@ -38,6 +38,7 @@ class RootState {
   RootState(const RootState&) = delete;
   RootState& operator=(const RootState&) = delete;
 
+  [[nodiscard]] const RootBackend& backend() const noexcept { return backend_; }
   [[nodiscard]] bool has_backend() const { return backend_.block().exists(); }
   /// Returns whether `-backend-config` applies, which it does not to `cloud`.
   [[nodiscard]] bool takes_files() const {

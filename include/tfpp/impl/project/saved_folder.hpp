@@ -3,7 +3,6 @@
 
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/leftovers.hpp>
-#include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/project/assembly.hpp>
 #include <tfpp/impl/project/folder_access.hpp>
 #include <tfpp/impl/project/folder_boundary.hpp>
@@ -115,25 +114,6 @@ class SavedFolder {
         root.files.emplace(name, FileContent{*std::move(text)});
     });
     return root;
-  }
-
-  /// Returns the folders with configuration files of the last complete save in which `next` adds,
-  /// changes or lacks a file. A file belongs to the nearest such folder above it.
-  [[nodiscard]] std::set<std::string> folders_changed_by(const FileContents& next) const {
-    std::set<std::string> folders;
-    for (const auto& [path, fingerprints] : committed_.files)
-      if (FileName(path).is_configuration()) folders.insert(folder_of(path));
-    std::set<std::string> out;
-    const auto add = [&](std::string path) {
-      if (path.ends_with(source_map_suffix)) return;
-      while (path != "." && !folders.contains(path)) path = folder_of(path);
-      if (folders.contains(path)) out.insert(path);
-    };
-    for (const auto& [path, fingerprints] : committed_.files)
-      if (!next.contains(path) && !path.ends_with(moved_file)) add(path);
-    for (const auto& [path, content] : next)
-      if (!committed_.accepts(path, fingerprint(content.text))) add(path);
-    return out;
   }
 
   /// Returns whether an interrupted save may have written something that `next` does not have.

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/project/project_version.hpp>
+#include <tfpp/impl/project/refactor/possible_losses.hpp>
+
+#include <cstddef>
+#include <list>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The roots in a project's folder that are not the project's. They get no moves, but may use its
+/// modules, files and outputs.
+class HandWrittenRoots {
+ public:
+  /// @param folders Those with hand-written configuration files that are no root of the project.
+  HandWrittenRoots(const Assembly& assembly, const std::set<std::string>& folders,
+                   const FileContents& next, SavedFolder& saved,
+                   const std::optional<Target>& target)
+      : before_(saved, saved.files(next), target),
+        after_(saved, saved.with_kept_line_ends(next), target) {
+    for (const std::string& root : assembly.order()) after_.add_root(root);
+    before_.add_roots_before(after_);
+    for (const std::string& folder : folders) after_.files().load(folder);
+    for (const std::string& folder : folders) {
+      const LoadedDirectory& module = after_.files().load(folder);
+      if (!module) damaged_.push_back(folder);
+      // A folder that holds only settings may await a root, or be left from one.
+      if (assembly.has_module(folder) || (module->resources().empty() && module->modules().empty()))
+        continue;
+      if (after_.files().is_called(folder) && !after_.state_of(folder).is_evident()) continue;
+      states_.emplace_back(*module, target, folder);
+      for (ProjectVersion* version : {&before_, &after_}) version->add_root(folder);
+    }
+    for (const auto& [path, content] : next) {
+      takes_over_module_ =
+          takes_over_module_ || (FileName(path).is_configuration() && content.source.empty() &&
+                                 folders.contains(folder_of(path)) &&
+                                 !before_.files().folders().contains(folder_of(path)));
+    }
+  }
+
+  [[nodiscard]] const std::list<RootState>& states() const noexcept { return states_; }
+  /// Returns the folders that have errors after the save.
+  [[nodiscard]] const std::vector<std::string>& damaged() const noexcept { return damaged_; }
+
+  /// Says what the save may cost a root, or returns nothing.
+  std::string harm_to(const std::string& root) {
+    const StatePlaces& places = after_.roots().at(root).places;
+    for (const auto& [file, place] : before_.roots().at(root).places) {
+      const auto heir = places.find(file);
+      if (heir == places.end() || heir->second.key != place.key) return "its state";
+    }
+    const RootVersion last = before_.root(root);
+    const RootVersion next = after_.root(root);
+    if (!*next.directory) return {};
+    if (!*last.directory) return "objects";
+    std::vector<std::string> blocks = at_risk(last, next);
+    // What was deleted from a hand-written module shows only in what replaces it.
+    if (blocks.empty() && takes_over_module_ && !at_risk(next, last).empty()) return "objects";
+    constexpr std::size_t most_shown = 5;
+    if (blocks.size() > most_shown) {
+      blocks.resize(most_shown);
+      blocks.emplace_back("others");
+    }
+    return listed(blocks);
+  }
+
+ private:
+  static std::vector<std::string> at_risk(const RootVersion& from, const RootVersion& to) {
+    using Risk = PossibleLosses::Risk;
+    std::vector<std::string> out;
+    const PossibleLosses losses(from, to);
+    for (const auto& [address, entry] : losses.entries())
+      if (entry.risk == Risk::changed || entry.risk == Risk::gone) out.push_back(address);
+    return out;
+  }
+
+  ProjectVersion before_;
+  ProjectVersion after_;
+  std::list<RootState> states_{};
+  std::vector<std::string> damaged_{};
+  /// Whether the project starts to write into a hand-written folder.
+  bool takes_over_module_ = false;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
