@@ -146,6 +146,21 @@ Project project_of(const std::vector<Part>& parts, const std::string& path) {
   return Project().add(net, app).file("env/prod.tfvars", beside["env/prod.tfvars"]);
 }
 
+/// Returns the warnings for a hand-written root `app` that gets the parts as generated files.
+std::string warnings_by_hand(const std::vector<Part>& parts, const std::filesystem::path& out) {
+  Files app_files{{"prod.tfvars", "env = \"prod\"\n"}};
+  Files net_files;
+  Files beside;
+  for (const Part& part : parts) part.write(app_files, net_files, beside);
+  Project project;
+  project.add(Root("net").file("main.tf", net_files["main.tf"]));
+  project.file("env/prod.tfvars", beside["env/prod.tfvars"]);
+  for (const auto& [name, text] : app_files) project.file("app/" + name, text);
+  std::string text;
+  for (const std::string& warning : project.save(out).warnings) text += warning;
+  return text;
+}
+
 /// The default workspace with the defaults, and two others with a file and with a variable.
 RunOptions deployment(int number) {
   RunOptions run = tfpp_test::without_settings();
@@ -196,8 +211,14 @@ void try_refactorings(Random& random, const std::string& new_path, Tally& tally)
   for (const auto* folder : {&out, &earlier}) project_of(parts, "app").save(folder->path());
   const WorkingDirectory first = prepared(out.path(), "app");
   for (int i = 0; i < 3; ++i) BOOST_TEST_REQUIRE(first.apply({.run = deployment(i)}));
+  const tfpp_test::ScratchDirectory mixed;
+  mixed.write({{"app/main.tf",
+                "variable env { default = \"dev\" }\n"
+                "data terraform_remote_state net { backend = \"local\" }\n"}});
+  warnings_by_hand(parts, mixed.path());
 
   for (Part& part : parts) part.change(random);
+  const std::string warned = warnings_by_hand(parts, mixed.path());
   const MoveSuggestions report =
       project_of(parts, new_path).save(out.path(), {.moves = MoveHistory{}}).moves[new_path];
   const std::string guard =
@@ -220,11 +241,13 @@ void try_refactorings(Random& random, const std::string& new_path, Tally& tally)
           address << " is destroyed in deployment " << i << '\n'
                   << report);
       BOOST_TEST(has(guard, block), address << " is destroyed\n" << guard);
+      BOOST_TEST(has(warned, block), address << " is destroyed\n" << warned);
       destroyed += address + '\n';
     }
   }
   for (const Part& part : parts) {
     if (part.is_unchanged) BOOST_TEST(!has(said, part.prefix), part.prefix << '\n' << report);
+    if (part.is_unchanged) BOOST_TEST(!has(warned, part.prefix), part.prefix << '\n' << warned);
     if (part.is_unchanged && !has(sources[part.source], "remote"))
       BOOST_TEST(!has(guard, part.prefix), part.prefix << '\n' << guard);
     if (part.is_unchanged) continue;

@@ -4,7 +4,6 @@
 #include <tfpp/impl/project/project_version.hpp>
 #include <tfpp/impl/project/refactor/possible_losses.hpp>
 
-#include <cstddef>
 #include <list>
 #include <optional>
 #include <set>
@@ -61,14 +60,9 @@ class HandWrittenRoots {
     const RootVersion next = after_.root(root);
     if (!*next.directory) return {};
     if (!*last.directory) return "objects";
-    std::vector<std::string> blocks = at_risk(last, next);
+    const std::vector<std::string> blocks = at_risk(last, next);
     // What was deleted from a hand-written module shows only in what replaces it.
     if (blocks.empty() && takes_over_module_ && !at_risk(next, last).empty()) return "objects";
-    constexpr std::size_t most_shown = 5;
-    if (blocks.size() > most_shown) {
-      blocks.resize(most_shown);
-      blocks.emplace_back("others");
-    }
     return listed(blocks);
   }
 

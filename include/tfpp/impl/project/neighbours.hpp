@@ -105,6 +105,10 @@ class Neighbours {
   void compare(HandWrittenRoots& roots) {
     for (const std::string& folder : roots.damaged()) warn_of_unread(folder);
     for (const RootState& state : roots.states()) add_root(state.backend());
+    if (!roots.states().empty() && saved_.has_lost_report())
+      warnings_.emplace_back(
+          "the previous save ended before it could report; read the plans of the hand-written "
+          "roots");
     for (const RootState& state : roots.states()) {
       const std::string& root = state.backend().root().path;
       if (const std::string harm = roots.harm_to(root); !harm.empty()) {

@@ -209,7 +209,7 @@ class Converter {
       values.push_back(std::move(*member));
     }
     std::optional<EvaluatedType> common = common_type(values, element, true);
-    if (!common) return problem_ ? std::nullopt : std::optional(EvaluatedValue());
+    if (!common) return std::nullopt;
     Members members;
     for (std::size_t i = 0; i < value.size(); ++i)
       members.push_back({value.key(i), std::move(values[i])});
@@ -230,7 +230,7 @@ class Converter {
     if (is_list && (!value.has_known_order() || !value.has_known_size()))
       return EvaluatedValue::unknown(EvaluatedType::list(element.without_optional()));
     std::optional<EvaluatedType> common = common_type(values, element, is_list);
-    if (!common) return problem_ ? std::nullopt : std::optional(EvaluatedValue());
+    if (!common) return std::nullopt;
     if (is_list) return EvaluatedValue::list(std::move(*common), std::move(values));
     if (!budget_.spend(value.weight())) return EvaluatedValue();
     return EvaluatedValue::set(std::move(*common), std::move(values));
@@ -247,7 +247,7 @@ class Converter {
   }
 
   /// Gives the elements one type and returns it. Their types can differ if `element` contains
-  /// `any`. Returns nothing if that fails, or if the outcome is uncertain.
+  /// `any`. Returns nothing if that fails.
   /// @param may_convert false for sets, whose elements must already have the same type
   std::optional<EvaluatedType> common_type(Values& values, const EvaluatedType& element,
                                            bool may_convert) {
@@ -255,8 +255,10 @@ class Converter {
     if (!are_alike(values) && !unify_elements(values, may_convert)) return std::nullopt;
     if (!are_alike(values)) give_nulls_a_type(values);
     if (are_alike(values)) return values.front().type();
-    if (value_.has_known_type()) return std::nullopt;
-    return element.without_optional();
+    if (!value_.has_known_type()) return element.without_optional();
+    return fail(
+        "the elements have no type in common; if one has null where another has a list or an "
+        "object, give that part a type");
   }
 
   /// Converts elements to their common type, as far as that is certain. Returns false if it fails.

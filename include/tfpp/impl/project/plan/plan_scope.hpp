@@ -52,7 +52,8 @@ class PlanScope final : public InstanceScope {
     } else if (result.causes.notes.empty() && !result.causes.has(Causes::error)) {
       result.causes.add(
           plan_.inputs.notes.offline(site().address() +
-                                     " has a value that is too large for tfpp, which allows 128 "
+                                     " has a value whose parts tfpp cannot give one type, or that "
+                                     "is too large for tfpp, which allows 128 "
                                      "levels, 67,108,864 parts and numbers up to 2^4096"));
       warn_of(result.causes, value);
     }
