@@ -139,6 +139,8 @@ class FluentBody : public detail::BodyStore {
   }
 
   /// @cond
+  TFPP_MISTAKE("call set(name, value) for each argument; a struct can be the value of one",
+               Derived& set(const ValueView&));
   TFPP_MISTAKE("write block(type, {}) for an empty block", Derived& block(const char*));
   /// @endcond
 

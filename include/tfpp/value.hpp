@@ -71,6 +71,8 @@ class StoredValue : public Printable {
   [[nodiscard]] std::size_t size() const noexcept;
   /// @cond
   TFPP_MISTAKE("write size() == 0", bool empty() const);
+  TFPP_MISTAKE("a Value is for writing; loop over the data that it was made from",
+               void members() const);
   /// @endcond
 
   /// Returns whether two values are equivalent when Terraform reads them as expressions. Requires

@@ -202,6 +202,15 @@ void f() { web.name(); }
 #elif defined(CASE_output_as_a_member)
 // expect-first-error: refer to an output with attr
 void f() { Module("m").output("a"); }
+#elif defined(CASE_inputs_at_once)
+// expect-first-error: for each argument
+void f() { Module("m").set({{"a", 1}}); }
+#elif defined(CASE_values_of_a_call)
+// expect-first-error: for each input
+void f() { Module("m").values(Document()); }
+#elif defined(CASE_members_of_a_value)
+// expect-first-error: loop over the data
+void f() { Value(1).members(); }
 #elif defined(CASE_index_into_locals)
 // expect-first-error: refer to a value with local
 void f() { Locals()["a"]; }

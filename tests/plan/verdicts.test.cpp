@@ -115,6 +115,37 @@ BOOST_AUTO_TEST_CASE(a_sensitive_collection_marks_the_attributes_of_its_own_bloc
   BOOST_TEST(plan.changes.at(0).after_sensitive["disk"].json() == R"([{"size":true},{}])");
 }
 
+BOOST_AUTO_TEST_CASE(a_mocked_id_does_not_hide_that_instances_need_it) {
+  const Mocks mocks = Mocks().resource("terraform_data.p", {{"id", "x"}});
+  const std::string start = "resource terraform_data p {}\nresource terraform_data t { ";
+  for (const char* rest :
+       {"for_each = toset([terraform_data.p.id]) }", "count = length(terraform_data.p.id) }"}) {
+    const Plan plan = plan_of(start + rest, {.mocks = mocks});
+    BOOST_TEST(plan.ok);
+    BOOST_TEST(says(plan.diagnostics.text(), {"terraform_data.t depend on a mocked id"}));
+  }
+  BOOST_TEST(verdict_on(start + "for_each = { a = terraform_data.p.id } }", mocks) == "");
+}
+
+BOOST_AUTO_TEST_CASE(the_id_of_built_in_data_is_never_null_in_a_whole_object) {
+  BOOST_TEST(
+      verdict_on("resource terraform_data a { for_each = { x = 1 } }\n"
+                 "resource terraform_data b {\n"
+                 "for_each = { for k, r in terraform_data.a : k => 1 if r.id != null }\n}") == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_call_must_pass_a_configuration_that_exists) {
+  const auto found_with = [](const std::string& alias) {
+    return check(
+        load("provider p { alias = \"europe\" }\nmodule m {\nsource = \"a/b/c\"\n"
+             "providers = { p = p." +
+                 alias + " }\n}",
+             {.name = "main.tf"}));
+  };
+  BOOST_TEST(says(found_with("europa").text(), {"no configuration with the alias", "p.europe"}));
+  BOOST_TEST(!found_with("europe").has_errors());
+}
+
 BOOST_AUTO_TEST_CASE(a_sensitive_attribute_counts_only_in_an_instance_that_is_read) {
   const Schemas schemas = *parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
     "registry.terraform.io/hashicorp/a": {"resource_schemas": {"a_b": {"block": {

@@ -233,6 +233,8 @@ BOOST_AUTO_TEST_CASE(what_is_ambiguous_in_a_table_names_its_cause) {
            {"name,account_id\n\xEF\xBB\xBFname,Account ID", "repeats the header"},
            {"name,account_id\na,1.2e+011", "rounded"},
            {"name,account_id\na,1\nb, 2", ":3: this row has a space after each separator"},
+           {"name,account_id,size\na,1,\nb,c,2,", ":3: this row has 4 cells, the first has 3"},
+           {"name,account_id,size\nb,c,2,\na,1,", ":3: this row has 3 cells, the first has 4"},
            {"name,account_id\na,#N/A", "error of the spreadsheet"},
            {"name,account_id,size\na,1,3.000", "thousands"},
            {"name,account_id\na,=\"1\"", "right at the separators"},

@@ -40,6 +40,12 @@ struct ProviderMappings {
   }
 };
 
+/// Accepts whatever a mistaken call passes.
+struct AnyArgument {
+  template <class T>
+  AnyArgument(const T& /*value*/) noexcept {}  // NOLINT(google-explicit-constructor)
+};
+
 }  // namespace detail
 
 /// A `module` block, which calls a child module. Use `set` for the child's input variables.
@@ -58,6 +64,8 @@ class Module : public FluentBody<Module>,  // Write ::Module for a type of your 
       : FluentBody(grammar::module_block, "module", {&name, 1}, where) {}
   /// @cond
   TFPP_MISTAKE("refer to an output with attr(name)", void output(std::string_view) const);
+  TFPP_MISTAKE("call set(name, value) for each input; a struct can be the value of one",
+               void values(detail::AnyArgument));
   /// @endcond
 
   /// Sets the location of the module: a local path, a registry address or a URL. Required.

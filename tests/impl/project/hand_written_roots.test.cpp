@@ -118,12 +118,61 @@ BOOST_AUTO_TEST_CASE(a_link_to_a_generated_file_shows_each_version) {
 }
 
 BOOST_AUTO_TEST_CASE(a_root_is_told_that_the_project_takes_over_its_module) {
-  for (const char* left : {"in/elsewhere.txt", "in/m/variables.tf"}) {
+  for (const char* left : {"in/elsewhere.txt", "in/m/README.md", "in/m/variables.tf"}) {
     const Folder out;
     out.write({{"in/old/main.tf", calling("../m")}, {left, "variable v { default = 1 }"}});
     const Project project = Project().add(module_with("m", "x"));
     BOOST_TEST(says(warnings_of(project, out), {"root old may lose"}), left);
     BOOST_TEST(warnings_of(project, out) == "");
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_root_is_told_that_deleted_generated_files_come_back_changed) {
+  const Folder out;
+  out.write({{"in/old/main.tf", calling("../m")}});
+  const Project same = Project().add(module_with("m", "x"));
+  for (const bool changes : {false, true}) {
+    same.save(out.path() / "in");
+    std::filesystem::remove(out.path() / "in/m/main.tf.json");
+    BOOST_TEST(warnings_of(changes ? Project().add(module_with("m", "y")) : same, out).empty() ==
+               !changes);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_root_is_told_that_a_module_drops_its_moved_block) {
+  const LocalModule module = module_with("m", "y");
+  const Project moved =
+      Project().add(LocalModule(module).add(Moved("terraform_data.x", "terraform_data.y")));
+  BOOST_TEST(
+      says(warnings_between({{"in/old/main.tf", calling("../m")}}, moved, Project().add(module)),
+           {"root old may lose objects that a dropped moved"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_root_that_the_project_only_copies_is_compared_too) {
+  const Folder out;
+  out.write(
+      {{"src/main.tf", calling("../m") + "\nterraform {\nbackend local { path = \"../s\" }\n}"}});
+  const auto save = [&](const char* state, const char* name) {
+    return Project()
+        .add(Root("app").backend("local", {{"path", state}}), module_with("m", name))
+        .copy("boot", out.path() / "src")
+        .save(out.path() / "in", {.moves = MoveHistory{}});
+  };
+  save("own", "x");
+  BOOST_TEST(save("own", "x").text().starts_with("0 written"));
+  BOOST_TEST(says(save("own", "y").text(), {"root boot may lose module.m.terraform_data.x"}));
+  BOOST_TEST(says(save("../s", "y").text(), {"boot (hand-written) have the same state"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_root_that_the_project_takes_over_is_reported_whatever_stays) {
+  for (const Files& own : std::vector<Files>{
+           {{"a/variables.tf", "variable v {}"}, {"a/terraform.tfstate", "{}"}},
+           {{"a/backend.tf", "terraform {\nbackend local { path = \"../s\" }\n}"}}}) {
+    const Folder out;
+    out.write(own);
+    const Project project = Project().add(Root("a").add(Resource("terraform_data", "x")));
+    BOOST_TEST(says(project.save(out.path(), {.moves = MoveHistory{}}).text(), {"get no moves"}));
+    BOOST_TEST(project.save(out.path(), {.moves = MoveHistory{}}).moves.empty());
   }
 }
 

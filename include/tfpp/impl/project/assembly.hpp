@@ -82,6 +82,8 @@ class Assembly {
     for (const LocalModule& module : modules) claim_folder(folders, module.content());
     for (const LocalModule& module : modules) modules_.insert(module.path());
     add_folder(own);
+    for (const auto& [path, file] : files_) loose_.insert(path);
+    for (const auto& [path, document] : documents_) loose_.insert(path);
     for (const LocalModule& module : modules) add_folder(module.content());
     for (const Root& root : roots) add_folder(root.content());
     add_backends(roots);
@@ -96,6 +98,8 @@ class Assembly {
   }
 
   [[nodiscard]] const std::vector<std::string>& order() const noexcept { return order_; }
+  /// Returns whether a file was added to the project itself, and not to a root or module.
+  [[nodiscard]] bool is_loose(const std::string& path) const { return loose_.contains(path); }
   [[nodiscard]] bool has_module(const std::string& path) const { return modules_.contains(path); }
   [[nodiscard]] const std::map<std::string, Document, std::less<>>& documents() const noexcept {
     return documents_;
@@ -271,6 +275,7 @@ class Assembly {
   std::map<std::string_view, const RootBackend*> roots_{};
   std::map<const RootBackend*, std::vector<std::string>> omitted_{};
   std::set<std::string_view> modules_{};
+  std::set<std::string> loose_{};
   std::map<std::string, Document, std::less<>> documents_{};
   FileContents files_{};
   /// For each folded path, the file that needs it and whether it is that file itself.

@@ -4,6 +4,7 @@
 #include <tfpp/impl/project/project_version.hpp>
 #include <tfpp/impl/project/refactor/possible_losses.hpp>
 
+#include <algorithm>
 #include <list>
 #include <optional>
 #include <set>
@@ -18,12 +19,14 @@ namespace detail {
 /// modules, files and outputs.
 class HandWrittenRoots {
  public:
-  /// @param folders Those with hand-written configuration files that are no root of the project.
+  /// @param folders Those with configuration files that may be such a root.
   HandWrittenRoots(const Assembly& assembly, const std::set<std::string>& folders,
                    const FileContents& next, SavedFolder& saved,
                    const std::optional<Target>& target)
-      : before_(saved, saved.files(next), target),
+      : earlier_(saved.files(next)),
+        before_(saved, earlier_, target),
         after_(saved, saved.with_kept_line_ends(next), target) {
+    const std::set<std::string> roots(assembly.order().begin(), assembly.order().end());
     for (const std::string& root : assembly.order()) after_.add_root(root);
     before_.add_roots_before(after_);
     for (const std::string& folder : folders) after_.files().load(folder);
@@ -37,11 +40,18 @@ class HandWrittenRoots {
       states_.emplace_back(*module, target, folder);
       for (ProjectVersion* version : {&before_, &after_}) version->add_root(folder);
     }
+    changes_files_ = std::ranges::any_of(earlier_, [&](const auto& file) {
+      return !next.contains(file.first) && !file.first.ends_with(moved_file);
+    });
     for (const auto& [path, content] : next) {
-      takes_over_module_ =
-          takes_over_module_ || (FileName(path).is_configuration() && content.source.empty() &&
-                                 folders.contains(folder_of(path)) &&
-                                 !before_.files().folders().contains(folder_of(path)));
+      const auto same = earlier_.find(path);
+      changes_files_ =
+          changes_files_ || same == earlier_.end() || same->second.text != content.text;
+      const bool is_unseen = FileName(path).is_configuration() && !saved.has(path) &&
+                             (saved.manifest().files.contains(path) ||
+                              !before_.files().folders().contains(folder_of(path)));
+      lacks_earlier_ = lacks_earlier_ ||
+                       (is_unseen && same == earlier_.end() && !roots.contains(folder_of(path)));
     }
   }
 
@@ -51,6 +61,7 @@ class HandWrittenRoots {
 
   /// Says what the save may cost a root, or returns nothing.
   std::string harm_to(const std::string& root) {
+    if (!changes_files_) return {};
     const StatePlaces& places = after_.roots().at(root).places;
     for (const auto& [file, place] : before_.roots().at(root).places) {
       const auto heir = places.find(file);
@@ -61,9 +72,10 @@ class HandWrittenRoots {
     if (!*next.directory) return {};
     if (!*last.directory) return "objects";
     const std::vector<std::string> blocks = at_risk(last, next);
-    // What was deleted from a hand-written module shows only in what replaces it.
-    if (blocks.empty() && takes_over_module_ && !at_risk(next, last).empty()) return "objects";
-    return listed(blocks);
+    if (!blocks.empty()) return listed(blocks);
+    // What was deleted shows only in what replaces it.
+    if (lacks_earlier_ && !at_risk(next, last).empty()) return "objects";
+    return drops_history(last, next) ? "objects that a dropped moved or removed block kept" : "";
   }
 
  private:
@@ -76,12 +88,26 @@ class HandWrittenRoots {
     return out;
   }
 
+  static bool drops_history(const RootVersion& from, const RootVersion& to) {
+    const Deployment any;
+    const Inventory before(from, &any);
+    const Inventory after(to, &any);
+    const auto lacks_one = []<class T>(const std::vector<T>& earlier, const std::vector<T>& later) {
+      const std::set<T> kept(later.begin(), later.end());
+      return std::ranges::any_of(earlier, [&](const T& one) { return !kept.contains(one); });
+    };
+    return lacks_one(before.declarations().moves, after.declarations().moves) ||
+           lacks_one(before.declarations().forgets, after.declarations().forgets);
+  }
+
+  FileContents earlier_;
   ProjectVersion before_;
   ProjectVersion after_;
   std::list<RootState> states_{};
   std::vector<std::string> damaged_{};
-  /// Whether the project starts to write into a hand-written folder.
-  bool takes_over_module_ = false;
+  /// Whether the save writes a module whose earlier files may have been deleted.
+  bool lacks_earlier_ = false;
+  bool changes_files_ = false;
 };
 
 }  // namespace detail

@@ -186,10 +186,13 @@ class MoveRecorder {
     std::optional<std::string> text = read_existing(saved_.path_of(path));
     if (!text || manifest_.restore_generated(path, *text)) return;
     const Loaded file = load(*std::move(text), {.name = path});
+    if (!file)
+      found_[root].unknown.push_back(
+          {path, "it has errors, so saving drops any move that only it has; read the plan"});
     for (const BlockView& block : file->blocks(grammar::moved_block.name)) {
       const std::string from(text_in(block.get("from")));
       const std::string to(text_in(block.get("to")));
-      if (known.contains({from, to})) continue;
+      if (from.empty() || to.empty() || known.contains({from, to})) continue;
       found_[root].unknown.push_back(
           {from, joined({"its move to ", to, " is in ", path,
                          " but not in the manifest, so saving drops it; add it to the program"})});

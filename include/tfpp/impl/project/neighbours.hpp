@@ -49,7 +49,13 @@ class Neighbours {
     for (const RootBackend& backend : roots.backends()) add_root(backend);
     for (const auto& [path, content] : next)
       if (is_backend_file(path)) settings_.emplace(path, content.text);
-    if (const std::set<std::string> folders = read_own_files(next); !folders.empty()) {
+    std::set<std::string> folders = read_own_files(next);
+    // `Project::copy` and `Project::file` can bring a root too.
+    for (const auto& [path, content] : next)
+      if (FileName(path).is_configuration() && assembly.is_loose(path))
+        folders.insert(folder_of(path));
+    std::erase_if(folders, [&](const std::string& folder) { return generated_.contains(folder); });
+    if (!folders.empty()) {
       try {
         compare(hand_written_.emplace(assembly, folders, next, saved, target));
       } catch (const Error& error) {
@@ -61,7 +67,9 @@ class Neighbours {
   Neighbours(const Neighbours&) = delete;
   Neighbours& operator=(const Neighbours&) = delete;
 
-  [[nodiscard]] const std::vector<std::string>& warnings() const noexcept { return warnings_; }
+  void add_warnings(std::vector<std::string>& warnings) const {
+    warnings.insert(warnings.end(), warnings_.begin(), warnings_.end());
+  }
 
  private:
   void add_root(const RootBackend& backend) {
@@ -79,13 +87,13 @@ class Neighbours {
                                 "uses; repair it, or move it out of the folder"}));
   }
 
-  /// Returns the other folders with hand-written configuration files that are no source of a
+  /// Returns the folders with hand-written configuration files that are no source of a
   /// `copy`.
   std::set<std::string> read_own_files(const FileContents& next) {
     std::set<std::string> sources;
     for (const auto& [path, content] : next) sources.insert(content.source);
     std::set<std::string> found;
-    std::set<std::string> others = generated_;
+    std::set<std::string> others;
     for (const std::string& path : files_below(saved_.folder())) {
       const bool is_configuration = FileName(path).is_configuration();
       if ((!is_configuration && !is_backend_file(path)) || saved_.manifest().files.contains(path))

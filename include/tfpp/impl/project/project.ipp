@@ -224,8 +224,7 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   SavedFolder saved(folder);
   const FolderRoots roots(assembly, saved, options.write.target);
   std::vector<std::string> warnings = require_own_states(roots.backends(), folder);
-  const Neighbours neighbours(assembly, roots, files, saved, options.write.target);
-  warnings.insert(warnings.end(), neighbours.warnings().begin(), neighbours.warnings().end());
+  Neighbours(assembly, roots, files, saved, options.write.target).add_warnings(warnings);
   const std::vector<std::string> spared = saved.spare_sources(files);
   bool needs_digests = saved.manifest().is_pending || !saved.manifest().addresses.empty();
   bool has_other_edits = false;

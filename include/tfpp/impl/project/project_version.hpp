@@ -121,6 +121,7 @@ class ProjectVersion {
     if (recorded.contains(path)) return true;
     const bool stays = next.files_.folders().contains(path);
     if (!state_of(path).is_evident()) return recorded.empty() && !stays && !files_.is_called(path);
+    if (stays && !recorded.empty()) return next.files_.is_called(path) && !files_.is_called(path);
     // A hand-written root may get some of its files from the project.
     return (recorded.empty() && !stays) || !has_objects(saved_.with_own_files({path}), target_);
   }

@@ -39,11 +39,16 @@ class StateSuccession {
           recorded == record.end() ? earlier_of(state, {}) : earlier_of(state, recorded->second);
       earlier_roots_.insert(root);
       if (was_saved) index(root, earlier);
+      const LoadedDirectory& module = before.files().load(root);
+      if (!was_saved && recorded == record.end() && module->resources().empty() &&
+          module->modules().empty())
+        emptied_.insert(root);
     }
     for (const auto& [root, state] : after_) {
       former_[root] = choose_former(root, state.places);
       for (const auto& [file, place] : state.places)
-        if (!is_shared(file) && !had(former_[root], place)) new_places_.emplace(root, place);
+        if (!is_shared(file) && (emptied_.contains(former_[root]) || !had(former_[root], place)))
+          new_places_.emplace(root, place);
     }
   }
   StateSuccession(const StateSuccession&) = delete;
@@ -210,8 +215,11 @@ class StateSuccession {
   [[nodiscard]] std::string owner_of(const StatePlace& place, const std::string& root) const {
     if (const auto owners = by_workspace_.owners_of(place.key); !owners.empty())
       return "the state of a workspace of " + owners.front();
+    if (emptied_.contains(former_.at(root)) && !place.exists && !after_.at(root).has_local_state())
+      return "the state that a hand-written backend names";
     const bool is_adopted =
-        !before_.contains(former_.at(root)) && after_.at(root).has_local_state();
+        (!before_.contains(former_.at(root)) || emptied_.contains(former_.at(root))) &&
+        after_.at(root).has_local_state();
     return place.exists || is_adopted ? "an existing local state that no earlier root had" : "";
   }
 
@@ -236,6 +244,8 @@ class StateSuccession {
   std::set<std::string> roots_{};
   std::set<std::string> earlier_roots_{};
   std::map<std::string, Earlier> before_{};
+  /// The hand-written folders that name a state, but whose objects may have been deleted.
+  std::set<std::string> emptied_{};
   /// The places of both versions, by each half of their digests.
   StatePlaces by_digest_{};
   /// These three have the earlier roots that a save has written.

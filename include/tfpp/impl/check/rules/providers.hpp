@@ -22,7 +22,8 @@ namespace detail {
 class ProviderCheck : public RuleCheck {
  public:
   /// Takes time linear in the number of requirements and provider configurations.
-  explicit ProviderCheck(const RuleContext& context) : RuleCheck(context), keys_(context.module) {
+  explicit ProviderCheck(const RuleContext& context)
+      : RuleCheck(context), is_root_(context.is_root), keys_(context.module) {
     for_each_requirement(module_.merged(), [&](std::string_view name, const ValueReader& value) {
       take_aliases(value);
       names_.emplace(keys_.key({name, {}}), name);
@@ -57,8 +58,11 @@ class ProviderCheck : public RuleCheck {
       if (is_resource && !provider) check_implied(block);
     }
     if (&row == &grammar::module_block) {
-      for (const ObjectMember& member : block.get("providers").members())
-        check_instance_key(member.value, row.name);
+      const ValueReader passed = block.get("providers");
+      const bool counts = passed && is_root_ && module_.is_whole() &&
+                          module_.merged_block(block).get("providers").json() == passed.json();
+      for (const ObjectMember& member : passed.members())
+        if (check_instance_key(member.value, row.name) && counts) check_alias(member.value);
     }
     if (&row != &grammar::check_block) return;
     for (const BlockView& data : block.blocks(grammar::scoped_data_block.name)) {
@@ -126,6 +130,10 @@ class ProviderCheck : public RuleCheck {
     if (!own || !module_.is_whole() || text_in(own) != text_in(provider)) return;
     const bool is_import = &block.row() == &grammar::import_block;
     if (!is_import && !check_instance_key(own, grammar::resource_block.name)) return;
+    check_alias(own);
+  }
+
+  void check_alias(const ValueReader& own) {
     const ProviderName name = provider_name(text_in(own));
     if (name.alias.empty() || configured_.contains(keys_.key(name))) return;
     const std::string wanted = joined({name.name, ".", name.alias});
@@ -201,6 +209,7 @@ class ProviderCheck : public RuleCheck {
 
   /// The version constraints that no override file has replaced.
   std::unordered_set<std::string> constraints_{};
+  bool is_root_;
   ProviderKeys keys_;
   /// Requirements by source address.
   std::unordered_map<std::string, Requirement> required_{};

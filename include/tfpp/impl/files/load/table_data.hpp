@@ -255,11 +255,20 @@ class TableData {
                      i < row.size() ? "; put a cell that contains the separator in double quotes"
                                     : "; add a separator for each empty cell"});
     }
+    // Some programs end every row with a separator. In only some rows, it has shifted the cells.
+    if (rows_ != 0 && row.size() != first_size_ &&
+        (std::max)(row.size(), first_size_) > header_row_.size()) {
+      return joined({"this row has ", std::to_string(row.size()), " cells, the first has ",
+                     std::to_string(first_size_), " and the header has ",
+                     std::to_string(header_row_.size()),
+                     "; put a cell that contains the separator in double quotes"});
+    }
     return {};
   }
 
   void append(const Row& row, std::size_t start) {
     const std::string problem = problem_of(row, start);
+    if (rows_ == 0) first_size_ = problem.empty() ? row.size() : header_row_.size();
     if (rows_++ == 0) starts_with_mark_ = problem.empty() && row[0].starts_with('#');
     if (!problem.empty()) return file_.report_line(start, problem);
     out_.open(Tag::object, start);
@@ -284,6 +293,8 @@ class TableData {
   bool has_padding_ = false;
   std::size_t titles_ = 0;
   std::size_t rows_ = 0;
+  /// The number of cells in the first row below the header.
+  std::size_t first_size_ = 0;
   /// Whether the first row starts with `#`.
   bool starts_with_mark_ = false;
   /// The start of the first row that names a member, with any separator.

@@ -52,11 +52,12 @@ class MockTable {
   };
   using Misfit = FunctionRef<MockMisfit(const Mock&, std::string_view, const EvaluatedValue&)>;
 
-  /// Which values of a test's blocks are left unknown.
+  /// Which mocked values are left unknown.
   enum class Hiding : std::uint8_t {
     none,
     early,    ///< Those of each mock that `is_early`.
     untyped,  ///< Collections, to which only a schema could give their types.
+    ids,      ///< The `id` in each mock that `gives_id`.
   };
 
   /// @param mocks must outlive this object
@@ -86,6 +87,12 @@ class MockTable {
   /// Returns whether Terraform's test command knows its values later than an offline plan does.
   static bool is_early(const Mock& mock) noexcept {
     return mock.origin != Mock::Origin::call && mock.kind == Mock::Kind::resource && !mock.is_timed;
+  }
+
+  /// Returns whether it is a call of `Mocks::resource` with an `id`.
+  static bool gives_id(const Mock& mock) {
+    return mock.origin == Mock::Origin::call && mock.kind == Mock::Kind::resource &&
+           ValueReader(mock.values.node(), {})["id"].exists();
   }
 
   [[nodiscard]] bool empty() const noexcept { return entries_.empty(); }
@@ -147,6 +154,7 @@ class MockTable {
         if (!entry->note(i, misfit_of(entry->mock, member.name, member.value)) ||
             (entry->is_block() && entry != strongest))
           continue;
+        if (hiding_ == Hiding::ids && member.name == "id" && gives_id(entry->mock)) continue;
         // A value for the apply still hides those of weaker mocks.
         const bool waits = !entry->mock.applies_to_plan || hides(*entry, subject, member.value);
         members.push_back({member.name, waits ? EvaluatedValue() : member.value});

@@ -35,9 +35,10 @@ class ObjectShape {
       : types_(facts.scope.types()),
         // Only the older plugin SDK has defaults that are not computed. It gives each resource an
         // optional `id`, but a data source may declare its own.
-        may_have_defaults_(schema && (block.type() == grammar::data_block.name
-                                          ? !is_built_in(facts, block)
-                                          : schema["id"].is_optional())) {}
+        may_have_defaults_(schema &&
+                           (block.type() == grammar::data_block.name ? !is_built_in(facts, block)
+                                                                     : schema["id"].is_optional())),
+        is_built_in_(schema && is_built_in(facts, block)) {}
   /// @param is_mocked whether the provider is a mock, which supplies no defaults
   explicit ObjectShape(const BlockInstances& block, bool is_mocked = false)
       : ObjectShape(block.module.facts, block.block, block.schema) {
@@ -63,6 +64,7 @@ class ObjectShape {
   /// Returns what a reference to an attribute yields if nothing sets it.
   [[nodiscard]] EvaluatedValue unset(SchemaItem item) const {
     const EvaluatedType& type = types_.exact(item.type());
+    if (is_built_in_ && item.name() == "id") return EvaluatedValue::unknown(type).never_null();
     const bool is_block = item.is_block();
     const bool is_timeouts =
         is_block && item.name() == timeouts_block_name && !type.is_collection();
@@ -132,6 +134,7 @@ class ObjectShape {
  private:
   SchemaTypes& types_;
   bool may_have_defaults_;
+  bool is_built_in_;
   bool is_mocked_ = false;
 };
 

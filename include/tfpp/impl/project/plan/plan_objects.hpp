@@ -44,8 +44,6 @@ class PlanObject {
         plan_.inputs.made_up.insert(joined({address_after({}, block_.block), ".", name}));
     } else if (item && !is_imported()) {
       result.value = shape().unset(item);
-      if (name == "id" && ObjectShape::is_built_in(block_))
-        result.value = result.value.never_null();
     }
     if (result.value.is_wholly_known()) return result;
     if (result.causes.flags == 0 || (!item && given != nullptr && given->shown.is_known()))

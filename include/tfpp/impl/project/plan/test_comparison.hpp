@@ -17,7 +17,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Compares an offline plan with what Terraform's test command does with the same mocks.
+/// Compares an offline plan with what Terraform does, and its test command with the same mocks.
 class TestComparison {
  public:
   /// The arguments must outlive this object.
@@ -29,6 +29,7 @@ class TestComparison {
   void complete(Plan& plan) const {
     if (!plan.ok) plan_without_types(plan);
     if (plan.ok || options_.mocks.settings().only_plans) plan_as_test(plan);
+    if (plan.ok) plan_without_ids(plan);
     warn_of_choices(plan);
     if (plan.ok || inputs_.made_up.empty()) return;
     std::string names;
@@ -98,6 +99,21 @@ class TestComparison {
       warn(plan, joined({"terraform test cannot plan ", address,
                          ", whose instances depend on the mock of a resource. Give that mock "
                          "override_during = plan."}));
+    }
+  }
+
+  /// Names the instances that a real plan cannot know, because the id in a mock is that of a new
+  /// resource.
+  void plan_without_ids(Plan& plan) const {
+    if (std::ranges::none_of(options_.mocks.all(), MockTable::gives_id)) return;
+    const Plan real = planned_again(MockTable::Hiding::ids);
+    for (const Diagnostic& problem : real.diagnostics) {
+      if (problem.severity != Severity::error ||
+          !problem.violates(rules::invalid_for_each_argument, rules::invalid_count_argument))
+        continue;
+      warn(plan, joined({"The instances of ", problem.address,
+                         " depend on a mocked id, so Terraform can plan them only once that "
+                         "resource exists. Derive them from values that are known earlier."}));
     }
   }
 
