@@ -102,7 +102,8 @@ BOOST_AUTO_TEST_CASE(reproduces_the_exceptions_of_each_block_type) {
                                 .version("= 1.0.0")
                                 .providers({{"aws", west}})),
              R"({"module": {"example": {"source": "hashicorp/consul/azurerm", "version": "= 1.0.0",
-                                        "providers": {"aws": "aws.usw1"}}}})");
+                                        "providers": {"aws": "aws.usw1"}}}})",
+             "undeclared-provider-configuration");
   reproduces(Document().add(Provider("aws").set("region", "us-east-1"), west),
              R"({"provider": {"aws": [{"region": "us-east-1"},
                                       {"alias": "usw1", "region": "us-west-1"}]}})");

@@ -59,7 +59,7 @@ class ProjectVersion {
     for (const std::string& path : files_.folders()) files_.load(path);
     for (const auto& [path, state] : next.roots_) {
       const LoadedDirectory& found = files_.load(path);
-      // A folder that holds only hand-written variables or settings has no state yet.
+      // A folder that holds only hand-written variables or settings has no earlier version.
       if (!found.files().empty() &&
           (saved_.manifest().states.empty() || saved_.manifest().states.contains(path) ||
            !files_.is_called(path)) &&

@@ -39,13 +39,10 @@ class StateSuccession {
           recorded == record.end() ? earlier_of(state, {}) : earlier_of(state, recorded->second);
       earlier_roots_.insert(root);
       if (was_saved) index(root, earlier);
-      const LoadedDirectory& module = before.files().load(root);
-      if (!was_saved && recorded == record.end() && module->resources().empty() &&
-          module->modules().empty())
-        emptied_.insert(root);
     }
     for (const auto& [root, state] : after_) {
       former_[root] = choose_former(root, state.places);
+      if (!record.contains(root) && is_emptied(before, root)) emptied_.insert(root);
       for (const auto& [file, place] : state.places)
         if (!is_shared(file) && (emptied_.contains(former_[root]) || !had(former_[root], place)))
           new_places_.emplace(root, place);
@@ -114,6 +111,13 @@ class StateSuccession {
   };
 
   static bool is_shared(const std::string& file) { return file.starts_with('/'); }
+
+  static bool is_emptied(ProjectVersion& before, const std::string& root) {
+    const LoadedDirectory& module = before.files().load(root);
+    return !before.files().folders().contains(root) && !module.files().empty() &&
+           module->resources().empty() && module->modules().empty() &&
+           before.state_of(root).is_evident();
+  }
 
   static const StatePlace* find(const StatePlaces& places, const std::string& file) {
     const auto found = places.find(file);
