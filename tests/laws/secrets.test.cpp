@@ -295,6 +295,22 @@ BOOST_AUTO_TEST_CASE(a_module_outside_the_folder_says_which_inputs_are_secret) {
   BOOST_TEST((has(message, "pin") && !has(message, mark)), message);
 }
 
+BOOST_AUTO_TEST_CASE(a_mistake_in_another_file_shows_no_secret) {
+  const auto files = [](const std::string& pin, const Files& others) {
+    Files out = module_with("a.tf", "locals {\n p = \"" + pin + "\"\n}\n");
+    out["b.tf"] = "module m {\n source = \"./m\"\n pin = local.p\n}\n";
+    for (const auto& [name, text] : others) out[name] = text;
+    return out;
+  };
+  for (const Files& others :
+       {Files{{"0.tf", "locals {\n p = \"hunter3\"\n}\n"}},
+        Files{{"z.tf", "locals {\n p = \"hunter3\"\n}\n"}},
+        Files{{"m/main.tf", "<<<<<<< HEAD\nvariable pin { sensitive = true }"}}}) {
+    const std::string all = messages_about(files("hunter1", others), files("hunter2", others));
+    BOOST_TEST((has(all, "out of date") && !has(all, mark)), all);
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace laws_secrets_tests

@@ -58,6 +58,8 @@ constexpr const BackendRow* find_backend(std::string_view type) noexcept {
   return nullptr;
 }
 
+/// Internal. The file in which `init` records the providers of a root.
+inline constexpr std::string_view dependency_lock_file = ".terraform.lock.hcl";
 /// Internal. The suffix that Terraform recommends for files for `-backend-config`.
 inline constexpr std::string_view backend_file_suffix = ".tfbackend";
 /// Internal. Patterns for the usual paths of files for `-backend-config`.

@@ -166,12 +166,16 @@ BOOST_AUTO_TEST_CASE(a_root_that_the_project_only_copies_is_compared_too) {
 
 BOOST_AUTO_TEST_CASE(a_root_that_the_project_takes_over_is_reported_whatever_stays) {
   for (const Files& own : std::vector<Files>{
+           {{"a/dns.tf", "resource a_b stays {}"}},
+           {{"a/main.tf", "resource terraform_data x {}"}},
+           {{"a/.terraform.lock.hcl", ""}},
            {{"a/variables.tf", "variable v {}"}, {"a/terraform.tfstate", "{}"}},
            {{"a/backend.tf", "terraform {\nbackend local { path = \"../s\" }\n}"}}}) {
     const Folder out;
     out.write(own);
     const Project project = Project().add(Root("a").add(Resource("terraform_data", "x")));
     BOOST_TEST(says(project.save(out.path(), {.moves = MoveHistory{}}).text(), {"get no moves"}));
+    std::filesystem::remove(out.path() / "a/main.tf");
     BOOST_TEST(project.save(out.path(), {.moves = MoveHistory{}}).moves.empty());
   }
 }

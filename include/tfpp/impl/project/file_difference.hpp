@@ -44,6 +44,10 @@ class SecretSearch {
         add_folder(filesystem_path(path).parent_path() / filesystem_path(source));
     }
   }
+  void add_file(const std::string& path, const Loaded& file) {
+    add_file(path, *file);
+    if (!file) names_.add_damaged(DocumentAccess::source(*file).text);
+  }
   void add_folder(const std::filesystem::path& folder) {
     const std::string real = PathText(real_path(folder.lexically_normal()));
     if (seen_.insert(real).second) pending_.push_back(real + '/');
@@ -56,7 +60,7 @@ class SecretSearch {
       pending_.pop_back();
       system::for_each_entry(folder, [&](std::string_view name) {
         const std::string path = joined({folder, name});
-        if (FileName(name).is_configuration()) add_file(path, *load_file(path));
+        if (FileName(name).is_configuration()) add_file(path, load_file(path));
       });
     }
     return names_;
@@ -76,11 +80,10 @@ inline SecretNames secret_names_in(const std::string& prefix, const FileContents
     if (!FileName(path).is_configuration()) search.add_data(prefix + path, content.text);
   for (const auto& [path, content] : files) {
     if (FileName(path).is_configuration())
-      search.add_file(prefix + path, *load(content.text, {.name = path}));
+      search.add_file(prefix + path, load(content.text, {.name = path}));
   }
   for (const std::string& path : files_below(prefix))
-    if (FileName(path).is_configuration())
-      search.add_file(prefix + path, *load_file(prefix + path));
+    if (FileName(path).is_configuration()) search.add_file(prefix + path, load_file(prefix + path));
   return search.names();
 }
 

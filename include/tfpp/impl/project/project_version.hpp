@@ -74,6 +74,15 @@ class ProjectVersion {
     next.exclude_roots_of(*this);
   }
 
+  /// Returns whether a folder without generated files shows that someone has used it as a root.
+  [[nodiscard]] bool was_used_by_hand(const std::string& path) {
+    if (files_.folders().contains(path)) return false;
+    if (saved_.has(path_in(path, grammar::dependency_lock_file))) return true;
+    const LoadedDirectory& module = files_.load(path);
+    return !module.files().empty() && (!module->resources().empty() || !module->modules().empty() ||
+                                       state_of(path).is_evident());
+  }
+
   [[nodiscard]] RootVersion root(const std::string& path) {
     return {
         .directory = &files_.load(path),

@@ -42,9 +42,9 @@ class StateSuccession {
     }
     for (const auto& [root, state] : after_) {
       former_[root] = choose_former(root, state.places);
-      if (!record.contains(root) && is_emptied(before, root)) emptied_.insert(root);
+      if (!record.contains(root) && before.was_used_by_hand(root)) adopted_.insert(root);
       for (const auto& [file, place] : state.places)
-        if (!is_shared(file) && (emptied_.contains(former_[root]) || !had(former_[root], place)))
+        if (!is_shared(file) && (adopted_.contains(former_[root]) || !had(former_[root], place)))
           new_places_.emplace(root, place);
     }
   }
@@ -80,8 +80,8 @@ class StateSuccession {
       if (owner.empty()) continue;
       found[root].unknown.push_back(
           {owner, joined({root,
-                          " uses its location now; any objects there get no moves and may be "
-                          "destroyed, so read the plan"})});
+                          " uses its location now; objects there that no file declared before this "
+                          "save get no moves and may be destroyed, so read the plan"})});
     }
     for (const auto& [root, earlier] : before_) {
       const auto heir = heirs.find(root);
@@ -111,13 +111,6 @@ class StateSuccession {
   };
 
   static bool is_shared(const std::string& file) { return file.starts_with('/'); }
-
-  static bool is_emptied(ProjectVersion& before, const std::string& root) {
-    const LoadedDirectory& module = before.files().load(root);
-    return !before.files().folders().contains(root) && !module.files().empty() &&
-           module->resources().empty() && module->modules().empty() &&
-           before.state_of(root).is_evident();
-  }
 
   static const StatePlace* find(const StatePlaces& places, const std::string& file) {
     const auto found = places.find(file);
@@ -219,12 +212,11 @@ class StateSuccession {
   [[nodiscard]] std::string owner_of(const StatePlace& place, const std::string& root) const {
     if (const auto owners = by_workspace_.owners_of(place.key); !owners.empty())
       return "the state of a workspace of " + owners.front();
-    if (emptied_.contains(former_.at(root)) && !place.exists && !after_.at(root).has_local_state())
-      return "the state that a hand-written backend names";
-    const bool is_adopted =
-        (!before_.contains(former_.at(root)) || emptied_.contains(former_.at(root))) &&
-        after_.at(root).has_local_state();
-    return place.exists || is_adopted ? "an existing local state that no earlier root had" : "";
+    const bool is_adopted = adopted_.contains(former_.at(root));
+    const bool is_new = is_adopted || !before_.contains(former_.at(root));
+    if (place.exists || (is_new && after_.at(root).has_local_state()))
+      return "an existing local state that no earlier root had";
+    return is_adopted ? "the state of a hand-written root" : "";
   }
 
   [[nodiscard]] bool had(const std::string& root, const StatePlace& place) const {
@@ -248,8 +240,8 @@ class StateSuccession {
   std::set<std::string> roots_{};
   std::set<std::string> earlier_roots_{};
   std::map<std::string, Earlier> before_{};
-  /// The hand-written folders that name a state, but whose objects may have been deleted.
-  std::set<std::string> emptied_{};
+  /// The new roots whose folders were in use. Blocks may have been deleted before the save.
+  std::set<std::string> adopted_{};
   /// The places of both versions, by each half of their digests.
   StatePlaces by_digest_{};
   /// These three have the earlier roots that a save has written.

@@ -95,9 +95,12 @@ TFPP_INLINE void screen_excerpt(Diagnostic& diagnostic, const KnownSecrets& know
   // Another file says whether the variable is secret.
   const bool is_new_default = FileName(diagnostic.range.file).is_override() &&
                               diagnostic.snippet.find("default") != std::string::npos;
+  // Likewise for a local value, which `check` cannot follow while it is declared twice.
+  const bool is_repeated_local = diagnostic.violates(rules::duplicate_declaration) &&
+                                 diagnostic.address == grammar::locals_block.name;
   const bool is_secret =
-      is_malformed_input || is_new_default || has_password_in_url(diagnostic.snippet) ||
-      known.is_about_secret || holds_values(kind) ||
+      is_malformed_input || is_new_default || is_repeated_local ||
+      has_password_in_url(diagnostic.snippet) || known.is_about_secret || holds_values(kind) ||
       diagnostic.violates(rules::sensitive_argument, rules::sensitive_literal) ||
       (known.in_file != nullptr &&
        known.in_file->overlap(begin, begin + diagnostic.snippet.size())) ||

@@ -47,6 +47,19 @@ class SecretNames {
     return *this;
   }
 
+  /// Adds a file that does not load. If it may declare a secret, any word in it may be the name.
+  void add_damaged(std::string_view source) {
+    if (source.find("sensitive") == std::string_view::npos &&
+        source.find("ephemeral") == std::string_view::npos)
+      return;
+    for (std::size_t at = 0; at < source.size(); ++at) {
+      if (!text::may_start_identifier(source[at])) continue;
+      const std::size_t end = text::identifier_end(source, at);
+      mark(joined({"var.", source.substr(at, end - at)}));
+      at = end;
+    }
+  }
+
   /// Adds the arguments of a call whose template may mark them.
   /// @param key What the source of each such call contains, in either syntax.
   void add_template_call(std::string_view key, std::string_view call) {

@@ -8,6 +8,7 @@
 #include <tfpp/blocks/terraform.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
+#include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/project/terraform/text_output.hpp>
 #include <tfpp/load/json_value.hpp>
 #include <tfpp/save.hpp>
@@ -58,8 +59,8 @@ inline void share_providers(const std::filesystem::path& scratch,
   document.add(settings, Resource("terraform_data", "built_in"));
   document.save((scratch / "main.tf.json").native());
   std::error_code ignored;  // Terraform reports what is missing.
-  std::filesystem::copy_file(directory / ".terraform.lock.hcl", scratch / ".terraform.lock.hcl",
-                             ignored);
+  std::filesystem::copy_file(directory / grammar::dependency_lock_file,
+                             scratch / grammar::dependency_lock_file, ignored);
   std::filesystem::create_directory(scratch / ".terraform", ignored);
   std::filesystem::create_directory_symlink(data / "providers", scratch / ".terraform/providers",
                                             ignored);
