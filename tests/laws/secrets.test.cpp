@@ -311,6 +311,14 @@ BOOST_AUTO_TEST_CASE(a_mistake_in_another_file_shows_no_secret) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_value_that_nothing_in_the_folder_declares_may_be_secret) {
+  const tfpp_test::ScratchDirectory out;
+  Project().file("p.tfvars", "pw = \"hunter1\"").save(out.path());
+  const std::string message =
+      Project().file("p.tfvars", "pw = \"hunter2\"").is_current(out.path()).message();
+  BOOST_TEST((has(message, "pw") && !has(message, mark)), message);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace laws_secrets_tests

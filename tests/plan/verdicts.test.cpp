@@ -146,6 +146,19 @@ BOOST_AUTO_TEST_CASE(a_call_must_pass_a_configuration_that_exists) {
   BOOST_TEST(!found_with("europe").has_errors());
 }
 
+BOOST_AUTO_TEST_CASE(an_inherited_configuration_cannot_be_passed_on) {
+  const auto is_planned = [](const std::string& root, const std::string& passed) {
+    return plan_of_files({{"main.tf", root + "\nmodule m {\nsource = \"./m\"\n" + passed + "\n}"},
+                          {"m/main.tf", "module n {\nsource = \"./n\"\nproviders = { p = p }\n}"},
+                          {"m/n/main.tf", "locals {}"}})
+        .ok;
+  };
+  BOOST_TEST(!is_planned("provider p {}", ""));
+  BOOST_TEST(is_planned("provider p {}", "providers = { p = p }"));
+  BOOST_TEST(!is_planned("", "providers = { p = p }"));
+  BOOST_TEST(is_planned("terraform {\nrequired_providers { p = {} }\n}", "providers = { p = p }"));
+}
+
 BOOST_AUTO_TEST_CASE(a_sensitive_attribute_counts_only_in_an_instance_that_is_read) {
   const Schemas schemas = *parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
     "registry.terraform.io/hashicorp/a": {"resource_schemas": {"a_b": {"block": {

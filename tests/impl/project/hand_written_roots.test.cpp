@@ -169,6 +169,7 @@ BOOST_AUTO_TEST_CASE(a_root_that_the_project_takes_over_is_reported_whatever_sta
            {{"a/dns.tf", "resource a_b stays {}"}},
            {{"a/main.tf", "resource terraform_data x {}"}},
            {{"a/.terraform.lock.hcl", ""}},
+           {{"a/variables.tf", "variable v {}"}},
            {{"a/variables.tf", "variable v {}"}, {"a/terraform.tfstate", "{}"}},
            {{"a/backend.tf", "terraform {\nbackend local { path = \"../s\" }\n}"}}}) {
     const Folder out;
@@ -178,6 +179,19 @@ BOOST_AUTO_TEST_CASE(a_root_that_the_project_takes_over_is_reported_whatever_sta
     std::filesystem::remove(out.path() / "a/main.tf");
     BOOST_TEST(project.save(out.path(), {.moves = MoveHistory{}}).moves.empty());
   }
+}
+
+BOOST_AUTO_TEST_CASE(a_change_that_a_root_passes_on_to_a_generated_one_is_reported) {
+  const auto with = [](const char* keys, const char* other) {
+    return Project().add(
+        Root("app").file("main.tf", "data terraform_remote_state n { backend = \"local\" }"),
+        LocalModule("m").add(Output("z").value(expr(keys)), Output("y").value(other)));
+  };
+  const Files own{{"in/net/main.tf", calling("../m") + "\noutput z { value = module.m.z }"}};
+  BOOST_TEST(says(warnings_between(own, with("[1, 2]", "a"), with("[1]", "a")),
+                  {"the outputs z of the hand-written root net"}));
+  const Project same = with("[1]", "a");
+  BOOST_TEST(warnings_between(own, same, Project(same).file("README.md", "new")) == "");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

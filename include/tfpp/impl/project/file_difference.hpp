@@ -84,7 +84,14 @@ inline SecretNames secret_names_in(const std::string& prefix, const FileContents
   }
   for (const std::string& path : files_below(prefix))
     if (FileName(path).is_configuration()) search.add_file(prefix + path, load_file(prefix + path));
-  return search.names();
+  SecretNames names = search.names();
+  for (const auto& [path, content] : files) {
+    if (file_kind(path) != FileKind::variables) continue;
+    for (const Loaded& file : {load(content.text, {.name = path}), load_file(prefix + path)})
+      for (const ArgumentView& value : DocumentAccess::header(*file).arguments())
+        names.add_value(value.name);
+  }
+  return names;
 }
 
 inline constexpr std::string_view lines_not_shown =

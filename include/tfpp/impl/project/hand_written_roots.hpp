@@ -29,6 +29,13 @@ class HandWrittenRoots {
     const std::set<std::string> roots(assembly.order().begin(), assembly.order().end());
     for (const std::string& root : assembly.order()) after_.add_root(root);
     before_.add_roots_before(after_);
+    std::set<std::string> own_reads;
+    for (const std::string& root : roots) own_reads.insert(remote_state_name(root));
+    for (const std::string& root : roots) {
+      for (const BlockView& data : after_.files().load(root)->blocks(grammar::data_block.name))
+        has_reader_ = has_reader_ || (data.label(0) == "terraform_remote_state" &&
+                                      !own_reads.contains(std::string(data.label(1))));
+    }
     for (const std::string& folder : folders) after_.files().load(folder);
     for (const std::string& folder : folders) {
       const LoadedDirectory& module = after_.files().load(folder);
@@ -78,6 +85,19 @@ class HandWrittenRoots {
     return drops_history(last, next) ? "objects that a dropped moved or removed block kept" : "";
   }
 
+  /// Returns the outputs of a root that the save may change, if a generated root may read them.
+  std::vector<std::string> changed_outputs(const std::string& root) {
+    std::vector<std::string> out;
+    const RootVersion last = before_.root(root);
+    const RootVersion next = after_.root(root);
+    if (!changes_files_ || !has_reader_ || !*last.directory || !*next.directory) return out;
+    for (const BlockView& output : (*last.directory)->outputs()) {
+      const std::string_view name = output.label(0);
+      if (described_output(last, name) != described_output(next, name)) out.emplace_back(name);
+    }
+    return out;
+  }
+
  private:
   static std::vector<std::string> at_risk(const RootVersion& from, const RootVersion& to) {
     using Risk = PossibleLosses::Risk;
@@ -108,6 +128,8 @@ class HandWrittenRoots {
   /// Whether the save writes a module whose earlier files may have been deleted.
   bool lacks_earlier_ = false;
   bool changes_files_ = false;
+  /// Whether a generated root reads a state that is not the project's.
+  bool has_reader_ = false;
 };
 
 }  // namespace detail

@@ -124,6 +124,11 @@ class Neighbours {
             joined({"the hand-written root ", root, " may lose ", harm,
                     ", because generated files change; it gets no moves, so read its plan"}));
       }
+      if (const auto outputs = roots.changed_outputs(root); !outputs.empty()) {
+        warnings_.push_back(joined({"generated files may change the outputs ", listed(outputs),
+                                    " of the hand-written root ", root,
+                                    "; read the plans of the roots that use them"}));
+      }
     }
   }
 

@@ -5,6 +5,7 @@
 #include <tfpp/impl/project/folder_preview.hpp>
 #include <tfpp/impl/project/root_state.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <map>
 #include <optional>
@@ -74,13 +75,14 @@ class ProjectVersion {
     next.exclude_roots_of(*this);
   }
 
-  /// Returns whether a folder without generated files shows that someone has used it as a root.
+  /// Returns whether a folder without generated files may have been used as a root.
   [[nodiscard]] bool was_used_by_hand(const std::string& path) {
     if (files_.folders().contains(path)) return false;
     if (saved_.has(path_in(path, grammar::dependency_lock_file))) return true;
-    const LoadedDirectory& module = files_.load(path);
-    return !module.files().empty() && (!module->resources().empty() || !module->modules().empty() ||
-                                       state_of(path).is_evident());
+    return std::ranges::any_of(files_.load(path).files(), [](const LoadedFile& file) {
+      const FileName name(file.path);
+      return name.is_configuration() && !name.is_override();
+    });
   }
 
   [[nodiscard]] RootVersion root(const std::string& path) {

@@ -204,7 +204,7 @@ BOOST_AUTO_TEST_CASE(in_memory_documents_can_be_given_a_directory) {
 Files with_providers(const std::string& arguments, const std::string& called) {
   const std::string required =
       R"({"terraform": {"required_providers": {"p": {"source": "acme/p"}, "q": {}}},
-          "provider": {"p": [{"alias": "x"}, {}], "q": {}},)";
+          "provider": {"p": [{"alias": "x"}, {}], "q": {}, "s": {}, "t": {}},)";
   return {
       {"main.tf.json", required + "\n\"module\": {\"m\": {\"source\": \"./c\"" + arguments + "}}}"},
       {"c/main.tf.json", called}};

@@ -24,9 +24,18 @@ class ModuleProviders {
         for (const ArgumentView& entry : required.arguments()) add_requirement(entry);
       }
     }
+    std::unordered_set<std::string> own;
     for (const BlockView& block : module.merged().blocks(grammar::provider_block.name)) {
       const std::string name = joined_name(block.label(0), alias_of(block));
       (is_empty(block) ? empty_ : configured_).insert(name);
+      own.insert(identity_of(name));
+    }
+    for (const BlockView& call : module.merged().blocks(grammar::module_block.name)) {
+      for (const ObjectMember& member : call.get("providers").members()) {
+        const ProviderName given = provider_name(text_in(member.value));
+        const std::string name = joined_name(given.name, given.alias);
+        if (!name.empty() && !own.contains(identity_of(name))) passed_on_.insert(name);
+      }
     }
   }
 
@@ -45,6 +54,15 @@ class ModuleProviders {
   }
   /// Returns the `configuration_aliases`, which callers must pass in.
   [[nodiscard]] const std::set<std::string>& expected() const noexcept { return expected_; }
+  /// Returns the configurations that its calls pass, and for which it has no provider block.
+  [[nodiscard]] const std::set<std::string>& passed_on() const noexcept { return passed_on_; }
+  /// Returns the same text for one configuration under each local name of its provider.
+  [[nodiscard]] std::string identity_of(const std::string& configuration) const {
+    const ProviderName name = provider_name(configuration);
+    const std::string required = source(std::string(name.name));
+    return joined_name(required.empty() ? full_source(std::string(name.name)) : required,
+                       name.alias);
+  }
   /// Returns the configurations defined by non-empty provider blocks.
   [[nodiscard]] const std::unordered_set<std::string>& configured() const noexcept {
     return configured_;
@@ -79,6 +97,7 @@ class ModuleProviders {
 
   std::unordered_map<std::string, std::string> sources_{};
   std::set<std::string> expected_{};
+  std::set<std::string> passed_on_{};
   std::unordered_set<std::string> configured_{};
   std::unordered_set<std::string> empty_{};
 };

@@ -32,9 +32,11 @@ class PassedProviderCheck {
   /// @param leads_to_provider whether a module further down has a provider configuration
   void check(const BlockView& call, FunctionRef<bool()> leads_to_provider) {
     std::unordered_set<std::string> passed;
+    std::unordered_set<std::string> given;
     for (const ObjectMember& member : overrides_.get(call, "providers").members()) {
       const ProviderName name = provider_name(member.name);
       passed.insert(ModuleProviders::joined_name(name.name, name.alias));
+      given.insert(providers_.identity_of(ModuleProviders::joined_name(name.name, name.alias)));
       check_passed(call, member, name);
     }
     for (const std::string& name : providers_.expected()) {
@@ -45,6 +47,17 @@ class PassedProviderCheck {
            joined({"The module \"", call.label(0), "\" expects a configuration of the provider ",
                    name, ". Add it to the providers argument, as in {\"", name, "\": \"",
                    provider_name(name).name, "\"}."})},
+          part_of(call));
+    }
+    for (const std::string& name : providers_.passed_on()) {
+      if (!is_whole_ || providers_.expected().contains(name) ||
+          given.contains(providers_.identity_of(name)))
+        continue;
+      problems_.add(
+          {rules::missing_provider_configuration,
+           joined({"The module \"", call.label(0), "\" passes the provider ", name,
+                   " on to another, which it cannot do with an inherited one. Add it to the "
+                   "providers argument."})},
           part_of(call));
     }
     check_repetition(call, leads_to_provider);

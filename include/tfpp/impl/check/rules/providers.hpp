@@ -62,7 +62,7 @@ class ProviderCheck : public RuleCheck {
       const bool counts = passed && is_root_ && module_.is_whole() &&
                           module_.merged_block(block).get("providers").json() == passed.json();
       for (const ObjectMember& member : passed.members())
-        if (check_instance_key(member.value, row.name) && counts) check_alias(member.value);
+        if (check_instance_key(member.value, row.name) && counts) check_passed(member.value);
     }
     if (&row != &grammar::check_block) return;
     for (const BlockView& data : block.blocks(grammar::scoped_data_block.name)) {
@@ -131,6 +131,18 @@ class ProviderCheck : public RuleCheck {
     const bool is_import = &block.row() == &grammar::import_block;
     if (!is_import && !check_instance_key(own, grammar::resource_block.name)) return;
     check_alias(own);
+  }
+
+  /// A root has a default configuration to pass only for a provider that it names.
+  void check_passed(const ValueReader& reference) {
+    const ProviderName name = provider_name(text_in(reference));
+    if (!name.alias.empty()) return check_alias(reference);
+    const std::string key = keys_.key(name);
+    if (name.name.empty() || configured_.contains(key) || names_.contains(key)) return;
+    problems_.add({rules::undeclared_provider_configuration,
+                   joined({"This module has no configuration of the provider \"", name.name,
+                           "\" to pass. Add it to required_providers, or add a provider block."})},
+                  part_of(reference));
   }
 
   void check_alias(const ValueReader& own) {

@@ -47,6 +47,13 @@ class SecretNames {
     return *this;
   }
 
+  /// Adds a name from a file of values. If nothing declares it, a root elsewhere may hold it
+  /// secret.
+  void add_value(std::string_view name) {
+    if (std::string address = joined({"var.", name}); !others_.contains(address))
+      mark(std::move(address));
+  }
+
   /// Adds a file that does not load. If it may declare a secret, any word in it may be the name.
   void add_damaged(std::string_view source) {
     if (source.find("sensitive") == std::string_view::npos &&
