@@ -191,6 +191,10 @@ BOOST_AUTO_TEST_CASE(a_change_that_a_root_passes_on_to_a_generated_one_is_report
   BOOST_TEST(says(warnings_between(own, with("[1, 2]", "a"), with("[1]", "a")),
                   {"the outputs z of the hand-written root net"}));
   const Project same = with("[1]", "a");
+  const Files only_outputs{{"in/net/main.tf", R"(output z { value = file("../d.txt") })"}};
+  BOOST_TEST(says(warnings_between(only_outputs, Project(same).file("d.txt", "a"),
+                                   Project(same).file("d.txt", "b")),
+                  {"the outputs z of the hand-written root net"}));
   BOOST_TEST(warnings_between(own, same, Project(same).file("README.md", "new")) == "");
 }
 

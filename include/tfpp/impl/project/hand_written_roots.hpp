@@ -41,8 +41,9 @@ class HandWrittenRoots {
       const LoadedDirectory& module = after_.files().load(folder);
       if (!module) damaged_.push_back(folder);
       // A folder that holds only settings may await a root, or be left from one.
-      if (assembly.has_module(folder) || (module->resources().empty() && module->modules().empty()))
-        continue;
+      const bool is_empty =
+          module->resources().empty() && module->modules().empty() && module->outputs().empty();
+      if (is_empty || assembly.has_module(folder)) continue;
       if (after_.files().is_called(folder) && !after_.state_of(folder).is_evident()) continue;
       states_.emplace_back(*module, target, folder);
       for (ProjectVersion* version : {&before_, &after_}) version->add_root(folder);

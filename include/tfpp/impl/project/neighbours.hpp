@@ -87,8 +87,7 @@ class Neighbours {
                                 "uses; repair it, or move it out of the folder"}));
   }
 
-  /// Returns the folders with hand-written configuration files that are no source of a
-  /// `copy`.
+  /// Returns the folders with hand-written configuration files that no `copy` reads.
   std::set<std::string> read_own_files(const FileContents& next) {
     std::set<std::string> sources;
     for (const auto& [path, content] : next) sources.insert(content.source);
