@@ -255,7 +255,7 @@ class TableData {
                      i < row.size() ? "; put a cell that contains the separator in double quotes"
                                     : "; add a separator for each empty cell"});
     }
-    // Some programs end every row with a separator. In only some rows, it has shifted the cells.
+    // Some programs end every row with a separator. If only some rows have one, cells have shifted.
     if (rows_ != 0 && row.size() != first_size_ &&
         (std::max)(row.size(), first_size_) > header_row_.size()) {
       return joined({"this row has ", std::to_string(row.size()), " cells, the first has ",

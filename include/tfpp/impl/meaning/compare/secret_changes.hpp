@@ -47,8 +47,8 @@ class SecretNames {
     return *this;
   }
 
-  /// Adds a name from a file of values. If nothing declares it, a root elsewhere may hold it
-  /// secret.
+  /// Adds a name from a file of values. If nothing declares it, it may be sensitive in a root
+  /// elsewhere.
   void add_value(std::string_view name) {
     if (std::string address = joined({"var.", name}); !others_.contains(address))
       mark(std::move(address));

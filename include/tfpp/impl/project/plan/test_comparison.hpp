@@ -17,7 +17,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Compares an offline plan with what Terraform does, and its test command with the same mocks.
+/// Compares an offline plan with a real one, and with Terraform's test command on the same mocks.
 class TestComparison {
  public:
   /// The arguments must outlive this object.
