@@ -73,6 +73,10 @@ struct Part {
   /// Whether its address and what decides its instances are as before.
   bool is_unchanged = true;
 
+  [[nodiscard]] bool is_remote() const {
+    return std::string_view(sources[source]).starts_with("data.");
+  }
+
   void change(Random& random) {
     const int kind = random.between(0, 9);
     is_unchanged = kind < 2;
@@ -161,6 +165,21 @@ std::string warnings_by_hand(const std::vector<Part>& parts, const std::filesyst
   return text;
 }
 
+/// Returns what is said of `app` if `net` is kept, and edited, by hand.
+std::string said_of_reader(const std::vector<Part>& parts, const tfpp_test::ScratchDirectory& out) {
+  Files app_files{{"main.tf",
+                   "variable env { default = \"dev\" }\n"
+                   "data terraform_remote_state net { backend = \"local\" }\n"}};
+  Files net_files;
+  Files beside;
+  for (const Part& part : parts)
+    if (part.is_remote()) part.write(app_files, net_files, beside);
+  out.write({{"net/main.tf", net_files["main.tf"]}});
+  Root app("app");
+  for (const auto& [name, text] : app_files) app.file(name, text);
+  return Project().add(app).save(out.path(), {.moves = MoveHistory{}}).moves["app"].text();
+}
+
 /// The default workspace with the defaults, and two others with a file and with a variable.
 RunOptions deployment(int number) {
   RunOptions run = tfpp_test::without_settings();
@@ -216,8 +235,11 @@ void try_refactorings(Random& random, const std::string& new_path, Tally& tally)
                 "variable env { default = \"dev\" }\n"
                 "data terraform_remote_state net { backend = \"local\" }\n"}});
   warnings_by_hand(parts, mixed.path());
+  const tfpp_test::ScratchDirectory reading;
+  said_of_reader(parts, reading);
 
   for (Part& part : parts) part.change(random);
+  const std::string read = said_of_reader(parts, reading);
   const std::string warned = warnings_by_hand(parts, mixed.path());
   const MoveSuggestions report =
       project_of(parts, new_path).save(out.path(), {.moves = MoveHistory{}}).moves[new_path];
@@ -235,7 +257,9 @@ void try_refactorings(Random& random, const std::string& new_path, Tally& tally)
       const std::string& address =
           change.previous_address.empty() ? change.address : change.previous_address;
       const std::string block = address.substr(0, address.find('['));
-      const bool is_gone = !parts[std::stoul(change.name.substr(1))].exists;
+      const Part& part = parts[std::stoul(change.name.substr(1))];
+      const bool is_gone = !part.exists;
+      if (part.is_remote()) BOOST_TEST(has(read, block), address << " is destroyed\n" << read);
       BOOST_TEST(
           (has(said, '\n' + address + '\n') || has(said, '\n' + block + (is_gone ? "" : "[*]"))),
           address << " is destroyed in deployment " << i << '\n'
@@ -248,7 +272,8 @@ void try_refactorings(Random& random, const std::string& new_path, Tally& tally)
   for (const Part& part : parts) {
     if (part.is_unchanged) BOOST_TEST(!has(said, part.prefix), part.prefix << '\n' << report);
     if (part.is_unchanged) BOOST_TEST(!has(warned, part.prefix), part.prefix << '\n' << warned);
-    if (part.is_unchanged && !has(sources[part.source], "remote"))
+    if (part.is_unchanged) BOOST_TEST(!has(read, part.prefix), part.prefix << '\n' << read);
+    if (part.is_unchanged && !part.is_remote())
       BOOST_TEST(!has(guard, part.prefix), part.prefix << '\n' << guard);
     if (part.is_unchanged) continue;
     ++(has(destroyed, part.prefix) ? tally.harmful : tally.harmless);

@@ -14,6 +14,14 @@ namespace tfpp {
 inline namespace v1 {
 namespace grammar {
 
+/// Internal. The data source that reads the outputs in another root's state.
+inline constexpr std::string_view remote_state_type = "terraform_remote_state";
+
+/// Internal. Returns whether a data source has the outputs of another root, as one attribute.
+constexpr bool reads_root_outputs(std::string_view type) noexcept {
+  return type == remote_state_type || type == "tfe_outputs";
+}
+
 /// Internal. A backend that `terraform_remote_state` can read. Names are separated by spaces.
 struct BackendRow {
   std::string_view type{};

@@ -54,8 +54,8 @@ struct SaveReport {
   std::string diff{};
   /// The states that `copy` left out, by the paths of their sources.
   std::vector<std::string> skipped{};
-  /// The roots that may share a state, and the hand-written ones that cannot be read, may lose
-  /// objects or get other outputs.
+  /// The roots that may share a state, and the hand-written ones that cannot be read or may
+  /// lose objects.
   std::vector<std::string> warnings{};
 
   /// Returns whether any file is written or removed.

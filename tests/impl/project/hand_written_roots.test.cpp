@@ -181,21 +181,98 @@ BOOST_AUTO_TEST_CASE(a_root_that_the_project_takes_over_is_reported_whatever_sta
   }
 }
 
-BOOST_AUTO_TEST_CASE(a_change_that_a_root_passes_on_to_a_generated_one_is_reported) {
-  const auto with = [](const char* keys, const char* other) {
-    return Project().add(
-        Root("app").file("main.tf", "data terraform_remote_state n { backend = \"local\" }"),
-        LocalModule("m").add(Output("z").value(expr(keys)), Output("y").value(other)));
+/// Returns generated roots whose keys come from the output `z` of a root that they name by hand.
+std::vector<Root> readers() {
+  const auto reading = [](const std::string& type, const std::string& name,
+                          const std::string& outputs) {
+    return "data " + type + " " + name + " { backend = \"local\" }\n" +
+           "resource terraform_data x { for_each = toset(data." + type + "." + name + "." +
+           outputs + ".z) }";
   };
-  const Files own{{"in/net/main.tf", calling("../m") + "\noutput z { value = module.m.z }"}};
-  BOOST_TEST(says(warnings_between(own, with("[1, 2]", "a"), with("[1]", "a")),
-                  {"the outputs z of the hand-written root net"}));
-  const Project same = with("[1]", "a");
-  const Files only_outputs{{"in/net/main.tf", R"(output z { value = file("../d.txt") })"}};
-  BOOST_TEST(says(warnings_between(only_outputs, Project(same).file("d.txt", "a"),
-                                   Project(same).file("d.txt", "b")),
-                  {"the outputs z of the hand-written root net"}));
-  BOOST_TEST(warnings_between(own, same, Project(same).file("README.md", "new")) == "");
+  // The project has a root named `other`, but has not written these blocks.
+  return {Root("app").file("main.tf", reading("terraform_remote_state", "n", "outputs")),
+          Root("app").file("main.tf", reading("terraform_remote_state", "other", "outputs")),
+          Root("app").file("main.tf", reading("tfe_outputs", "n", "nonsensitive_values")),
+          Root("app")
+              .file("main.tf", calling("./w"))
+              .file("w/main.tf", reading("terraform_remote_state", "other", "outputs"))};
+}
+
+BOOST_AUTO_TEST_CASE(a_change_that_a_root_passes_on_to_a_generated_one_is_reported) {
+  for (const Root& reader : readers()) {
+    const Folder out;
+    // Each of the two may read the other.
+    const std::string relay =
+        "data terraform_remote_state n { backend = \"local\" }\n"
+        "output z { value = data.terraform_remote_state.n.outputs.";
+    out.write({{"net/main.tf", calling("../m") + "\noutput k { value = module.m.k }"},
+               {"mid/main.tf", relay + "k }"},
+               {"top/main.tf", relay + "z }"}});
+    const auto save = [&](const char* keys, const char* other) {
+      const auto m = LocalModule("m").add(Output("k").value(expr(keys)), Output("y").value(other));
+      return Project().add(reader, Root("other"), m).save(out.path(), {.moves = MoveHistory{}});
+    };
+    save(R"(["a", "b"])", "a");
+    BOOST_TEST(save(R"(["a", "b"])", "b").moves.empty());
+    BOOST_TEST(says(save(R"(["a"])", "b").moves["app"].text(), {"terraform_data.x[*]"}));
+    BOOST_TEST(save(R"(["a"])", "b").moves.empty());
+  }
+}
+
+BOOST_AUTO_TEST_CASE(an_output_that_is_edited_by_hand_is_reported_to_its_generated_readers) {
+  for (const Root& reader : readers()) {
+    const Folder out;
+    const Project project = Project().add(reader, Root("other"));
+    const auto save = [&](const std::string& text) {
+      out.write({{"net/main.tf", text}});
+      return project.save(out.path(), {.moves = MoveHistory{}}).moves["app"].text();
+    };
+    save(R"(output z { value = ["a", "b"] })");
+    BOOST_TEST(save("output z { value = [\"a\", \"b\"] }\nresource a_b c {}") == "");
+    out.write({{"net/main.tf", R"(output z { value = ["a"] })"}});
+    BOOST_TEST(!project.is_current(out.path(), {.moves = MoveHistory{}}));
+    BOOST_TEST(says(save(R"(output z { value = ["a"] })"), {"terraform_data.x", "root's output"}));
+    BOOST_TEST(save(R"(output z { value = ["a"] })") == "");
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_root_is_told_that_a_list_gives_its_addresses_to_other_objects) {
+  const auto with = [](const char* list) { return Project().file("d.json", list); };
+  const Files own{{"in/old/main.tf",
+                   "locals { n = jsondecode(file(\"../d.json\")) }\n"
+                   "resource a_b c {\ncount = length(local.n)\nname = local.n[count.index]\n}"}};
+  BOOST_TEST(says(warnings_between(own, with(R"(["a", "b"])"), with(R"(["z", "a", "b"])")),
+                  {"root old may lose a_b.c[0]"}));
+  BOOST_TEST(warnings_between(own, with(R"(["a", "b"])"), with(R"(["a", "b", "z"])")) == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_root_in_files_that_only_opentofu_reads_is_not_passed_over) {
+  BOOST_TEST(says(
+      warnings_between({{"in/old/main.tofu", calling("../m")}},
+                       Project().add(module_with("m", "x")), Project().add(module_with("m", "y"))),
+      {"root old may lose", "main.tofu"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_module_with_a_backend_counts_as_a_root) {
+  const auto with = [](const char* state, const char* name) {
+    const std::string backend = "terraform {\nbackend local { path = \"../s\" }\n}";
+    return Project().add(Root("app").backend("local", {{"path", state}}),
+                         module_with("boot", name).file("backend.tf", backend));
+  };
+  const Folder out;
+  BOOST_TEST(warnings_of(with("own", "x"), out) == "");
+  BOOST_TEST(says(warnings_of(with("own", "y"), out), {"root boot may lose terraform_data.x"}));
+  BOOST_TEST(says(warnings_of(with("../s", "y"), out), {"boot", "have the same state"}));
+}
+
+BOOST_AUTO_TEST_CASE(the_backend_file_of_a_root_is_not_blamed_on_a_generated_one) {
+  const Folder out;
+  const Project project = Project().add(Root("app").backend("local", {}));
+  out.write({{"old/main.tf", "terraform {\nbackend local {}\n}\nresource a_b c {}"}});
+  for (const std::string path : {"one", "two"}) {
+    out.write({{"old/prod.tfbackend", "path = \"" + path + '"'}});
+    BOOST_TEST(project.save(out.path(), {.moves = MoveHistory{}}).moves.empty());
+  }
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -516,6 +516,14 @@ BOOST_AUTO_TEST_CASE(a_change_of_form_or_place_is_not_reported) {
   BOOST_TEST(report.moves.empty(), report);
 }
 
+BOOST_AUTO_TEST_CASE(a_root_without_files_is_compared_like_any_other) {
+  const Folder out;
+  BOOST_TEST(save(Root("a"), out).moves.empty());
+  save(root_with("a", "x"), out);
+  BOOST_TEST(says(save(Root("a"), out).text(), {"terraform_data.x would be destroyed"}));
+  BOOST_TEST(save(Root("a"), out).moves.empty());
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace move_recorder_tests

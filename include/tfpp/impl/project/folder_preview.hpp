@@ -49,6 +49,10 @@ class FolderPreview {
   const LoadedDirectory& load(const std::string& folder) {
     return load_real(below(folder_, folder));
   }
+  /// Makes a folder exist, even if it has no files.
+  void create(const std::string& folder) const {
+    make_parent_directories(PathText(copy_of(below(folder_, folder)) / "."));
+  }
   /// Returns whether a folder that has been loaded calls this one.
   [[nodiscard]] bool is_called(const std::string& folder) const {
     return called_.contains(below(folder_, folder));

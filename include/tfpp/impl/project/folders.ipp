@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/project/copied_files.hpp>
@@ -107,7 +108,7 @@ TFPP_INLINE Root& Root::test(std::string_view name, TestFile tests) TFPP_LIFETIM
 
 TFPP_INLINE Expr Root::read(const Root& other, const std::source_location& where) {
   own_content().reads.push_back({other.path(), where});
-  return data("terraform_remote_state", detail::remote_state_name(other.path())).attr("outputs");
+  return data(grammar::remote_state_type, detail::remote_state_name(other.path())).attr("outputs");
 }
 
 TFPP_INLINE Expr Root::read(const Root& other, const Output& output,

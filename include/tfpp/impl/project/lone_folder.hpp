@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/project/plan/offline_session.hpp>
 #include <tfpp/impl/project/project_check.hpp>
@@ -65,7 +66,7 @@ class LoneFolder {
     std::set<std::string_view> done;
     for (const FolderLink& read : folder.reads) {
       if (!done.insert(read.path).second) continue;
-      states.add(Data("terraform_remote_state", remote_state_name(read.path), read.where)
+      states.add(Data(grammar::remote_state_type, remote_state_name(read.path), read.where)
                      .set("backend", "local", read.where));
     }
     if (!states.empty())

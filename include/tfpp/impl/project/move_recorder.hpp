@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/project/address_record.hpp>
-#include <tfpp/impl/project/project_version.hpp>
+#include <tfpp/impl/project/project_change.hpp>
 #include <tfpp/impl/project/refactor/earlier_moves.hpp>
 #include <tfpp/impl/project/refactor/move_finder.hpp>
 #include <tfpp/impl/project/refactor/skipped_versions.hpp>
@@ -26,14 +26,14 @@ class MoveRecorder {
  public:
   /// @param files What the assembly renders, without moves.
   MoveRecorder(Assembly& assembly, const FileContents& files, SavedFolder& saved,
-               const ProjectOptions& options)
+               ProjectChange& change, const ProjectOptions& options)
       : assembly_(assembly),
         saved_(saved),
         manifest_(saved.manifest()),
         options_(options),
-        before_(saved, saved.is_mixed() ? files : saved.files(files), options.write.target),
-        after_(saved, saved.with_kept_line_ends(files), options.write.target),
-        states_(with_roots(before_, after_, assembly.order()), after_, manifest_.states) {
+        before_(change.before()),
+        after_(change.after()),
+        states_(before_, after_, manifest_.states) {
     if (saved.has_lost_report())
       found_["."].unknown.push_back(
           {"the previous save",
@@ -91,14 +91,6 @@ class MoveRecorder {
 
  private:
   using Deletions = std::map<std::string, unsigned>;
-
-  /// Gives both versions their roots, and returns the earlier one.
-  static ProjectVersion& with_roots(ProjectVersion& before, ProjectVersion& after,
-                                    const std::vector<std::string>& roots) {
-    for (const std::string& root : roots) after.add_root(root);
-    before.add_roots_before(after);
-    return before;
-  }
 
   void record_states() {
     auto saved = std::exchange(manifest_.states, {});
@@ -171,8 +163,9 @@ class MoveRecorder {
           {"it depends on ", shown_file(file),
            ", which was added, changed or removed outside a save with moves; read the plan"});
     }
-    return "it was changed outside a save with moves, or a file that decides or replaces its "
-           "instances was; add a moved block if it has moved, and read the plan";
+    return "it was changed outside a save with moves, or a file or another root's output that "
+           "decides "
+           "or replaces its instances was; add a moved block if it has moved, and read the plan";
   }
 
   /// A merge or a lost manifest can leave moves in the file that the next save would drop.
@@ -377,8 +370,8 @@ class MoveRecorder {
   const ProjectOptions& options_;
   /// Several roots may inherit from one.
   const std::map<std::string, Deletions> deleted_before_ = manifest_.deleted;
-  ProjectVersion before_;
-  ProjectVersion after_;
+  ProjectVersion& before_;
+  ProjectVersion& after_;
   StateSuccession states_;
   std::map<std::string, MoveSuggestions> found_{};
   bool has_other_edits_ = false;

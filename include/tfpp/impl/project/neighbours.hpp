@@ -45,22 +45,19 @@ class Neighbours {
   /// The arguments must outlive this object.
   Neighbours(const Assembly& assembly, const FolderRoots& roots, const FileContents& next,
              SavedFolder& saved, const std::optional<Target>& target)
-      : saved_(saved), generated_(assembly.order().begin(), assembly.order().end()) {
+      : assembly_(assembly),
+        next_(next),
+        saved_(saved),
+        target_(target),
+        generated_(assembly.order().begin(), assembly.order().end()) {
     for (const RootBackend& backend : roots.backends()) add_root(backend);
     for (const auto& [path, content] : next)
       if (is_backend_file(path)) settings_.emplace(path, content.text);
-    std::set<std::string> folders = read_own_files(next);
-    // `Project::copy` and `Project::file` can bring a root too.
-    for (const auto& [path, content] : next)
-      if (FileName(path).is_configuration() && assembly.is_loose(path))
-        folders.insert(folder_of(path));
-    std::erase_if(folders, [&](const std::string& folder) { return generated_.contains(folder); });
-    if (!folders.empty()) {
-      try {
-        compare(hand_written_.emplace(assembly, folders, next, saved, target));
-      } catch (const Error& error) {
-        warnings_.push_back(joined({"the hand-written roots cannot be compared: ", error.what()}));
-      }
+    find_other_folders(read_own_files());
+    try {
+      if (!others_.empty()) compare();
+    } catch (const Error& error) {
+      warnings_.push_back(joined({"the hand-written roots cannot be compared: ", error.what()}));
     }
     warn_of_states();
   }
@@ -69,6 +66,11 @@ class Neighbours {
 
   void add_warnings(std::vector<std::string>& warnings) const {
     warnings.insert(warnings.end(), warnings_.begin(), warnings_.end());
+  }
+
+  /// Returns both versions of the folder. Most saves need neither, so they are made on demand.
+  ProjectChange& change() {
+    return change_ ? *change_ : change_.emplace(assembly_, others_, next_, saved_, target_);
   }
 
  private:
@@ -88,9 +90,9 @@ class Neighbours {
   }
 
   /// Returns the folders with hand-written configuration files that no `copy` reads.
-  std::set<std::string> read_own_files(const FileContents& next) {
+  std::set<std::string> read_own_files() {
     std::set<std::string> sources;
-    for (const auto& [path, content] : next) sources.insert(content.source);
+    for (const auto& [path, content] : next_) sources.insert(content.source);
     std::set<std::string> found;
     std::set<std::string> others;
     for (const std::string& path : files_below(saved_.folder())) {
@@ -109,24 +111,47 @@ class Neighbours {
     return found;
   }
 
-  void compare(HandWrittenRoots& roots) {
-    for (const std::string& folder : roots.damaged()) warn_of_unread(folder);
-    for (const RootState& state : roots.states()) add_root(state.backend());
-    if (!roots.states().empty() && saved_.has_lost_report())
+  /// The project can bring a root too: as loose files, or as a module with a backend or a state.
+  void find_other_folders(std::set<std::string> folders) {
+    std::map<std::string, FolderContent> written;
+    for (const auto& [path, content] : next_) {
+      const std::string folder = folder_of(path);
+      if (!FileName(path).is_configuration() || generated_.contains(folder)) continue;
+      if (assembly_.is_loose(path)) folders.insert(folder);
+      FolderContent& module = written.try_emplace(folder, FolderContent{folder}).first->second;
+      const std::string name = path.substr(path.rfind('/') + 1);
+      if (const auto built = assembly_.documents().find(path);
+          built != assembly_.documents().end()) {
+        module.documents.emplace(name, built->second);
+      } else {
+        module.files.emplace(name, content);
+      }
+    }
+    for (const auto& [folder, module] : written) {
+      if (RootBackend(module, target_).block() ||
+          saved_.has(path_in(folder, grammar::default_state_file)) ||
+          saved_.has(path_in(folder, grammar::local_workspaces.fallback)))
+        folders.insert(folder);
+    }
+    std::erase_if(folders, [&](const std::string& folder) { return generated_.contains(folder); });
+    others_ = std::move(folders);
+  }
+
+  void compare() {
+    ProjectVersion& after = change().after();
+    for (const std::string& folder : change().damaged()) warn_of_unread(folder);
+    for (const std::string& root : after.hand_written())
+      add_root(states_.emplace_back(*after.files().load(root), target_, root).backend());
+    if (!states_.empty() && (saved_.has_lost_report() || saved_.is_mixed()))
       warnings_.emplace_back(
           "the previous save ended before it could report; read the plans of the hand-written "
           "roots");
-    for (const RootState& state : roots.states()) {
-      const std::string& root = state.backend().root().path;
+    HandWrittenRoots roots(change(), next_, saved_);
+    for (const std::string& root : after.hand_written()) {
       if (const std::string harm = roots.harm_to(root); !harm.empty()) {
         warnings_.push_back(
             joined({"the hand-written root ", root, " may lose ", harm,
                     ", because generated files change; it gets no moves, so read its plan"}));
-      }
-      if (const auto outputs = roots.changed_outputs(root); !outputs.empty()) {
-        warnings_.push_back(joined({"generated files may change the outputs ", listed(outputs),
-                                    " of the hand-written root ", root,
-                                    "; read the plans of the roots that use them"}));
       }
     }
   }
@@ -179,12 +204,18 @@ class Neighbours {
     for (const SharedState& state : shared.found()) warnings_.push_back("the " + state.text());
   }
 
-  const SavedFolder& saved_;
+  const Assembly& assembly_;
+  const FileContents& next_;
+  SavedFolder& saved_;
+  std::optional<Target> target_;
   /// The project's own come first.
   std::vector<const RootBackend*> roots_{};
   std::map<std::string, const RootBackend*> by_path_{};
   std::set<std::string> generated_;
-  std::optional<HandWrittenRoots> hand_written_{};
+  /// The other folders that may be roots.
+  std::set<std::string> others_{};
+  std::optional<ProjectChange> change_{};
+  std::list<RootState> states_{};
   /// The text of each file for `-backend-config`, by its path.
   std::map<std::string, std::string> settings_{};
   std::vector<std::string> warnings_{};

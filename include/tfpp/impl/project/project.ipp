@@ -224,13 +224,14 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   SavedFolder saved(folder);
   const FolderRoots roots(assembly, saved, options.write.target);
   std::vector<std::string> warnings = require_own_states(roots.backends(), folder);
-  Neighbours(assembly, roots, files, saved, options.write.target).add_warnings(warnings);
   const std::vector<std::string> spared = saved.spare_sources(files);
+  Neighbours neighbours(assembly, roots, files, saved, options.write.target);
+  neighbours.add_warnings(warnings);
   bool needs_digests = saved.manifest().is_pending || !saved.manifest().addresses.empty();
   bool has_other_edits = false;
   std::map<std::string, MoveSuggestions> moves;
   if (options.moves || !saved.manifest().moves.empty()) {
-    MoveRecorder recorder(assembly, files, saved, options);
+    MoveRecorder recorder(assembly, files, saved, neighbours.change(), options);
     moves = recorder.run();
     needs_digests = needs_digests || recorder.has_own_files();
     has_other_edits = recorder.has_other_edits();

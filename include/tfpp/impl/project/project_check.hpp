@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/check.hpp>
+#include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
@@ -57,24 +58,24 @@ inline void check_output_is_stored(const ReadRoot& root, std::string_view name,
 /// Returns a rule about each read of another root's output. Terraform finds out when it plans.
 inline CheckRule root_output_rule(const Rule& rule, const std::string& root, const ReadRoots& roots,
                                   decltype(&check_output_exists) check_read) {
-  return {std::string(rule.id),
-          [root, &roots, check_read](const Document& file, RuleReport& report) {
-            // The root's modules have data sources of their own.
-            const std::string& name = DocumentAccess::source(file).name;
-            if (roots.empty() || name.substr(0, system::name_offset(name)) != root) return;
-            file.for_each_value([&](const ValuePosition& position) {
-              const auto check_reference = [&](const SyntaxNode& node) {
-                const ReferenceSteps steps(node);
-                const auto other = roots.find(steps[2]);
-                if (steps.starts_with(AddressKind::data) && steps[1] == "terraform_remote_state" &&
-                    steps[3] == "outputs" && steps.size() >= 5 && other != roots.end())
-                  check_read(*other->second, steps[4], position, report);
-              };
-              with_syntax_of(position.value, position.is_key, [&](const SyntaxTree& tree) {
-                for_each_evaluated_reference(tree, position.local_names, check_reference);
-              });
-            });
-          }};
+  return {
+      std::string(rule.id), [root, &roots, check_read](const Document& file, RuleReport& report) {
+        // The root's modules have data sources of their own.
+        const std::string& name = DocumentAccess::source(file).name;
+        if (roots.empty() || name.substr(0, system::name_offset(name)) != root) return;
+        file.for_each_value([&](const ValuePosition& position) {
+          const auto check_reference = [&](const SyntaxNode& node) {
+            const ReferenceSteps steps(node);
+            const auto other = roots.find(steps[2]);
+            if (steps.starts_with(AddressKind::data) && steps[1] == grammar::remote_state_type &&
+                steps[3] == "outputs" && steps.size() >= 5 && other != roots.end())
+              check_read(*other->second, steps[4], position, report);
+          };
+          with_syntax_of(position.value, position.is_key, [&](const SyntaxTree& tree) {
+            for_each_evaluated_reference(tree, position.local_names, check_reference);
+          });
+        });
+      }};
 }
 
 /// The rules about a project as a whole.

@@ -13,6 +13,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -49,7 +50,13 @@ class ProjectVersion {
   [[nodiscard]] FolderPreview& files() noexcept { return files_; }
   [[nodiscard]] const std::map<std::string, State>& roots() const noexcept { return roots_; }
 
+  [[nodiscard]] const std::set<std::string>& hand_written() const noexcept { return hand_written_; }
+
+  /// Names the roots that are not the project's. Call this before `add_root`.
+  void set_hand_written(const std::set<std::string>& paths) { readable_ = hand_written_ = paths; }
+
   void add_root(const std::string& path) {
+    readable_.insert(path);
     roots_.emplace(path, state_of(path));
     by_reader_name_.emplace(remote_state_name(path), path);
   }
@@ -65,7 +72,7 @@ class ProjectVersion {
           (saved_.manifest().states.empty() || saved_.manifest().states.contains(path) ||
            !files_.is_called(path)) &&
           (files_.folders().contains(path) || state_of(path).has_local_state() ||
-           !found->resources().empty() || !found->modules().empty()))
+           declares_objects(*found)))
         add_root(path);
     }
 
@@ -113,6 +120,9 @@ class ProjectVersion {
               .has_backend = state.has_backend(),
               .is_partial = state.is_partial(),
               .has_state_file = has(grammar::default_state_file)};
+    std::erase_if(out.files, [&](const auto& file) {
+      return file.first.starts_with('/') && is_in_any(shown_file(file.first), hand_written_);
+    });
     out.places = places_of(state, version, out.files, saved_.folder());
     for (const auto& [file, place] : out.places) {
       const StatePlace portable = state.place(version, {}, file.empty() ? "" : out.files.at(file));
@@ -126,6 +136,14 @@ class ProjectVersion {
   }
 
  private:
+  /// A root, and one of its outputs. An empty name stands for all.
+  using OutputName = std::pair<std::string, std::string>;
+  struct Output {
+    /// It leaves out the values of `reads`.
+    std::string digest{};
+    std::set<OutputName> reads{};
+  };
+
   /// Decides about a folder with generated files that is no root in `next`.
   bool was_root(const std::string& path, ProjectVersion& next) {
     const auto& recorded = saved_.manifest().states;
@@ -155,24 +173,54 @@ class ProjectVersion {
     return *shared_values_;
   }
 
+  /// Returns the roots that a block of `reader` may read. Only the project's own name theirs.
+  std::set<std::string> roots_read_by(const std::string& reader, const std::string& state) {
+    const auto read = by_reader_name_.find(state);
+    const auto others = [&](const LoadedFile& file) {
+      return file.document.find(joined({"data.", grammar::remote_state_type, ".", state})) &&
+             !file.path.ends_with(remote_state_file);
+    };
+    if (read != by_reader_name_.end() && roots_.contains(reader) &&
+        std::ranges::none_of(files_.load(reader).files(), others))
+      return {read->second};
+    std::set<std::string> all = readable_;
+    all.erase(reader);
+    return all;
+  }
+
+  /// Describes an output and all those that it may pass on. They can form a cycle.
   std::string remote_output(const std::string& reader, const std::string& state,
                             const std::string& name) {
-    if (const auto read = by_reader_name_.find(state);
-        read != by_reader_name_.end() && read->second != reader)
-      return output(read->second, name);
-    // A block that the project did not write may read any root.
+    std::set<OutputName> reached;
+    std::vector<OutputName> pending;
+    for (const std::string& path : roots_read_by(reader, state)) pending.emplace_back(path, name);
+    while (!pending.empty()) {
+      const auto [next, is_new] = reached.insert(std::move(pending.back()));
+      pending.pop_back();
+      if (!is_new) continue;
+      for (const OutputName& read : output(*next).reads)
+        if (read.first != reader) pending.push_back(read);
+    }
     std::string out;
-    for (const auto& entry : roots_)
-      if (entry.first != reader) out += output(entry.first, name);
+    for (const OutputName& one : reached) out += output(one).digest;
     return out;
   }
 
-  const std::string& output(const std::string& path, const std::string& name) {
-    const auto [known, is_new] = outputs_.try_emplace({path, name});
-    const LoadedDirectory& module = files_.load(path);
-    if (is_new && module && !module->outputs(name.empty() ? "*" : name).empty())
-      known->second = described_output(root(path), name);
-    return known->second;
+  const Output& output(const OutputName& which) {
+    const std::string& path = which.first;
+    const std::string& name = which.second;
+    if (const auto known = outputs_.find(which); known != outputs_.end()) return known->second;
+    Output out;
+    RootVersion version = root(path);
+    version.remote_output = [&](std::string_view state, std::string_view read) {
+      for (const std::string& other : roots_read_by(path, std::string(state)))
+        out.reads.emplace(other, read);
+      return std::string();
+    };
+    const LoadedDirectory& module = *version.directory;
+    if (module && !module->outputs(name.empty() ? "*" : name).empty())
+      out.digest = described_output(version, name);
+    return outputs_.emplace(which, std::move(out)).first->second;
   }
 
   SavedFolder& saved_;
@@ -180,10 +228,13 @@ class ProjectVersion {
   std::optional<Target> target_;
   std::optional<SharedValues> shared_values_{};
   std::map<std::string, State> roots_{};
+  std::set<std::string> hand_written_{};
+  /// The roots of both kinds.
+  std::set<std::string> readable_{};
   /// The roots that only the other version has.
   std::set<std::string> others_{};
   std::map<std::string, std::string> by_reader_name_{};
-  std::map<std::pair<std::string, std::string>, std::string> outputs_{};
+  std::map<OutputName, Output> outputs_{};
 };
 
 }  // namespace detail

@@ -32,7 +32,7 @@ class RemoteState {
         type_ == "local" && (!path.is_string() || path.as_string().empty()))
       settings.set("path", rebased(std::string(grammar::default_state_file)));
     check(ValueReader(settings.node(), {}));
-    return Data("terraform_remote_state", remote_state_name(backend_.root().path), where_)
+    return Data(grammar::remote_state_type, remote_state_name(backend_.root().path), where_)
         .set("backend", type_, where_)
         .set("config", settings, where_);
   }

@@ -4,6 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/impl/project/folder_content.hpp>
 #include <tfpp/impl/project/paths.hpp>
+#include <tfpp/impl/project/refactor/root_version.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/project/folders.hpp>
 
@@ -57,9 +58,7 @@ inline std::vector<Document> configuration_of(const FolderContent& folder,
 
 /// Returns whether a folder declares a resource or calls a module.
 inline bool has_objects(const FolderContent& folder, const std::optional<Target>& target) {
-  return std::ranges::any_of(configuration_of(folder, target), [](const Document& file) {
-    return !file.resources().empty() || !file.modules().empty();
-  });
+  return std::ranges::any_of(configuration_of(folder, target), declares_objects);
 }
 
 /// The `backend`, `cloud` or `state_store` block that is in effect in a root.

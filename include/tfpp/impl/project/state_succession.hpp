@@ -29,6 +29,7 @@ class StateSuccession {
       : after_(after.roots()) {
     for (const auto* roots : {&before.roots(), &after_})
       for (const auto& [root, state] : *roots) learn_digests(state);
+    roots_ = after.hand_written();
     for (const auto& [root, state] : after_) roots_.insert(root);
     for (const auto& [root, state] : before.roots()) {
       const bool was_saved = before.files().folders().contains(root);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/check/testing/block_index.hpp>
 #include <tfpp/impl/check/testing/block_search.hpp>
@@ -92,7 +93,8 @@ class SubjectSearch {
       for (const ModuleTree& tree : trees_->all)
         select_in(tree, HeldSubject::in_folder(tree.root()));
       for (const std::string& name : held->files().missing_states) {
-        if (!selector_.selects(grammar::data_block.name, "terraform_remote_state", name)) continue;
+        if (!selector_.selects(grammar::data_block.name, grammar::remote_state_type, name))
+          continue;
         left_out_ = joined({"data.terraform_remote_state.", name,
                             " was left out: add both roots to a Project, and test that"});
       }

@@ -180,16 +180,21 @@ class OpenContents : protected BlockContents {
   }
 
   static bool is_state(const BlockInstances& block) {
-    return block.block.label(0) == "terraform_remote_state";
+    return &block.block.row() == &grammar::data_block &&
+           grammar::reads_root_outputs(block.block.label(0));
   }
 
   EvaluatedValue described_block(BlockInstances& block, std::string_view name) {
     std::string more = block.list.is_known ? "" : repetition_of(block.module, block.block);
     if (is_entered(block))
       return completed({}, more + text_of_value(outputs_of(*block.children.front(), name)));
-    if (is_state(block))
-      more += version().remote_output ? version().remote_output(block.block.label(1), name)
-                                      : std::string{ValueSymbol::unseen};
+    if (is_state(block)) {
+      const bool may_be_generated =
+          block.module.call == nullptr && block.block.label(0) == grammar::remote_state_type;
+      more += version().remote_output
+                  ? version().remote_output(may_be_generated ? block.block.label(1) : "", name)
+                  : std::string{ValueSymbol::unseen};
+    }
     const auto one = [&](std::size_t i) {
       Scope scope(*this, block.site(i));
       return completed({}, source_of(block.block, name, scope) + more);

@@ -38,6 +38,11 @@ inline VariableSources automatic_values_in(const LoadedDirectory& directory) {
   return values;
 }
 
+/// Returns whether a module declares a resource or calls another.
+inline bool declares_objects(const Document& module) {
+  return !module.resources().empty() || !module.modules().empty();
+}
+
 /// One version of a root module, and what it can read.
 struct RootVersion {
   /// Loaded without errors. It must outlive everything that is made from this object.
@@ -58,7 +63,7 @@ struct RootVersion {
   /// If set, it returns the variable files that any root may be given.
   std::function<const SharedValues&()> shared_values{};
   /// If set, it describes an output that the `terraform_remote_state` block of a name reads. An
-  /// empty second name stands for all outputs.
+  /// empty first name stands for any other reader, and an empty second one for all outputs.
   std::function<std::string(std::string_view, std::string_view)> remote_output{};
 
   /// Takes the values of `other` for the variables that have none here.

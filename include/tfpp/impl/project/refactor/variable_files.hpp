@@ -34,7 +34,7 @@ inline SharedValues shared_variable_files(
     if (file_kind(path) != FileKind::variables) return true;
     for (std::size_t end = 0; (end = path.find('/', end + 1)) != std::string::npos;) {
       const Document& module = *load(path.substr(0, end));
-      if (module.resources().empty() && module.modules().empty()) continue;
+      if (!declares_objects(module)) continue;
       if (FileName(std::string_view(path).substr(end + 1)).is_automatic()) return true;
       const Loaded file = load_file(top + path);
       for (const ArgumentView& value : DocumentAccess::header(*file).arguments())
