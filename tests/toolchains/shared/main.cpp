@@ -25,8 +25,7 @@ void print_document() {
   std::cout << doc.resources().size() << " resources\n" << to_json(doc) << to_hcl(doc);
 }
 
-void print_stray_mark() {
-  const Document doc = parts::with_stray_mark();
+void print_stray_mark(const Document& doc) {
   try {
     std::cout << to_json(doc);
   } catch (const Error&) {
@@ -65,7 +64,8 @@ void print_dynamic_blocks(Dynamic (*inner)(const Expr&)) {
 int main() {
   try {
     print_document();
-    print_stray_mark();
+    print_stray_mark(parts::with_stray_mark());
+    print_stray_mark(Document().add(Output("o").value(parts::stray_variable())));
     print_loops();
     print_dynamic_blocks(parts::rules_with);
     print_dynamic_blocks(filled_with);

@@ -36,6 +36,12 @@ Document with_stray_mark() {
   return doc;
 }
 
+Expr stray_variable() {
+  Expr kept = var("none");
+  static_cast<void>(for_list(var("xs"), [&](const Expr& x) { return kept = x; }));
+  return kept;
+}
+
 void extend(Document& document) {
   document.add(Output("resources").value(document.resources().size()));
   // This throws.

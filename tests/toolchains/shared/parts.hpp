@@ -18,6 +18,7 @@ PARTS_API tfpp::Expr pairs_with(const tfpp::Expr& outer);
 PARTS_API tfpp::Dynamic rules_with(const tfpp::Expr& outer);
 PARTS_API void fill(tfpp::Dynamic& rules, const tfpp::Expr& outer);
 PARTS_API tfpp::Document with_stray_mark();
+PARTS_API tfpp::Expr stray_variable();
 PARTS_API void extend(tfpp::Document& document);
 
 }  // namespace parts

@@ -15,9 +15,6 @@ class OpenIterator;
 // A version script that hides a namespace must hide this and the tables together.
 namespace grammar {
 
-/// Internal. Whether this binary has used a scope or a loop. Other programs do not pay for the
-/// search. Access is atomic.
-TFPP_VISIBLE inline constinit bool has_marks = false;
 /// Internal. The number of loops that this thread is currently building.
 TFPP_VISIBLE inline constinit thread_local std::size_t open_loops = 0;
 /// Internal. The iterator of the `dynamic` block whose content this thread is building.
@@ -27,15 +24,13 @@ TFPP_VISIBLE inline constinit thread_local const detail::OpenIterator* innermost
 /// this state too. Then `--exclude-libs` hides both or neither, and a block with the same grammar
 /// is known to be built with the same state.
 inline void name_binary_state(const void** addresses) noexcept {
-  addresses[0] = &has_marks;
-  addresses[1] = &open_loops;
-  addresses[2] = static_cast<const void*>(&innermost_iterator);
+  addresses[0] = &open_loops;
+  addresses[1] = static_cast<const void*>(&innermost_iterator);
 }
 
 }  // namespace grammar
 
 namespace detail {
-using grammar::has_marks;
 using grammar::innermost_iterator;
 using grammar::open_loops;
 }  // namespace detail

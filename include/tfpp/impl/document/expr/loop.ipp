@@ -42,7 +42,6 @@ TFPP_INLINE Loop::Loop() : number_(++open_loops) {
               std::to_string(++built)});
   key_ += name + "_key";
   value_ += name + "_value";
-  TFPP_ATOMIC_STORE(has_marks, true);
 }
 
 TFPP_INLINE Loop::~Loop() { --open_loops; }

@@ -10,12 +10,13 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// What all marks start with.
-inline constexpr std::string_view any_mark = "__tfpp_";
+/// What all marks contain. It starts with the letter U+01C2, because every document is searched for
+/// it, and a search for a rare byte is quick.
+inline constexpr std::string_view any_mark = "\xC7\x82tfpp_";
 /// Starts the suffix that `Scope::inner` and `Scope::outer` give a name until the scope adds it.
-inline constexpr std::string_view scope_mark = "__tfpp_scope_";
+inline constexpr std::string_view scope_mark = "_\xC7\x82tfpp_scope_";
 /// Starts the name of a loop variable until its loop is complete.
-inline constexpr std::string_view loop_mark = "__tfpp_loop_";
+inline constexpr std::string_view loop_mark = "_\xC7\x82tfpp_loop_";
 
 }  // namespace detail
 }  // namespace v1

@@ -4,14 +4,15 @@
 #include <tfpp/document.hpp>
 #include <tfpp/impl/document/expr/marks.hpp>
 
+#include <string_view>
+
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Keeps marked names out of files. A binary that shares no symbol with this one has its own flag,
-/// so its blocks are always searched.
-inline void check_unmarked(BlockRef block, bool may_have_marks = TFPP_ATOMIC_LOAD(has_marks)) {
-  if ((!may_have_marks && !block.is_foreign()) || !block.may_hold_text(any_mark)) return;
+/// Keeps marked names out of files.
+inline void check_unmarked(BlockRef block) {
+  if (!block.may_hold_text(any_mark)) return;
   // A lambda may print what it has built so far.
   if (open_loops == 0 && block.may_hold_text(loop_mark))
     fail({describe_with_place(block),
@@ -22,11 +23,9 @@ inline void check_unmarked(BlockRef block, bool may_have_marks = TFPP_ATOMIC_LOA
         "there, or use Scope::resolve"});
 }
 inline void check_unmarked(const Document& document) {
-  const bool may_have_marks = TFPP_ATOMIC_LOAD(has_marks);
-  for (const BlockTree::Entry& entry : document.tree().entries()) {
-    if (const BlockRef block = block_of(document, entry); may_have_marks || block.is_foreign())
-      check_unmarked(block, true);
-  }
+  if (document.tape().items().bytes().find(any_mark) != std::string_view::npos)
+    for (const BlockTree::Entry& entry : document.tree().entries())
+      check_unmarked(block_of(document, entry));
   for (const ItemRef item : document.header().items())
     if (item.may_hold_text(scope_mark) || (open_loops == 0 && item.may_hold_text(loop_mark)))
       fail(

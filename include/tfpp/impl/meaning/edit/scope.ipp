@@ -330,7 +330,6 @@ TFPP_INLINE Scope::Scope(Document& document, Scope* parent, std::string_view nam
       parent_(parent),
       prefix_(
           detail::joined({parent == nullptr ? "" : std::string_view(parent->prefix_), name, "_"})) {
-  TFPP_ATOMIC_STORE(detail::has_marks, true);
   if (!detail::text::is_identifier(name))
     detail::fail({"\"", name, "\" cannot name a scope: it is not an identifier"});
 }
@@ -340,8 +339,6 @@ TFPP_INLINE std::string Scope::mark(bool is_inner) const {
 }
 
 TFPP_INLINE Expr Scope::marked(const ValueView& value, bool is_inner) const {
-  // The scope may come from another binary.
-  TFPP_ATOMIC_STORE(detail::has_marks, true);
   std::string text;
   return detail::replace_references(to_expr(value), [&](const Reference& used) {
     text = used.address.text() + mark(is_inner);
