@@ -87,6 +87,28 @@ inline constexpr Part parts[] = {
         --- @m/main.tf
         output o { value = 1 })",
      .is_structural = true},
+    {.name = "whole module for a call without instances",
+     .pattern = R"(
+        module @m { source = "./@m" }
+        module @n {
+          source = "./@m"
+          count = 0
+          v = <!module.@m.o|module.@m|[module.@m.o]!>
+        }
+        --- @m/main.tf
+        variable v {
+          type = string
+          default = "x"
+        }
+        output o { value = var.v })",
+     .is_structural = true},
+    {.name = "output without a type beside a list",
+     .pattern = R"(
+        module @m { source = "./@m" }
+        output @o { value = length(tolist([<!["a"]|module.@m.o!>, ["b"]])) }
+        --- @m/main.tf
+        output o { value = ["a"] })",
+     .is_structural = true},
     {.name = "output as an operand",
      .pattern = R"(
         module @m { source = "./@m" }

@@ -467,6 +467,59 @@ BOOST_AUTO_TEST_CASE(an_override_file_may_compute_a_default) {
   BOOST_TEST(output_is(plan, "o", 0.25));
 }
 
+BOOST_AUTO_TEST_CASE(no_mocked_attribute_hides_that_instances_may_need_the_apply) {
+  const Mocks mocks = Mocks().resource("a_vm.p", {{"zone", "x"}});
+  for (const std::string block : {"resource a_vm t", "data a_zones t"}) {
+    const std::string start = "resource a_vm p {}\n" + block;
+    BOOST_TEST(verdict_on(start + " { for_each = toset([a_vm.p.zone]) }", mocks) ==
+               "(Invalid mock)");
+    BOOST_TEST(verdict_on(start + " { for_each = { a = a_vm.p.zone } }", mocks) == "");
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_read_that_waits_for_an_argument_says_so) {
+  const Plan plan = plan_of(
+      "data a_zones z { state = timestamp() }\n"
+      "resource a_vm v { count = length(data.a_zones.z.names) }",
+      {.schemas = tfpp_test::plan_schemas()});
+  BOOST_TEST(says(plan.diagnostics.text(), {"because an argument is unknown until then"}));
+}
+
+BOOST_AUTO_TEST_CASE(the_inputs_of_a_mocked_module_are_checked) {
+  const auto with = [](const std::string& size) {
+    return plan_of_files(
+        {{"main.tf",
+          "variable s { default = " + size + " }\nmodule m {\nsource = \"./m\"\nsize = var.s\n}"},
+         {"m/main.tf",
+          "variable size {\ntype = number\nnullable = false\n"
+          "validation {\ncondition = var.size < 5\nerror_message = \"big\"\n}\n}"}},
+        {.mocks = Mocks().module("module.m", {})});
+  };
+  BOOST_TEST(with("1").ok);
+  for (const char* wrong : {"9", "\"x\"", "null"})
+    BOOST_TEST(says(with(wrong).diagnostics.text(), {"main.tf:4", "error"}), wrong);
+}
+
+BOOST_AUTO_TEST_CASE(the_mock_of_an_output_needs_the_shape_that_the_module_gives_it) {
+  const auto fits = [](const std::string& real, const Value& mock) {
+    return plan_of_files({{"main.tf", "module m { source = \"./m\" }"},
+                          {"m/main.tf",
+                           "variable v { default = 1 }\n"
+                           "resource terraform_data r { count = var.v }\n"
+                           "output o { value = " +
+                               real + " }"}},
+                         {.mocks = Mocks().module("module.m", {{"o", mock}})})
+        .ok;
+  };
+  BOOST_TEST(fits("terraform_data.r[*].id", List{"a", "b"}));
+  BOOST_TEST(!fits("terraform_data.r[*].id", "a"));
+  BOOST_TEST(!fits("terraform_data.r[0].id", List{"a"}));
+  BOOST_TEST(fits("terraform_data.r[0].id", nullptr));
+  BOOST_TEST(fits("{ a = [1], b = 2 }", Object{{"b", "x"}}));
+  BOOST_TEST(!fits("{ a = [1], b = 2 }", Object{{"a", "x"}}));
+  BOOST_TEST(fits("var.v", List{"a"}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace plan_verdicts_tests

@@ -90,6 +90,9 @@ inline constexpr Since removed_winrm_since{never, {1, 13}};
 /// The `chain` of a key provider may name another key provider without `${ }`.
 inline constexpr Since bare_chain_since{never, {1, 12}};
 
+/// Validation knows the types of the attributes of a resource without `count` and `for_each`.
+inline constexpr Since validated_resource_types_since{{1, 15}, never};
+
 /// Between these versions, the caller of a module may not see that an output declares `sensitive`.
 inline constexpr Since dropped_output_marks_since{{1, 8}, never};
 inline constexpr Since restored_output_marks_since{{1, 13}, never};

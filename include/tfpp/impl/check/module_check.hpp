@@ -31,10 +31,10 @@ class ModuleCheck {
         overrides_(module),
         scope_(module, overrides_, ModulePlace::of(module.folder(), root.folder())),
         children_(module, overrides_, folders),
-        context_{module,    &module == &root, overrides_, scope_,
-                 children_, folders,          disabled,   problems_},
+        context_{module,    &module == &root, root,     overrides_, scope_,
+                 children_, folders,          disabled, problems_},
         rules_(built_in_rules(context_, lint)) {
-    scope_.read_outputs_with(children_.lookup());
+    scope_.validate_with(children_.lookup());
   }
   ModuleCheck(const ModuleCheck&) = delete;
   ModuleCheck& operator=(const ModuleCheck&) = delete;

@@ -111,6 +111,63 @@ BOOST_AUTO_TEST_CASE(messages_name_the_variable_and_show_the_message_of_the_vali
   BOOST_TEST(detail(R"("${sensitive(1)}")") == "The value fails a validation of var.x.");
 }
 
+BOOST_AUTO_TEST_CASE(a_whole_module_is_no_string_even_for_a_call_without_instances) {
+  const auto fails = [](const std::string& repetition, const std::string& value) {
+    return tfpp_test::check_folder_fully(
+               {{"main.tf", "module m {\nsource = \"./m\"\n" + repetition +
+                                "\n}\nlocals { m = module.m }\n"
+                                "module n {\nsource = \"./n\"\ncount = 0\nid = " +
+                                value + "\n}"},
+                {"m/main.tf", "output o { value = [1] }"},
+                {"n/main.tf", "variable id { type = string }"}})
+        .has_errors();
+  };
+  for (const char* wrong : {"module.m", "local.m", "local.m.nope", "upper(module.m)"})
+    BOOST_TEST(fails("", wrong), wrong);
+  BOOST_TEST(fails("count = 1", "module.m[0]"));
+  BOOST_TEST(fails("for_each = {}", "module.m"));
+  BOOST_TEST(fails("for_each = {}", "one(values(module.m)[*].nope)"));
+  BOOST_TEST(!fails("for_each = {}", "one(values(module.m)[*].o)"));
+  for (const char* fine : {"module.m.o", "local.m.o", "jsonencode(module.m)"})
+    BOOST_TEST(!fails("", fine), fine);
+}
+
+BOOST_AUTO_TEST_CASE(a_value_without_a_type_does_not_fit_beside_a_list) {
+  const auto fails = [](const std::string& value, const char* version = "1.15") {
+    return tfpp_test::check_folder_fully(
+               {{"main.tf",
+                 "variable any { default = [\"a\"] }\nresource terraform_data d {}\n"
+                 "resource a_b one {}\nresource a_b many { count = 1 }\n"
+                 "module m { source = \"./m\" }\noutput o { value = tolist([" +
+                     value + ", [\"b\"]]) }"},
+                {"m/main.tf", "output o { value = [\"a\"] }"}},
+               {.target = target(terraform, version)})
+        .has_errors();
+  };
+  for (const char* wrong : {"var.any", "module.m.o", "a_b.many[0].list", "terraform_data.d.output",
+                            "(var.any ? module.m.o : [])"})
+    BOOST_TEST(fails(wrong), wrong);
+  BOOST_TEST(!fails("a_b.one.list"));
+  BOOST_TEST(fails("a_b.one.list", "1.11"));
+  BOOST_TEST(!fails("[var.any]"));
+  BOOST_TEST(fails("(var.any ? module.m : [])"));
+  BOOST_TEST(fails("coalesce(module.m, [])"));
+}
+
+BOOST_AUTO_TEST_CASE(an_alias_that_every_call_passes_needs_no_declaration) {
+  const auto fails = [](const std::string& second) {
+    const std::string passed = "providers = { aws.y = aws.x }";
+    return tfpp_test::check_folder_fully(
+               {{"main.tf", "provider aws { alias = \"x\" }\nmodule a {\nsource = \"./m\"\n" +
+                                passed + "\n}\nmodule b {\nsource = \"./m\"\n" + second + "\n}"},
+                {"m/main.tf", "resource aws_vpc v { provider = aws.y }"}})
+        .has_errors();
+  };
+  BOOST_TEST(!fails("providers = { aws.y = aws.x }"));
+  BOOST_TEST(fails(""));
+  BOOST_TEST(fails("providers = { aws.z = aws.x }"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_module_arguments_tests

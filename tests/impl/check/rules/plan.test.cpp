@@ -123,6 +123,22 @@ BOOST_AUTO_TEST_CASE(rejects_literals_that_are_not_valid_keys) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_mistake_that_needs_an_instance_is_a_warning_if_there_may_be_none) {
+  const auto fails = [](const std::string& repetition, const std::string& value) {
+    const tfpp::Diagnostics found =
+        tfpp::check(tfpp::load("variable v {}\nresource terraform_data a { " + repetition +
+                                   " }\noutput o { value = " + value + " }",
+                               {.name = "main.tf"}));
+    BOOST_TEST(!found.empty(), value);
+    return found.has_errors();
+  };
+  BOOST_TEST(!fails("count = var.v", "terraform_data.a[*].nope"));
+  BOOST_TEST(!fails("for_each = var.v", "values(terraform_data.a)[*].nope"));
+  BOOST_TEST(fails("count = 1", "terraform_data.a[*].nope"));
+  BOOST_TEST(fails("count = var.v", "terraform_data.a[var.v].nope"));
+  BOOST_TEST(fails("count = var.v", "element(terraform_data.a[*].nope, 0)"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_planned_tests

@@ -34,7 +34,7 @@ BOOST_AUTO_TEST_SUITE(check_rules_planned_scope)
 BOOST_AUTO_TEST_CASE(follows_splats_indexes_loops_and_local_values) {
   BOOST_TEST(showing("local.a.no") == missing);
   BOOST_TEST(showing("shapes_server.a[*].no", counted) == missing);
-  BOOST_TEST(showing("shapes_server.a[*].no", unknown) == missing);
+  BOOST_TEST(showing("shapes_server.a[*].no", unknown) == "(" + std::string(missing) + ")");
   BOOST_TEST(showing("shapes_server.a[var.v].no", keyed) == missing);
   BOOST_TEST(showing("shapes_server.a.disk[*].no") == missing);
   BOOST_TEST(showing("[for s in shapes_server.a : s.no]", keyed) == missing);

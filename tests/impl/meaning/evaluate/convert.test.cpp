@@ -75,9 +75,10 @@ BOOST_AUTO_TEST_CASE(errors_name_the_expected_and_actual_types) {
 BOOST_AUTO_TEST_CASE(errors_name_the_first_part_that_does_not_fit) {
   BOOST_TEST(converted("[1, {}]", "list(any)") == "the elements have no type in common");
   for (const char* type : {"list(any)", "set(any)", "list(object({b = optional(any)}))"})
-    BOOST_TEST(converted("[{b = null}, {b = [1]}]", type).ends_with("give that part a type"), type);
+    BOOST_TEST(converted("[{b = null}, {b = [1]}]", type).ends_with("wrap both in tolist or tomap"),
+               type);
   BOOST_TEST(converted("{x = {}, y = {b = {k = 1}}}", "map(object({b = optional(any)}))")
-                 .ends_with("give that part a type"));
+                 .ends_with("wrap both in tolist or tomap"));
   BOOST_TEST(converted("{ a = 1, b = [] }", "map(number)") ==
              "element \"b\": expected a number, but found a tuple");
   BOOST_TEST(converted("[1, []]", "set(string)") ==

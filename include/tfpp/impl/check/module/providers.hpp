@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/check/module/module.hpp>
+#include <tfpp/impl/check/module/used_providers.hpp>
 #include <tfpp/impl/language/grammar/registry.hpp>
 
 #include <algorithm>
@@ -18,7 +19,7 @@ namespace detail {
 /// The providers that a module requires or configures, by local name.
 class ModuleProviders {
  public:
-  explicit ModuleProviders(const CheckedModule& module) {
+  explicit ModuleProviders(const CheckedModule& module) : keys_(module) {
     for (const BlockView& settings : module.merged().blocks(grammar::terraform_block.name)) {
       for (const BlockView& required : settings.blocks(grammar::required_providers_block.name)) {
         for (const ArgumentView& entry : required.arguments()) add_requirement(entry);
@@ -58,10 +59,7 @@ class ModuleProviders {
   [[nodiscard]] const std::set<std::string>& passed_on() const noexcept { return passed_on_; }
   /// Returns the same text for one configuration under each local name of its provider.
   [[nodiscard]] std::string identity_of(const std::string& configuration) const {
-    const ProviderName name = provider_name(configuration);
-    const std::string required = source(std::string(name.name));
-    return joined_name(required.empty() ? full_source(std::string(name.name)) : required,
-                       name.alias);
+    return keys_.key(provider_name(configuration));
   }
   /// Returns the configurations defined by non-empty provider blocks.
   [[nodiscard]] const std::unordered_set<std::string>& configured() const noexcept {
@@ -95,6 +93,7 @@ class ModuleProviders {
     return block.blocks().empty();
   }
 
+  ProviderKeys keys_;
   std::unordered_map<std::string, std::string> sources_{};
   std::set<std::string> expected_{};
   std::set<std::string> passed_on_{};

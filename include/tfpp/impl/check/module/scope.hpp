@@ -12,6 +12,7 @@
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <set>
@@ -76,8 +77,9 @@ class ModuleScope : public EvaluationScope {
 
   [[nodiscard]] SchemaTypes& types() noexcept { return types_; }
 
-  /// Gives the outputs of the modules that `child_of` finds the types that they declare.
-  void read_outputs_with(ChildLookup child_of) { child_of_ = std::move(child_of); }
+  /// Gives references the types that they have in Terraform's validation.
+  /// @param child_of finds the called modules
+  void validate_with(ChildLookup child_of) { child_of_ = std::move(child_of); }
 
   /// Announces that the following values belong to this top-level block.
   virtual void enter(const BlockView& /*block*/) {}
@@ -119,11 +121,19 @@ class ModuleScope : public EvaluationScope {
   /// iterator of a dynamic block.
   [[nodiscard]] bool has_instances(const AddressRoot* root, const ReferenceSteps& steps) const;
 
-  /// A module with `count` is a list, whatever its outputs are.
-  [[nodiscard]] ReferencedValue module(std::string_view name, const ReferenceSteps& steps) const;
+  /// Notes that validation knows no more of the type of an unknown value.
+  [[nodiscard]] EvaluatedValue as_validated(EvaluatedValue value) const;
 
-  [[nodiscard]] std::optional<ReferencedValue> typed_output(const BlockView& call,
-                                                            const ReferenceSteps& steps) const;
+  /// @param type the index of the step that names the type
+  ReferencedValue resource(const grammar::BlockType& row, const ReferenceSteps& steps,
+                           std::size_t type);
+
+  /// A module with `count` is a list, whatever its outputs are.
+  ReferencedValue module(std::string_view name, const ReferenceSteps& steps);
+  EvaluatedValue instances(const CheckedModule& child, const BlockView& call);
+  [[nodiscard]] std::optional<ReferencedValue> output(const CheckedModule& child,
+                                                      const BlockView& call,
+                                                      const ReferenceSteps& steps) const;
 
   /// Returns the value of an ephemeral resource. An undeclared resource is left unmarked to avoid
   /// follow-up errors.
@@ -149,6 +159,8 @@ class ModuleScope : public EvaluationScope {
   std::vector<std::pair<std::string_view, EvaluatedValue>> iterators_{};
   std::unordered_map<std::string, Local> locals_{};
   std::unordered_map<std::string, EvaluatedValue> variables_{};
+  /// The type of an instance of each called module.
+  std::unordered_map<const CheckedModule*, EvaluatedType> outputs_{};
   std::vector<std::string> lacking_{};
   bool has_given_ephemeral_ = false;
 };

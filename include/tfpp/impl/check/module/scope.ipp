@@ -77,7 +77,8 @@ TFPP_INLINE ReferencedValue ModuleScope::value_of(const SyntaxNode& reference) {
   // `ReferenceCheck` reports invalid instance keys.
   const std::size_t key = address_size(root);
   if (is_impossible_key(steps, key) && has_instances(root, steps)) return {EvaluatedValue(), key};
-  if (root == nullptr || !steps.is_name(1)) return {};
+  if (!steps.is_name(1)) return {};
+  if (root == nullptr) return resource(grammar::resource_block, steps, 0);
   const std::string_view name = steps[1];
   switch (root->kind) {
     case AddressKind::local: {
@@ -85,7 +86,9 @@ TFPP_INLINE ReferencedValue ModuleScope::value_of(const SyntaxNode& reference) {
       return {known == nullptr ? EvaluatedValue() : known->value, 1};
     }
     case AddressKind::variable:
-      return {variable(name), 1};
+      return {as_validated(variable(name)), 1};
+    case AddressKind::data:
+      return resource(grammar::data_block, steps, 1);
     case AddressKind::module:
       return module(name, steps);
     case AddressKind::ephemeral:
@@ -94,9 +97,8 @@ TFPP_INLINE ReferencedValue ModuleScope::value_of(const SyntaxNode& reference) {
     case AddressKind::count:
       return {EvaluatedValue::unknown(EvaluatedType::number()), 1};
     case AddressKind::each:
-      return {EvaluatedValue::unknown(is_instance_key(steps[0], name) ? EvaluatedType::string()
-                                                                      : EvaluatedType()),
-              1};
+      if (!is_instance_key(steps[0], name)) return {as_validated({}), 1};
+      return {EvaluatedValue::unknown(EvaluatedType::string()), 1};
     case AddressKind::path:
       return {path(name), 1};
     case AddressKind::terraform:
@@ -189,10 +191,38 @@ TFPP_INLINE bool ModuleScope::has_instances(const AddressRoot* root,
   return module_.find(grammar::resource_block.name, {steps[0], steps[1]}).exists();
 }
 
+TFPP_INLINE EvaluatedValue ModuleScope::as_validated(EvaluatedValue value) const {
+  if (child_of_ && value.type().has_dynamic()) value.set_origin(origin_without_type);
+  return value;
+}
+
+TFPP_INLINE ReferencedValue ModuleScope::resource(const grammar::BlockType& row,
+                                                  const ReferenceSteps& steps, std::size_t type) {
+  if (!child_of_ || !steps.is_name(type + 1)) return {};
+  const BlockView block = module_.find(row.name, {steps[type], steps[type + 1]});
+  if (!block) return {};
+  const auto [has_count, has_for_each] = module_.repetition_of(block);
+  if (has_count || has_for_each || !module_.has(grammar::validated_resource_types_since))
+    return {as_validated({}), 0};
+  if (!steps.is_name(type + 2)) return {};
+  const SchemaItem item = module_.schemas().of(block)[steps[type + 2]];
+  if (!item || item.is_block() || !types_.exact(item.type()).is_dynamic()) return {};
+  return {as_validated({}), 0};
+}
+
 TFPP_INLINE ReferencedValue ModuleScope::module(std::string_view name,
-                                                const ReferenceSteps& steps) const {
+                                                const ReferenceSteps& steps) {
   const BlockView call = module_.find(grammar::module_block.name, {name});
-  if (std::optional<ReferencedValue> output = typed_output(call, steps)) return std::move(*output);
+  const CheckedModule* child = call && child_of_ ? child_of_(call) : nullptr;
+  if (child != nullptr) {
+    if (std::optional<ReferencedValue> found = output(*child, call, steps))
+      return std::move(*found);
+    // `ChildModuleCheck` judges the names of outputs.
+    std::size_t names = 0;
+    for (const SyntaxNode step : steps.node())
+      names += step.kind() == SyntaxKind::attribute ? 1U : 0U;
+    if (child->is_whole() && names == 1) return {instances(*child, call), 1};
+  }
   const bool is_indexed = steps.is_key(2) || (steps.size() == 2 && steps.rest() &&
                                               steps.rest()->kind() == SyntaxKind::index);
   const bool has_step = is_indexed || steps.is_name(2);
@@ -201,19 +231,39 @@ TFPP_INLINE ReferencedValue ModuleScope::module(std::string_view name,
   return {EvaluatedValue::unknown(EvaluatedType::list(element)), 1};
 }
 
-TFPP_INLINE std::optional<ReferencedValue> ModuleScope::typed_output(
-    const BlockView& call, const ReferenceSteps& steps) const {
-  const CheckedModule* child = call && child_of_ ? child_of_(call) : nullptr;
-  if (child == nullptr) return std::nullopt;
+TFPP_INLINE EvaluatedValue ModuleScope::instances(const CheckedModule& child,
+                                                  const BlockView& call) {
+  const auto [known, is_new] = outputs_.try_emplace(&child);
+  if (is_new) {
+    std::vector<EvaluatedType::Attribute> attributes;
+    bool has_types = false;
+    for (const BlockView& block : child.merged().outputs()) {
+      has_types = has_types || block.get("type");
+      attributes.push_back({std::string(block.label(0)), {}, false});
+    }
+    // Declared types change the type of the whole in ways that depend on the version.
+    if (!has_types) known->second = EvaluatedType::object(std::move(attributes));
+  }
+  const EvaluatedType& one = known->second;
+  if (one.is_dynamic()) return {};
+  const auto [has_count, has_for_each] = module_.repetition_of(call);
+  const EvaluatedKind kind = has_count ? EvaluatedKind::list : EvaluatedKind::map;
+  return as_validated(EvaluatedValue::unknown(
+      has_count || has_for_each ? EvaluatedType::collection(kind, one) : one));
+}
+
+TFPP_INLINE std::optional<ReferencedValue> ModuleScope::output(const CheckedModule& child,
+                                                               const BlockView& call,
+                                                               const ReferenceSteps& steps) const {
   const auto [has_count, has_for_each] = module_.repetition_of(call);
   const std::size_t name = has_count || has_for_each ? 3 : 2;
   if (!steps.is_name(name)) return std::nullopt;
   if (name == 3 && has_count != (steps.kind(2) == ReferenceSteps::Kind::number_key))
     return std::nullopt;
-  const BlockView output = child->find(grammar::output_block.name, {steps[name]});
-  if (!output || !output.get("type")) return std::nullopt;
-  const EvaluatedType type = constraint_of(output.get("type")).type().without_optional();
-  return ReferencedValue{EvaluatedValue::unknown(type), name};
+  const BlockView block = child.find(grammar::output_block.name, {steps[name]});
+  if (!block) return std::nullopt;
+  const EvaluatedType type = child.constraint(block.get("type")).type().without_optional();
+  return ReferencedValue{as_validated(EvaluatedValue::unknown(type)), name};
 }
 
 TFPP_INLINE EvaluatedValue ModuleScope::ephemeral(std::string_view type,

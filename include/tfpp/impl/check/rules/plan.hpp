@@ -66,8 +66,9 @@ class PlanCheck : public RuleCheck {
   }
 
   [[nodiscard]] RuleContext context_with(ModuleScope& scope, CheckProblems& found) const {
-    return {module_,           context_.is_root, context_.overrides, scope,
-            context_.children, context_.folders, context_.disabled,  found};
+    return {module_, context_.is_root,  context_.root,    context_.overrides,
+            scope,   context_.children, context_.folders, context_.disabled,
+            found};
   }
 
   /// Returns whether an output is sensitive only through an instance that may not be read.
@@ -86,17 +87,34 @@ class PlanCheck : public RuleCheck {
     return !exposed_->contains(problem.part.node);
   }
 
+  /// Returns whether a value is wrong only if there are instances that a plan may lack.
+  bool rests_on_instances(const TypedValues& tree, const CheckProblem& problem) {
+    if (problem.violates(rules::sensitive_output) || !tree.has_approximated()) return false;
+    if (!wrong_without_instances_) {
+      CheckProblems found(context_.disabled);
+      TypedValues empty(module_, context_.folders, context_.is_root, found);
+      empty.assume_no_instances();
+      TypedValues::RuleScope scope(empty);
+      evaluate_all(empty, context_with(scope, found));
+      wrong_without_instances_.emplace();
+      for (const CheckProblem& other : found.list())
+        if (other.severity == Severity::error) wrong_without_instances_->insert(other.part.node);
+    }
+    return !wrong_without_instances_->contains(problem.part.node);
+  }
+
+  void evaluate_all(TypedValues& tree, const RuleContext& in_plan) const {
+    for (const ArgumentView& local : module_.merged().locals()) tree.local(tree.root(), local.name);
+    EvaluationCheck(in_plan).check_planned();
+  }
+
   void check_values() {
     CheckProblems found(context_.disabled);
     TypedValues tree(module_, context_.folders, context_.is_root, found);
     TypedValues::RuleScope scope(tree);
     const RuleContext in_plan = context_with(scope, found);
     // `report_value` would drop what these find in the other cases.
-    if (!problems_.is_disabled(rules::planned_value)) {
-      for (const ArgumentView& local : module_.merged().locals())
-        tree.local(tree.root(), local.name);
-      EvaluationCheck(in_plan).check_planned();
-    }
+    if (!problems_.is_disabled(rules::planned_value)) evaluate_all(tree, in_plan);
     if (context_.is_root) {
       MarkCheck(in_plan).on_finish();
       for (const BlockView& block : tree.root().facts.blocks)
@@ -117,8 +135,9 @@ class PlanCheck : public RuleCheck {
     if (problem.violates(rules::missing_trigger)) return problems_.add(std::move(problem));
     const bool is_about_types = problem.violates(rules::argument_type, rules::unsupported_attribute,
                                                  rules::sensitive_output);
-    const bool is_certain = problem.severity == Severity::error && context_.is_root &&
-                            is_planned(tree, problem.part) && !rests_on_assumed_mark(tree, problem);
+    const bool is_certain =
+        problem.severity == Severity::error && context_.is_root && is_planned(tree, problem.part) &&
+        !rests_on_assumed_mark(tree, problem) && !rests_on_instances(tree, problem);
     if (!is_about_types && !(is_certain && knows_instances())) return;
     if (!problem.violates(rules::sensitive_output)) problem.rule = &rules::planned_value;
     problem.severity = is_certain ? Severity::error : Severity::warning;
@@ -157,6 +176,7 @@ class PlanCheck : public RuleCheck {
   std::unordered_set<NodeRef, NodeHash> reported_{};
   /// The outputs that are sensitive without any assumed mark.
   std::optional<std::unordered_set<NodeRef, NodeHash>> exposed_{};
+  std::optional<std::unordered_set<NodeRef, NodeHash>> wrong_without_instances_{};
   std::set<std::tuple<NodeRef, std::size_t, std::string_view>> seen_{};
 };
 

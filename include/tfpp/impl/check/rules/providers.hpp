@@ -8,6 +8,8 @@
 #include <tfpp/impl/files/schema/provider_source.hpp>
 #include <tfpp/impl/language/syntax/version_matching.hpp>
 
+#include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -23,7 +25,11 @@ class ProviderCheck : public RuleCheck {
  public:
   /// Takes time linear in the number of requirements and provider configurations.
   explicit ProviderCheck(const RuleContext& context)
-      : RuleCheck(context), is_root_(context.is_root), keys_(context.module) {
+      : RuleCheck(context),
+        is_root_(context.is_root),
+        root_(context.root),
+        folders_(context.folders),
+        keys_(context.module) {
     for_each_requirement(module_.merged(), [&](std::string_view name, const ValueReader& value) {
       take_aliases(value);
       names_.emplace(keys_.key({name, {}}), name);
@@ -148,6 +154,8 @@ class ProviderCheck : public RuleCheck {
   void check_alias(const ValueReader& own) {
     const ProviderName name = provider_name(text_in(own));
     if (name.alias.empty() || configured_.contains(keys_.key(name))) return;
+    // `PassedProviderCheck` judges the missing declaration.
+    if (!is_root_ && passed_by_all().contains(keys_.key(name))) return;
     const std::string wanted = joined({name.name, ".", name.alias});
     const std::string nearby = module_.suggest(wanted, [&](const auto& consider) {
       for (const BlockView& other : module_.merged().blocks(grammar::provider_block.name)) {
@@ -160,6 +168,27 @@ class ProviderCheck : public RuleCheck {
          joined({"The provider \"", name.name, "\" has no configuration with the alias \"",
                  name.alias, "\".", nearby})},
         part_of(own));
+  }
+
+  /// Returns the configurations that every call of this module passes to it.
+  const std::unordered_set<std::string>& passed_by_all() {
+    if (passed_) return *passed_;
+    const auto add_calls = [this](const CheckedModule& caller) {
+      for (const BlockView& call : caller.merged().blocks(grammar::module_block.name)) {
+        if (folders_.child_of(caller, call) != &module_) continue;
+        std::unordered_set<std::string> common;
+        for (const ObjectMember& member : call.get("providers").members()) {
+          std::string key = keys_.key(provider_name(member.name));
+          if (!passed_ || passed_->contains(key)) common.insert(std::move(key));
+        }
+        passed_ = std::move(common);
+      }
+    };
+    add_calls(root_);
+    // Following a call can load another folder.
+    for (std::size_t i = 0; i < folders_.size(); ++i)
+      if (folders_[i].module() != nullptr) add_calls(*folders_[i].module());
+    return passed_ ? *passed_ : passed_.emplace();
   }
 
   /// Checks that a reference has a key exactly if the provider has `for_each`, and returns whether
@@ -222,7 +251,10 @@ class ProviderCheck : public RuleCheck {
   /// The version constraints that no override file has replaced.
   std::unordered_set<std::string> constraints_{};
   bool is_root_;
+  const CheckedModule& root_;
+  ModuleFolders& folders_;
   ProviderKeys keys_;
+  std::optional<std::unordered_set<std::string>> passed_{};
   /// Requirements by source address.
   std::unordered_map<std::string, Requirement> required_{};
   std::unordered_map<std::string, std::string> names_{};

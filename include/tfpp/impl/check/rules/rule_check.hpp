@@ -20,6 +20,7 @@ struct RuleContext {
   const CheckedModule& module;
   /// Whether Terraform runs in this module's directory.
   bool is_root;
+  const CheckedModule& root;
   const Overrides& overrides;
   ModuleScope& scope;
   const ChildModules& children;

@@ -86,6 +86,11 @@ class TypedValues final : public CertainValues {
   /// Leaves such marks out. Call it before anything is evaluated.
   void assume_no_marks() noexcept { assumes_marks_ = false; }
 
+  /// Returns whether an expression has read all of some instances, of which there may be none.
+  [[nodiscard]] bool has_approximated() const noexcept { return has_approximated_; }
+  /// Takes such instances for none. Call it before anything is evaluated.
+  void assume_no_instances() noexcept { assumes_instances_ = false; }
+
   Traced evaluate(const Site& site, const ValueReader& value) override {
     Scope scope(*this, site);
     EvaluatedArgument result = evaluate_in(scope, value);
@@ -128,6 +133,9 @@ class TypedValues final : public CertainValues {
     const std::optional<SyntaxNode>& rest = steps.rest();
     const bool is_indexed = steps.size() > named || (rest && rest->kind() == SyntaxKind::index);
     (is_indexed ? has_assumed_instance_ : has_approximated_) = true;
+    if (!is_indexed && !list.is_known && !assumes_instances_)
+      return Traced{list.kind == InstanceList::Kind::by_count ? EvaluatedValue::tuple({})
+                                                              : EvaluatedValue::object({})};
     const EvaluatedKind kind =
         list.kind == InstanceList::Kind::by_count ? EvaluatedKind::list : EvaluatedKind::map;
     return Traced{EvaluatedValue::unknown(EvaluatedType::collection(kind, one.type()))};
@@ -163,6 +171,7 @@ class TypedValues final : public CertainValues {
   bool has_assumed_instance_ = false;
   bool has_assumed_mark_ = false;
   bool assumes_marks_ = true;
+  bool assumes_instances_ = true;
 };
 
 }  // namespace detail

@@ -72,7 +72,11 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::conditional(const SyntaxNode& node) {
     // Terraform may know a value that tfpp does not compute, and stop here with an error.
     if (!converted(choice, EvaluatedType::boolean()).ok())
       return EvaluatedValue().with_marks(marks);
-    const EvaluatedValue result = either(yes.value, no.value, common.type);
+    EvaluatedValue result = either(yes.value, no.value, common.type);
+    if (common.type.has_dynamic() && budget_.spend(yes.value.weight() + no.value.weight()) &&
+        !(yes.value.has_known_type() && no.value.has_known_type()) &&
+        lacks_types_for_terraform(yes.value) && lacks_types_for_terraform(no.value))
+      result.set_origin(origin_without_type);
     budget_.spend(cost::element * result.size());
     return result.with_marks(marks);
   }
@@ -109,7 +113,8 @@ TFPP_INLINE TreeEvaluator::CommonType TreeEvaluator::common_type(const Outcome& 
   const TypeRules rules(
       budget_, is_known ? TypeRules::Dynamic::is_null : TypeRules::Dynamic::may_be_anything);
   std::optional<EvaluatedType> type = rules.unify({yes.type(), no.type()});
-  if (rules.is_guess()) return {{}, true, true};
+  if (rules.is_guess())
+    return {{}, !never_unify({yes, no}, {yes.type(), no.type()}, budget_), true};
   if (!type) return {{}, false};
   return {std::move(*type), true, false, !is_known && yes.type() != no.type()};
 }

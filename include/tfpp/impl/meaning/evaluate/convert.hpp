@@ -5,9 +5,11 @@
 #include <tfpp/evaluate/budget.hpp>
 #include <tfpp/evaluate/value.hpp>
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -36,6 +38,17 @@ struct Converted {
 
   [[nodiscard]] bool ok() const noexcept { return !problem; }
 };
+
+/// The origin of an unknown value whose type Terraform knows no better than tfpp.
+inline constexpr std::uint32_t origin_without_type = 0xFFFFFFFFU;
+
+/// Returns whether Terraform lacks each type in a value that tfpp lacks. Linear.
+bool lacks_types_for_terraform(const EvaluatedValue& value);
+
+/// Returns whether Terraform certainly finds no common type, although some parts have no type.
+/// @param types those of `values`, or of their parts
+bool never_unify(const std::vector<EvaluatedValue>& values, std::vector<EvaluatedType> types,
+                 EvaluationBudget& budget);
 
 /// Converts a value to a type, as Terraform does for function arguments and variable defaults:
 /// between numbers and strings, from tuples to lists, and from objects to maps. An unknown value

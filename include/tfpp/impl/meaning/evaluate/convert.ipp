@@ -9,6 +9,7 @@
 #include <tfpp/impl/meaning/evaluate/open_types.hpp>
 #include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -31,8 +32,13 @@ TFPP_INLINE std::string ConversionProblem::about(std::string_view value) const {
 class Converter {
  public:
   /// @param value the value to convert
-  Converter(const EvaluatedValue& value, EvaluationBudget& budget) noexcept
-      : value_(value), budget_(budget), rules_(budget, dynamic_in(value)) {}
+  /// @param is_settled whether Terraform has no more exact type for it
+  Converter(const EvaluatedValue& value, EvaluationBudget& budget, bool is_settled) noexcept
+      : value_(value),
+        budget_(budget),
+        is_settled_(is_settled),
+        rules_(budget,
+               is_settled ? TypeRules::Dynamic::is_null : TypeRules::Dynamic::may_be_anything) {}
 
   Converted convert(const EvaluatedType& type) {
     const EvaluatedValue& value = value_;
@@ -45,7 +51,7 @@ class Converter {
     // An unknown part may determine the type of the other parts.
     const bool may_change = value.is_known() && !value.has_known_type() && type.has_dynamic();
     if (may_change && result) result = OpenTypes(*result, budget_).add(value, type).certain_part();
-    if (rules_.is_guess() || (may_change && !result) || budget_.is_exhausted())
+    if (rules_.is_guess() || (may_change && !result && !is_settled_) || budget_.is_exhausted())
       return {EvaluatedValue::unknown().with_marks(value.deep_marks()), {}};
     if (!result) return {EvaluatedValue::unknown(), std::move(problem_)};
     return {std::move(*result), {}, has_unread_number_};
@@ -54,12 +60,6 @@ class Converter {
  private:
   using Values = std::vector<EvaluatedValue>;
   using Members = std::vector<EvaluatedValue::Member>;
-
-  /// Returns whether dynamic types in the value come from nulls or from unknown values.
-  static TypeRules::Dynamic dynamic_in(const EvaluatedValue& value) noexcept {
-    return value.has_known_type() ? TypeRules::Dynamic::is_null
-                                  : TypeRules::Dynamic::may_be_anything;
-  }
 
   std::nullopt_t fail(std::string message) {
     problem_ = ConversionProblem{std::move(message), {}};
@@ -253,12 +253,13 @@ class Converter {
                                            bool may_convert) {
     if (values.empty()) return element.without_optional();
     if (!are_alike(values) && !unify_elements(values, may_convert)) return std::nullopt;
-    if (!are_alike(values)) give_nulls_a_type(values);
+    if (!are_alike(values)) fill_types(values);
     if (are_alike(values)) return values.front().type();
-    if (!value_.has_known_type()) return element.without_optional();
+    if (!is_settled_) return element.without_optional();
     return fail(
-        "the elements have no type in common; if one has null where another has a list or an "
-        "object, give that part a type");
+        "the elements have no type in common; if one has null or a value without a type where "
+        "another has a list or an "
+        "object, wrap both in tolist or tomap");
   }
 
   /// Converts elements to their common type, as far as that is certain. Returns false if it fails.
@@ -286,13 +287,14 @@ class Converter {
   }
 
   /// A collection takes the type of its elements from those that have one.
-  static void give_nulls_a_type(Values& values) {
+  void fill_types(Values& values) const {
     EvaluatedType type;
     for (const EvaluatedValue& value : values)
       if (type.is_dynamic()) type = value.type();
     for (EvaluatedValue& value : values) {
-      if (value.is_null() && value.type().is_dynamic())
-        value = EvaluatedValue::null(type).with_marks(value.marks());
+      if (value.type().is_dynamic() && (value.is_null() || is_settled_))
+        value = (value.is_null() ? EvaluatedValue::null(type) : EvaluatedValue::unknown(type))
+                    .with_marks(value.marks());
     }
   }
 
@@ -314,15 +316,38 @@ class Converter {
 
   const EvaluatedValue& value_;
   EvaluationBudget& budget_;
+  bool is_settled_;
   TypeRules rules_;
   std::optional<ConversionProblem> problem_{};
   bool has_unread_number_ = false;
 };
 
+TFPP_INLINE bool lacks_types_for_terraform(const EvaluatedValue& value) {
+  if (value.has_known_type()) return true;
+  if (!value.is_known()) return value.origin() == origin_without_type;
+  // A collection comes from an earlier conversion, which may have guessed.
+  return !value.type().is_collection() && value.has_known_kind() &&
+         std::ranges::all_of(value.elements(), lacks_types_for_terraform);
+}
+
+TFPP_INLINE bool never_unify(const std::vector<EvaluatedValue>& values,
+                             std::vector<EvaluatedType> types, EvaluationBudget& budget) {
+  for (const EvaluatedValue& value : values)
+    if (!budget.spend(value.weight()) || !lacks_types_for_terraform(value)) return false;
+  const TypeRules rules(budget, TypeRules::Dynamic::is_null);
+  return !rules.unify(std::move(types)) && !rules.is_guess();
+}
+
 TFPP_INLINE Converted convert(const EvaluatedValue& value, const EvaluatedType& type,
                               EvaluationBudget& budget) {
   if (type.is_dynamic() || (type.is_primitive() && value.kind() == type.kind())) return {value, {}};
-  return Converter(value, budget).convert(type);
+  Converted result = Converter(value, budget, value.has_known_type()).convert(type);
+  if (value.has_known_type() || !result.ok() || !type.has_dynamic() ||
+      !budget.spend(value.weight()) || !lacks_types_for_terraform(value))
+    return result;
+  // A value without a type does not fit beside a collection, although its later type may.
+  Converted exact = Converter(value, budget, /*is_settled=*/true).convert(type);
+  return exact.ok() ? std::move(result) : std::move(exact);
 }
 
 TFPP_INLINE Converted convert(const EvaluatedValue& value, const EvaluatedType& type) {

@@ -55,9 +55,9 @@ class MockTable {
   /// Which mocked values are left unknown.
   enum class Hiding : std::uint8_t {
     none,
-    early,    ///< Those of each mock that `is_early`.
-    untyped,  ///< Collections, to which only a schema could give their types.
-    ids,      ///< The `id` in each mock that `gives_id`.
+    early,     ///< Those of each mock that `is_early`.
+    untyped,   ///< Collections, to which only a schema could give their types.
+    computed,  ///< Those of each mock that `gives_computed`.
   };
 
   /// @param mocks must outlive this object
@@ -89,10 +89,9 @@ class MockTable {
     return mock.origin != Mock::Origin::call && mock.kind == Mock::Kind::resource && !mock.is_timed;
   }
 
-  /// Returns whether it is a call of `Mocks::resource` with an `id`.
-  static bool gives_id(const Mock& mock) {
-    return mock.origin == Mock::Origin::call && mock.kind == Mock::Kind::resource &&
-           ValueReader(mock.values.node(), {})["id"].exists();
+  /// Returns whether it is a call of `Mocks::resource`, whose values a real plan may lack.
+  static bool gives_computed(const Mock& mock) {
+    return mock.origin == Mock::Origin::call && mock.kind == Mock::Kind::resource;
   }
 
   [[nodiscard]] bool empty() const noexcept { return entries_.empty(); }
@@ -154,7 +153,7 @@ class MockTable {
         if (!entry->note(i, misfit_of(entry->mock, member.name, member.value)) ||
             (entry->is_block() && entry != strongest))
           continue;
-        if (hiding_ == Hiding::ids && member.name == "id" && gives_id(entry->mock)) continue;
+        if (hiding_ == Hiding::computed && gives_computed(entry->mock)) continue;
         // A value for the apply still hides those of weaker mocks.
         const bool waits = !entry->mock.applies_to_plan || hides(*entry, subject, member.value);
         members.push_back({member.name, waits ? EvaluatedValue() : member.value});

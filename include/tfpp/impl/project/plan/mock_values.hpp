@@ -134,6 +134,32 @@ inline MockMisfit misfit(SchemaItem body, std::string_view name, const Evaluated
   return {};
 }
 
+/// Says where a mocked output has another shape than the module gives it, or returns nothing. Only
+/// plain values, lists and maps are told apart, because Terraform converts within those.
+inline std::string shape_misfit(const EvaluatedValue& value, const EvaluatedType& real,
+                                const std::string& path) {
+  const auto shape_of = [](const EvaluatedType& type) -> std::string_view {
+    if (type.is_primitive()) return "a single value";
+    return type.is_sequence() ? "a list" : "a map or an object";
+  };
+  if (!value.has_content() || real.is_dynamic()) return {};
+  if (shape_of(value.type()) != shape_of(real))
+    return joined({"The module gives ", shape_of(real), " for its output ", path,
+                   ", but the mock has ", shape_of(value.type()), "."});
+  for (std::size_t i = 0; i < value.size(); ++i) {
+    const std::size_t at = real.is(EvaluatedKind::object) ? real.find(value.key(i)) : 0;
+    const bool is_attribute = at < real.attributes().size();
+    std::string problem =
+        shape_misfit(value.elements()[i],
+                     is_attribute           ? real.attributes()[at].type
+                     : real.is_collection() ? real.element()
+                                            : EvaluatedType(),
+                     is_attribute ? joined({path, ".", value.key(i)}) : path + "[*]");
+    if (!problem.empty()) return problem;
+  }
+  return {};
+}
+
 /// Returns the part of a mock for one of several nested objects: its own, or the one for all.
 inline EvaluatedValue mock_for(const EvaluatedValue& mock, std::size_t index) {
   if (!mock.type().is_sequence()) return mock;

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/check/instances/move_findings.hpp>
 #include <tfpp/impl/check/instances/triggers.hpp>
+#include <tfpp/impl/check/rules/given_values.hpp>
 #include <tfpp/impl/files/load/file_selection.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/project/plan/plan_conditions.hpp>
@@ -98,7 +99,7 @@ class OfflinePlanner {
     if (block.is_data()) {
       if (!is_known && !block.causes.has(Causes::error | Causes::offline))
         warn(block, "Terraform may not know its instances: " + block.causes.text() + ".",
-             Cause::none);
+             Cause::unknown_reads);
       return;
     }
     if (!is_known) {
@@ -241,10 +242,20 @@ class OfflinePlanner {
   /// Finds the errors in the arguments of a module that is not planned.
   void evaluate_inputs(BlockInstances& call, std::size_t index) {
     if (PlanMocks(plan_).overrides(call.site(index))) return;
-    PlanScope scope(plan_, call.site(index));
+    const Site site = call.site(index);
+    PlanScope scope(plan_, site);
+    GivenValues* const variables =
+        call.called == nullptr ? nullptr
+                               : &variables_.try_emplace(call.called, *call.called).first->second;
+    CheckProblems problems;
     call.block.for_each_argument([&](std::string_view name, const ValueReader& value) {
-      if (grammar::find_argument(grammar::module_block, name) == nullptr) scope.evaluate(value);
+      if (grammar::find_argument(grammar::module_block, name) != nullptr) return;
+      const Traced given = scope.evaluate(value);
+      if (variables != nullptr && !given.causes.has(Causes::error))
+        variables->check(name, given.value, part_of(value), problems);
     });
+    for (const CheckProblem& problem : problems.list())
+      if (problem.severity == Severity::error) plan_.report(site, problem);
   }
 
   void complete_output(ModuleInstance& module, const BlockView& block) {
@@ -293,6 +304,8 @@ class OfflinePlanner {
   AddressTree unplanned_{};
   AddressTree mocked_{};
   std::map<const CheckedModule*, ProviderUsage> providers_{};
+  /// Those of the modules that are mocked.
+  std::map<const CheckedModule*, GivenValues> variables_{};
   Diagnostics unread_files_{};
   std::vector<std::string> left_out_{};
   std::vector<std::string> mocked_modules_{};

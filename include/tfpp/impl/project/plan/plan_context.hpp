@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/check/module/binding.hpp>
+#include <tfpp/impl/check/rules/typed_values.hpp>
 #include <tfpp/impl/project/plan/plan_expression.hpp>
 #include <tfpp/impl/project/plan/plan_state.hpp>
 
@@ -38,6 +39,17 @@ class PlanContext : public RootFolders, public InstanceTree {
     return expressions_.try_emplace(value.node(), value.node().text(), role).first->second;
   }
 
+  /// Returns the type that an output of a module has whatever its inputs are, as far as it is
+  /// known.
+  const EvaluatedType& output_type(const CheckedModule& module, const BlockView& block) {
+    const auto [known, is_new] = output_types_.try_emplace(block.node());
+    if (!is_new) return known->second;
+    TypedValues& tree =
+        typed_.try_emplace(&module, module, root_folders, /*is_root=*/false, ignored_)
+            .first->second;
+    return known->second = tree.output(tree.root(), block).value.type();
+  }
+
   /// Returns the objects of a block, with their mocks.
   virtual PlannedBlock& planned(BlockInstances& block) = 0;
 
@@ -63,6 +75,9 @@ class PlanContext : public RootFolders, public InstanceTree {
 
  private:
   std::unordered_map<NodeRef, PlanExpression, NodeHash> expressions_{};
+  CheckProblems ignored_{};
+  std::map<const CheckedModule*, TypedValues> typed_{};
+  std::unordered_map<NodeRef, EvaluatedType, NodeHash> output_types_{};
 };
 
 }  // namespace detail

@@ -84,7 +84,7 @@ class PlanMocks {
   EvaluatedValue of(BlockInstances& block, std::size_t index) {
     if (!table_.has(kind_of(block.block))) return {};
     enter(block.module);
-    const Misfit misfit_of{block.schema, block.called, ObjectShape(block),
+    const Misfit misfit_of{plan_, block.schema, block.called, ObjectShape(block),
                            !plan_.root_module.is_for_opentofu()};
     const Site site = block.site(index);
     MockTable::Subject own = subject(site);
@@ -134,6 +134,7 @@ class PlanMocks {
 
  private:
   struct Misfit {
+    PlanContext& plan;
     SchemaItem schema;
     const CheckedModule* called;
     ObjectShape shape;
@@ -163,7 +164,9 @@ class PlanMocks {
                 true};
       const Converted typed =
           called->constraint(output.get("type")).convert(value.with_marks(declared_marks(output)));
-      return {typed.ok() ? "" : wrong_output_type(output, typed).detail};
+      if (!typed.ok()) return {wrong_output_type(output, typed).detail};
+      return {is_own ? shape_misfit(value, plan.output_type(*called, output), std::string(name))
+                     : ""};
     }
   };
 
@@ -237,7 +240,7 @@ class PlanMocks {
     const CheckedModule* const called =
         is_call ? plan_.folders().child_of(facts.module, site.block) : nullptr;
     const SchemaItem schema = is_call ? SchemaItem() : facts.module.schemas().of(site.block);
-    const Misfit misfit_of{schema, called, ObjectShape(facts, site.block, schema),
+    const Misfit misfit_of{plan_, schema, called, ObjectShape(facts, site.block, schema),
                            !facts.module.is_for_opentofu()};
     MockTable::Subject own = subject(site);
     const std::string provider(provider_name(own.provider).name);

@@ -159,8 +159,11 @@ class PlanObject {
         find_attribute(object_.attributes, name) == nullptr)
       return notes.offline(what + " is not set, and the provider may have a default");
     if (object_.waits != 0)
-      return notes.cause(name.empty() ? Causes::other : object_.waits,
-                         what + " is read during apply, because it waits for a new resource");
+      return notes.cause(
+          name.empty() ? Causes::other : object_.waits,
+          what + " is read during apply, because " +
+              (PendingChanges::precede(plan_, block_) ? "it waits for a new resource"
+                                                      : "an argument is unknown until then"));
     if (block_.is_data()) return notes.unmocked_data(what + " is not mocked (use Mocks::data)");
     if (object_.is_made_up) return notes.offline(what + " is made up by terraform test");
     // The older plugin SDK, whose `id` is optional, never plans one.

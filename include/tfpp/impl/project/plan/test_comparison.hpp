@@ -29,7 +29,7 @@ class TestComparison {
   void complete(Plan& plan) const {
     if (!plan.ok) plan_without_types(plan);
     if (plan.ok || options_.mocks.settings().only_plans) plan_as_test(plan);
-    if (plan.ok) plan_without_ids(plan);
+    if (plan.ok) plan_without_computed(plan);
     warn_of_choices(plan);
     if (plan.ok || inputs_.made_up.empty()) return;
     std::string names;
@@ -102,18 +102,29 @@ class TestComparison {
     }
   }
 
-  /// Names the instances that a real plan cannot know, because the id in a mock is that of a new
+  /// Names the instances that a real plan may not know, because they depend on the mock of a new
   /// resource.
-  void plan_without_ids(Plan& plan) const {
-    if (std::ranges::none_of(options_.mocks.all(), MockTable::gives_id)) return;
-    const Plan real = planned_again(MockTable::Hiding::ids);
+  void plan_without_computed(Plan& plan) const {
+    if (std::ranges::none_of(options_.mocks.all(), MockTable::gives_computed)) return;
+    const Plan real = planned_again(MockTable::Hiding::computed);
+    const auto leaves_out = [](const Diagnostic& one) {
+      return one.cause == Cause::unknown_instances || one.cause == Cause::unknown_reads;
+    };
+    std::set<std::string> known;
+    for (const Diagnostic& problem : plan.diagnostics)
+      if (leaves_out(problem)) known.insert(problem.address);
     for (const Diagnostic& problem : real.diagnostics) {
-      if (problem.severity != Severity::error ||
-          !problem.violates(rules::invalid_for_each_argument, rules::invalid_count_argument))
-        continue;
-      warn(plan, joined({"The instances of ", problem.address,
-                         " depend on a mocked id, so Terraform can plan them only once that "
-                         "resource exists. Derive them from values that are known earlier."}));
+      if (problem.severity == Severity::error &&
+          problem.violates(rules::invalid_for_each_argument, rules::invalid_count_argument)) {
+        warn(plan,
+             joined({"The instances of ", problem.address,
+                     " depend on a mocked id or output, so Terraform can plan them only once that "
+                     "resource exists. Derive them from values that are known earlier."}));
+      } else if (leaves_out(problem) && !known.contains(problem.address)) {
+        warn(plan, joined({"The instances of ", problem.address,
+                           " depend on the mock of a resource. Terraform refuses that until the "
+                           "resource exists, unless the provider plans the value."}));
+      }
     }
   }
 

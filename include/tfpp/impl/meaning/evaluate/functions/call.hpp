@@ -146,7 +146,8 @@ inline Unified unify(const std::vector<EvaluatedValue>& values, std::vector<Eval
       values.begin(), values.end(), [](const EvaluatedValue& one) { return one.has_known_type(); });
   const TypeRules rules(
       budget, is_settled ? TypeRules::Dynamic::is_null : TypeRules::Dynamic::may_be_anything);
-  Unified out{rules.unify(std::move(types)), false};
+  Unified out{rules.unify(types), false};
+  if (rules.is_guess() && never_unify(values, std::move(types), budget)) return {};
   out.is_open = rules.is_guess() || budget.is_exhausted();
   return out;
 }
