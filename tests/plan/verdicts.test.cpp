@@ -122,7 +122,7 @@ BOOST_AUTO_TEST_CASE(a_mocked_id_does_not_hide_that_instances_need_it) {
        {"for_each = toset([terraform_data.p.id]) }", "count = length(terraform_data.p.id) }"}) {
     const Plan plan = plan_of(start + rest, {.mocks = mocks});
     BOOST_TEST(plan.ok);
-    BOOST_TEST(says(plan.diagnostics.text(), {"terraform_data.t depend on a mocked id"}));
+    BOOST_TEST(says(plan.diagnostics.text(), {"terraform_data.t are known only because a mock"}));
   }
   BOOST_TEST(verdict_on(start + "for_each = { a = terraform_data.p.id } }", mocks) == "");
 }
@@ -518,6 +518,31 @@ BOOST_AUTO_TEST_CASE(the_mock_of_an_output_needs_the_shape_that_the_module_gives
   BOOST_TEST(fits("{ a = [1], b = 2 }", Object{{"b", "x"}}));
   BOOST_TEST(!fits("{ a = [1], b = 2 }", Object{{"a", "x"}}));
   BOOST_TEST(fits("var.v", List{"a"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_mocked_module_does_not_hide_that_instances_wait_for_its_resources) {
+  const auto said_of = [](const std::string& rest) {
+    const Plan plan = plan_of_files(
+        {{"main.tf", "module net { source = \"./net\" }\n" + rest},
+         {"net/main.tf",
+          "resource a_vm s { count = 1 }\nresource a_vm late { for_each = toset(a_vm.s[*].id) }\n"
+          "data a_zones own {}\noutput ids { value = a_vm.s[*].id }\n"
+          "output zones { value = data.a_zones.own.names }"}},
+        {.schemas = tfpp_test::plan_schemas(),
+         .mocks = Mocks()
+                      .module("module.net", {{"ids", List{"a"}}, {"zones", List{"a"}}})
+                      .data("*a_zones.z", {{"names", List{"a"}}})});
+    BOOST_TEST(plan.ok, plan.diagnostics);
+    return plan.diagnostics.text();
+  };
+  const std::string reader = "data a_zones z {}\nresource a_vm t { ";
+  BOOST_TEST(
+      says(said_of(reader + "for_each = toset(module.net.ids) }"), {"a_vm.t are known only"}));
+  BOOST_TEST(says(said_of("data a_zones z { depends_on = [module.net] }\n"
+                          "resource a_vm t { count = length(data.a_zones.z.names) }"),
+                  {"a_vm.t are known only"}));
+  BOOST_TEST(said_of(reader + "count = length(module.net.ids) }") == "");
+  BOOST_TEST(said_of(reader + "for_each = toset(module.net.zones) }") == "");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

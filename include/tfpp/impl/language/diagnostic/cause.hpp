@@ -23,7 +23,8 @@ enum class Cause : std::uint8_t {
   // Why a plan leaves a block out.
   unknown_instances,
   unread_module,
-  unknown_reads,  ///< The instances of a data source, which a plan does not list.
+  late_instances,  ///< Terraform may not know them either.
+  late_reads,      ///< Likewise for a data source, which a plan does not list.
 };
 
 }  // namespace detail

@@ -57,7 +57,7 @@ class MockTable {
     none,
     early,     ///< Those of each mock that `is_early`.
     untyped,   ///< Collections, to which only a schema could give their types.
-    computed,  ///< Those of each mock that `gives_computed`.
+    computed,  ///< Those of each mock that `gives_computed`, unless its module cannot be read.
   };
 
   /// @param mocks must outlive this object
@@ -89,9 +89,11 @@ class MockTable {
     return mock.origin != Mock::Origin::call && mock.kind == Mock::Kind::resource && !mock.is_timed;
   }
 
-  /// Returns whether it is a call of `Mocks::resource`, whose values a real plan may lack.
+  /// Returns whether it is a call of `Mocks::resource` or `Mocks::module`, whose values a real plan
+  /// may lack.
   static bool gives_computed(const Mock& mock) {
-    return mock.origin == Mock::Origin::call && mock.kind == Mock::Kind::resource;
+    return mock.origin == Mock::Origin::call &&
+           (mock.kind == Mock::Kind::resource || mock.kind == Mock::Kind::module);
   }
 
   [[nodiscard]] bool empty() const noexcept { return entries_.empty(); }
@@ -135,7 +137,10 @@ class MockTable {
   /// Returns an object with the mocked attributes that fit, or an unknown value if there is no
   /// mock.
   EvaluatedValue values(const Subject& subject, Misfit misfit_of, EvaluationBudget& budget) {
-    const std::vector<Entry*> found = entries_for(subject, budget);
+    std::vector<Entry*> found = entries_for(subject, budget);
+    if (hiding_ == Hiding::computed &&
+        (subject.kind != Mock::Kind::module || subject.called != nullptr))
+      std::erase_if(found, [](const Entry* entry) { return gives_computed(entry->mock); });
     if (found.empty()) return {};
     // Of the blocks of a test, only the strongest counts, and the outputs that it lacks are null.
     const Entry* const strongest = strongest_block(found);
@@ -153,7 +158,6 @@ class MockTable {
         if (!entry->note(i, misfit_of(entry->mock, member.name, member.value)) ||
             (entry->is_block() && entry != strongest))
           continue;
-        if (hiding_ == Hiding::computed && gives_computed(entry->mock)) continue;
         // A value for the apply still hides those of weaker mocks.
         const bool waits = !entry->mock.applies_to_plan || hides(*entry, subject, member.value);
         members.push_back({member.name, waits ? EvaluatedValue() : member.value});

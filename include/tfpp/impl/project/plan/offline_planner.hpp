@@ -99,15 +99,16 @@ class OfflinePlanner {
     if (block.is_data()) {
       if (!is_known && !block.causes.has(Causes::error | Causes::offline))
         warn(block, "Terraform may not know its instances: " + block.causes.text() + ".",
-             Cause::unknown_reads);
+             Cause::late_reads);
       return;
     }
     if (!is_known) {
+      const bool is_late = !block.causes.has(Causes::offline);
       return leave_out(
-          block, joined({"Its instances are unknown: ", block.causes.text(), ".",
-                         block.causes.has(Causes::offline)
-                             ? ""
-                             : " Terraform refuses that, unless the provider plans the value."}));
+          block,
+          joined({"Its instances are unknown: ", block.causes.text(), ".",
+                  is_late ? " Terraform refuses that, unless the provider plans the value." : ""}),
+          is_late ? Cause::late_instances : Cause::unknown_instances);
     }
     if (!block.is_call()) return;
     bool is_left_out = false;
@@ -274,8 +275,7 @@ class OfflinePlanner {
         unread_files_.add(diagnostic);
   }
 
-  void leave_out(const BlockInstances& block, std::string_view reason,
-                 Cause cause = Cause::unknown_instances) {
+  void leave_out(const BlockInstances& block, std::string_view reason, Cause cause) {
     constexpr std::size_t steps = 32;
     const Site site = block.site();
     if (!plan_.spend(steps, site)) return;

@@ -6,6 +6,8 @@
 #include <tfpp/plan/offline.hpp>
 
 #include <algorithm>
+#include <cstddef>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -102,29 +104,32 @@ class TestComparison {
     }
   }
 
-  /// Names the instances that a real plan may not know, because they depend on the mock of a new
-  /// resource.
+  /// Names the instances that a real plan may not know, because a mock stands for new resources.
   void plan_without_computed(Plan& plan) const {
     if (std::ranges::none_of(options_.mocks.all(), MockTable::gives_computed)) return;
-    const Plan real = planned_again(MockTable::Hiding::computed);
-    const auto leaves_out = [](const Diagnostic& one) {
-      return one.cause == Cause::unknown_instances || one.cause == Cause::unknown_reads;
+    const auto is_late = [](const Diagnostic& one) {
+      return one.cause == Cause::late_instances || one.cause == Cause::late_reads;
     };
-    std::set<std::string> known;
+    std::set<std::string, std::less<>> excused(plan.mocked_modules.begin(),
+                                               plan.mocked_modules.end());
     for (const Diagnostic& problem : plan.diagnostics)
-      if (leaves_out(problem)) known.insert(problem.address);
+      if (is_late(problem)) excused.insert(problem.address);
+    const auto is_excused = [&](std::string_view address) {
+      for (std::size_t end = 0; (end = address.find('.', end + 1)) != std::string_view::npos;)
+        if (excused.contains(address.substr(0, end))) return true;
+      return excused.contains(address);
+    };
+    const Plan real = planned_again(MockTable::Hiding::computed);
     for (const Diagnostic& problem : real.diagnostics) {
-      if (problem.severity == Severity::error &&
-          problem.violates(rules::invalid_for_each_argument, rules::invalid_count_argument)) {
-        warn(plan,
-             joined({"The instances of ", problem.address,
-                     " depend on a mocked id or output, so Terraform can plan them only once that "
-                     "resource exists. Derive them from values that are known earlier."}));
-      } else if (leaves_out(problem) && !known.contains(problem.address)) {
-        warn(plan, joined({"The instances of ", problem.address,
-                           " depend on the mock of a resource. Terraform refuses that until the "
-                           "resource exists, unless the provider plans the value."}));
-      }
+      const bool is_certain =
+          problem.severity == Severity::error &&
+          problem.violates(rules::invalid_for_each_argument, rules::invalid_count_argument);
+      if ((!is_certain && !is_late(problem)) || is_excused(problem.address)) continue;
+      warn(plan, joined({"The instances of ", problem.address,
+                         " are known only because a mock stands for new resources. Terraform "
+                         "refuses to plan them before those exist",
+                         is_certain ? "" : ", unless the provider plans the value",
+                         ". Derive them from values that are known earlier."}));
     }
   }
 

@@ -47,7 +47,8 @@ inline std::string left_out_text(const Plan& plan, const testing::ChangeSelector
       joined({"the plan leaves out ", first_few(relevant), "; its diagnostics say why"});
   for (const Diagnostic& diagnostic : plan.diagnostics) {
     if (diagnostic.address == relevant.front() &&
-        (diagnostic.cause == Cause::unknown_instances || diagnostic.cause == Cause::unread_module))
+        (diagnostic.cause == Cause::unknown_instances ||
+         diagnostic.cause == Cause::late_instances || diagnostic.cause == Cause::unread_module))
       out.append("\n  ").append(diagnostic.detail);
   }
   return out;
