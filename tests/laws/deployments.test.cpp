@@ -44,6 +44,7 @@ constexpr const char* sources[] = {
     R"(jsondecode(file(".@keys.${var.env}")))",
     "data.terraform_remote_state.net.outputs.@keys",
     "flatten(module.@lists[*].keys)",
+    "data.terraform_remote_state.net.outputs.@ids",
     "terraform_data.@holder.input"};
 
 /// Ways to repeat a block for the keys `#`.
@@ -112,6 +113,10 @@ struct Part {
     add(app, "@all.txt", R"({"dev": [], "prod": ~})");
     add(net, "main.tf", "output @keys { value = ~ }\n");
     const std::string from = sources[source];
+    if (from.ends_with("ids"))
+      add(net, "main.tf",
+          "resource terraform_data @id { triggers_replace = ~ }\noutput @ids { value = "
+          "[terraform_data.@id.id] }\n");
     if (from.find("holder") != std::string::npos)
       add(app, "@main.tf", "resource terraform_data @holder { input = ~ }\n");
     if (from.find("lists") != std::string::npos) {

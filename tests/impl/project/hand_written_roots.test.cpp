@@ -275,6 +275,108 @@ BOOST_AUTO_TEST_CASE(the_backend_file_of_a_root_is_not_blamed_on_a_generated_one
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_module_with_a_backend_is_reported_when_it_stops_being_a_root) {
+  const auto boot = [](const char* path) {
+    return module_with(path, "x").file("backend.tf",
+                                       "terraform {\nbackend local { path = \"../s\" }\n}");
+  };
+  const Project first = Project().add(boot("m"));
+  for (const Project& second : {Project().add(boot("n")), Project().file("README.md", ""),
+                                Project().add(module_with("m", "x"))}) {
+    const Folder out;
+    first.save(out.path() / "in");
+    BOOST_TEST(says(warnings_of(second, out), {"root m ", "its state"}));
+    BOOST_TEST(warnings_of(second, out) == "");
+  }
+  const Folder out;
+  out.write({{"s", "{}"}});
+  const Project both = Project(first).add(Root("app").add(Resource("a_b", "c")));
+  for (int i = 0; i < 3; ++i)
+    BOOST_TEST(both.save(out.path(), {.moves = MoveHistory{}}).moves.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_module_that_has_had_a_state_stays_a_root_in_a_checkout_without_it) {
+  const Folder out;
+  out.write({{"in/m/terraform.tfstate", "{}"}});
+  Project().add(module_with("m", "x")).save(out.path() / "in");
+  std::filesystem::remove(out.path() / "in/m/terraform.tfstate");
+  BOOST_TEST(says(warnings_of(Project().add(module_with("m", "y")), out),
+                  {"root m may lose terraform_data.x"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_root_that_was_deleted_is_reported_once_when_the_project_takes_its_state) {
+  for (const char* path : {"app", "envs/app"}) {
+    const Folder out;
+    out.write(
+        {{"app/main.tf", "terraform {\nbackend gcs { bucket = \"b\" }\n}\nresource a_b c {}"}});
+    const Project others = Project().add(Root("net").add(Resource("a_b", "n")));
+    others.save(out.path());
+    std::filesystem::remove_all(out.path() / "app");
+    BOOST_TEST(others.save(out.path(), {.moves = MoveHistory{}}).moves.empty());
+    const Project all = Project(others).add(Root(path).backend("gcs", {{"bucket", "b"}}));
+    BOOST_TEST(says(all.save(out.path(), {.moves = MoveHistory{}}).text(),
+                    {"the state of a hand-written root"}));
+    BOOST_TEST(all.save(out.path(), {.moves = MoveHistory{}}).text().starts_with("0 written"));
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_reader_is_told_that_two_roots_swap_their_states) {
+  const Folder out;
+  const auto save = [&](const char* blue, const char* green) {
+    const auto root = [](const char* path, const char* state, const char* keys) {
+      return Root(path).backend("local", {{"path", state}}).add(Output("z").value(expr(keys)));
+    };
+    return Project()
+        .add(readers()[0], root("blue", blue, "[1, 2]"), root("green", green, "[1]"))
+        .save(out.path(), {.moves = MoveHistory{}});
+  };
+  save("../live", "../next");
+  BOOST_TEST(says(save("../next", "../live").moves["app"].text(), {"terraform_data.x[*]"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_reader_of_ids_is_told_that_their_objects_may_be_replaced) {
+  const auto is_told = [](const std::string& type, const std::string& body) {
+    const Folder out;
+    std::string said;
+    for (const std::string value : {"1", "2"}) {
+      out.write({{"net/main.tf",
+                  "locals { v = " + value +
+                      " }\nresource terraform_data t { input = local.v }\nresource " + type +
+                      " r {\n" + body + "\n}\noutput z { value = [" + type + ".r.id] }"}});
+      said = Project()
+                 .add(readers()[0])
+                 .save(out.path(), {.moves = MoveHistory{}})
+                 .moves["app"]
+                 .text();
+    }
+    return !said.empty();
+  };
+  BOOST_TEST(is_told("terraform_data", "triggers_replace = local.v"));
+  BOOST_TEST(is_told("terraform_data", "lifecycle { replace_triggered_by = [terraform_data.t] }"));
+  BOOST_TEST(is_told("a_b", "name = local.v"));
+  BOOST_TEST(!is_told("terraform_data", "input = local.v"));
+  BOOST_TEST(!is_told("a_b", "name = 1"));
+}
+
+BOOST_AUTO_TEST_CASE(the_values_of_a_root_that_is_read_may_be_missing_but_not_changed) {
+  const Project project = Project().add(readers()[0]);
+  const ProjectOptions options{.moves = MoveHistory{}};
+  for (const std::string file : {"net/terraform.tfvars", "net/prod.tfvars"}) {
+    const Folder out;
+    out.write({{"net/main.tf",
+                "variable k { default = [] }\nvariable p { sensitive = true }\n"
+                "output z { value = concat(var.k, nonsensitive(keys(var.p))) }"},
+               {file, "k = [\"a\", \"b\"]\np = { u = \"old\" }"}});
+    project.save(out.path(), options);
+    std::filesystem::remove(out.path() / file);
+    BOOST_TEST(project.is_current(out.path(), options));
+    out.write({{file, "k = [\"a\", \"b\"]\np = { u = \"new\" }"}});
+    BOOST_TEST(project.is_current(out.path(), options));
+    out.write({{file, "k = [\"a\"]\np = { u = \"new\" }"}});
+    BOOST_TEST(says(project.save(out.path(), options).text(), {"terraform_data.x", "../" + file}));
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace hand_written_roots_tests

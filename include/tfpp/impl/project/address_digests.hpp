@@ -7,9 +7,11 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -25,16 +27,24 @@ class AddressDigests {
   using Digests = std::map<std::string, std::string>;
   /// Starts with a line break, because an instance key may hold any other text.
   static constexpr std::string_view file_key = "\n-var-file=";
+  /// The entry under a file's key alone.
+  static constexpr std::string_view no_effect = "present";
 
-  explicit AddressDigests(const RootVersion& version) {
+  /// @param output If given, the only entry is for this output, under the empty key.
+  explicit AddressDigests(RootVersion version, std::optional<std::string> output = {})
+      : output_(std::move(output)) {
     if (!*version.directory) return;
+    if (version.remote_record)
+      version.remote_output = [&](std::string_view state, std::string_view name) {
+        return read(version.remote_record(state, name));
+      };
     for (const BlockView& variable : (*version.directory)->variables()) {
       const std::string name(variable.label(0));
       const ValueReader usual = defaults_[name] = variable.get("default");
       if (is_secret_variable(variable)) secrets_.insert(name);
       open_.tags[name] = secrets_.contains(name) ? shape_of(usual) : usual ? usual.json() : "";
     }
-    const Inventory inventory(version, &open_);
+    Inventory inventory(version, &open_);
     const Digests usual = digests_of(inventory);
     deciding_ = inventory.variables();
     std::erase_if(secrets_, [&](const std::string& name) { return !deciding_.contains(name); });
@@ -43,6 +53,16 @@ class AddressDigests {
       digests_[block] = fingerprint(digests_[block] + effect);
     // A checkout may lack any file that version control ignores, so each is recorded by itself.
     if (!deciding_.empty()) add_variable_files(version, usual);
+    for (const std::string& path : std::set(remote_files_)) {
+      remote_file_ = path;
+      Inventory other(version, &open_);
+      Digests effects = digests_of(other);
+      std::erase_if(effects, [&](const auto& entry) {
+        const auto same = usual.find(entry.first);
+        return same == usual.end() || same->second == entry.second;
+      });
+      add_file(path, effects);
+    }
   }
 
   [[nodiscard]] const Digests& all() const noexcept { return digests_; }
@@ -62,7 +82,15 @@ class AddressDigests {
     return fingerprint(out);
   }
 
-  static Digests digests_of(const Inventory& inventory) {
+  /// Returns what another root gives with `remote_file_`, and notes the files that it has.
+  std::string read(Digests by_file) {
+    for (const auto& entry : by_file)
+      if (!entry.first.empty()) remote_files_.insert(entry.first);
+    return by_file[""] + (remote_file_.empty() ? "" : by_file[remote_file_]);
+  }
+
+  [[nodiscard]] Digests digests_of(Inventory& inventory) const {
+    if (output_) return {{"", fingerprint(inventory.output_text(*output_))}};
     Digests found;
     for (const InventoryItem& item : inventory.items()) {
       if (!item.is_object()) continue;
@@ -80,8 +108,10 @@ class AddressDigests {
   }
 
   /// Returns the addresses of the objects of each block.
-  static Digests addresses_in(const RootVersion& version, const Deployment& deployment) {
-    const Inventory inventory(version, &deployment);
+  [[nodiscard]] Digests addresses_in(const RootVersion& version,
+                                     const Deployment& deployment) const {
+    Inventory inventory(version, &deployment);
+    if (output_) return inventory.has_secret_output(*output_) ? Digests() : digests_of(inventory);
     Digests out;
     for (const InventoryItem& item : inventory.items())
       out[item.place.without_keys().text()] += item.address;
@@ -123,7 +153,7 @@ class AddressDigests {
         } else {
           one.values[name] = value;
         }
-        const Inventory inventory(version, &one);
+        Inventory inventory(version, &one);
         Digests found = digests_of(inventory);
         for (const auto& [block, digest] : usual)
           if (found[block] != digest) effects[block] += joined({name, "=", found[block]});
@@ -133,11 +163,15 @@ class AddressDigests {
   }
 
   void add_file(const std::string& path, const Digests& effects) {
-    digests_[joined({file_key, path})] = "present";
+    digests_[joined({file_key, path})] = no_effect;
     for (const auto& [block, effect] : effects)
       digests_[joined({block, file_key, path})] = fingerprint(effect);
   }
 
+  std::optional<std::string> output_;
+  /// The variable files of the roots that it reads, and the one that counts at the moment.
+  std::set<std::string> remote_files_{};
+  std::string remote_file_{};
   Digests digests_{};
   Deployment open_{};
   VariableSources defaults_{};

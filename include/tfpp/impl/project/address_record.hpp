@@ -35,8 +35,7 @@ class AddressRecord {
       const AddressRecord& later) const {
     std::set<std::string> files{""};
     for (const auto& [key, digest] : later.digests_)
-      if (key.starts_with(file_key) &&
-          FileName(std::string_view(key).substr(file_key.size())).is_automatic())
+      if (key.starts_with(file_key) && is_automatic(std::string_view(key).substr(file_key.size())))
         files.insert(key);
     for (const auto& entry : digests_)
       if (entry.first.starts_with(file_key)) files.insert(entry.first);
@@ -62,6 +61,12 @@ class AddressRecord {
 
  private:
   static constexpr std::string_view file_key = AddressDigests::file_key;
+
+  /// Only the path of another root's file starts like the source of a local module.
+  static bool is_automatic(std::string_view path) {
+    return FileName(path.substr(ModuleFolders::is_local(path) ? path.rfind('/') + 1 : 0))
+        .is_automatic();
+  }
 
   [[nodiscard]] std::string digest_of(const std::string& block, const std::string& file) const {
     auto found = digests_.find(block + file);

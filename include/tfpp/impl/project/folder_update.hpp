@@ -64,8 +64,9 @@ class FolderUpdate {
         fail({"cannot save the project in ", saved_.folder(), ": ", text::printable(other),
               " is in the way of the file ", path, ", and no save wrote it; move it elsewhere"});
     }
-    Manifest finished{
-        {}, manifest_.moves, manifest_.addresses, manifest_.deleted, manifest_.states};
+    Manifest finished = manifest_;
+    finished.files.clear();
+    finished.is_pending = false;
     for (const auto& [path, content] : files_) finished.files[path] = {fingerprint(content.text)};
     for (const std::string& path : report_.unchanged) {
       const auto file = files_.find(path);

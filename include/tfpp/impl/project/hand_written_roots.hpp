@@ -63,9 +63,7 @@ class HandWrittenRoots {
   /// Returns whether this save brings a root, to a folder that has never had one.
   bool is_new(const std::string& root) {
     return saved_.with_own_files({root}).files.empty() && !before_.was_used_by_hand(root) &&
-           !before_.state_of(root).has_local_state() &&
-           std::ranges::none_of(saved_.manifest().files,
-                                [&](const auto& file) { return folder_of(file.first) == root; });
+           !before_.state_of(root).has_local_state() && !saved_.has_generated_in(root);
   }
 
   static std::vector<std::string> at_risk(const RootVersion& from, const RootVersion& to) {

@@ -49,6 +49,9 @@ struct Manifest {
   /// By root and file for `-backend-config`: a digest of its state's location, as the last save
   /// with moves saw it.
   std::map<std::string, std::map<std::string, std::string>> states{};
+  /// Likewise for the hand-written roots that any save has seen. One that is gone stays until a
+  /// generated root takes its place.
+  std::map<std::string, std::map<std::string, std::string>> hand_written{};
   /// Whether a save has started and not finished.
   bool is_pending = false;
 
@@ -88,6 +91,7 @@ struct Manifest {
     read("addresses", manifest.addresses);
     read("deleted", manifest.deleted);
     read("states", manifest.states);
+    read("hand_written", manifest.hand_written);
     manifest.is_pending = is_true_in(json, "pending");
     return manifest;
   }
@@ -128,6 +132,7 @@ struct Manifest {
     if (!addresses.empty()) json.set("addresses", addresses);
     if (!deleted.empty()) json.set("deleted", deleted);
     if (!states.empty()) json.set("states", states);
+    if (!hand_written.empty()) json.set("hand_written", hand_written);
     return JsonValue(json).json(Layout::pretty) + '\n';
   }
 };

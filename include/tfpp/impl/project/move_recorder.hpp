@@ -33,7 +33,7 @@ class MoveRecorder {
         options_(options),
         before_(change.before()),
         after_(change.after()),
-        states_(before_, after_, manifest_.states) {
+        states_(before_, after_, manifest_) {
     if (saved.has_lost_report())
       found_["."].unknown.push_back(
           {"the previous save",
@@ -95,6 +95,7 @@ class MoveRecorder {
   void record_states() {
     auto saved = std::exchange(manifest_.states, {});
     const bool has_record = !saved.empty();
+    for (const std::string& root : states_.taken_over()) manifest_.hand_written.erase(root);
     for (const auto& [root, state] : after_.roots()) {
       std::map<std::string, std::string>& recorded = saved[states_.former_path_of(root)];
       const auto& now = manifest_.states[root] =

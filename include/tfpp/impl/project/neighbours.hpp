@@ -59,6 +59,7 @@ class Neighbours {
     } catch (const Error& error) {
       warnings_.push_back(joined({"the hand-written roots cannot be compared: ", error.what()}));
     }
+    warn_of_departures();
     warn_of_states();
   }
   Neighbours(const Neighbours&) = delete;
@@ -66,6 +67,18 @@ class Neighbours {
 
   void add_warnings(std::vector<std::string>& warnings) const {
     warnings.insert(warnings.end(), warnings_.begin(), warnings_.end());
+  }
+
+  /// Puts the hand-written roots into the manifest. Call it after everything has read that.
+  void record() {
+    auto& recorded = saved_.manifest().hand_written;
+    for (const std::string& root : departed_) recorded.erase(root);
+    for (const RootState& state : states_) {
+      const std::string& root = state.backend().root().path;
+      // A checkout may lack a file of settings.
+      for (const auto& [file, digest] : change().after().state_of(root).digests)
+        recorded[root][file] = digest;
+    }
   }
 
   /// Returns both versions of the folder. Most saves need neither, so they are made on demand.
@@ -83,10 +96,13 @@ class Neighbours {
     return generated_.contains(backend.root().path);
   }
 
-  void warn_of_unread(const std::string& path) {
-    warnings_.push_back(joined({path,
-                                " cannot be read or has errors, so tfpp cannot tell what it "
-                                "uses; repair it, or move it out of the folder"}));
+  /// @param place That of the first error, if it is known.
+  void warn_of_unread(const std::string& path, const std::string& place = {}) {
+    warnings_.push_back(
+        joined({path,
+                " cannot be read or has errors, so tfpp cannot tell what it "
+                "uses; repair ",
+                place.empty() ? std::string_view("it") : place, ", or move it out of the folder"}));
   }
 
   /// Returns the folders with hand-written configuration files that no `copy` reads.
@@ -128,7 +144,7 @@ class Neighbours {
       }
     }
     for (const auto& [folder, module] : written) {
-      if (RootBackend(module, target_).block() ||
+      if (RootBackend(module, target_).block() || saved_.manifest().hand_written.contains(folder) ||
           saved_.has(path_in(folder, grammar::default_state_file)) ||
           saved_.has(path_in(folder, grammar::local_workspaces.fallback)))
         folders.insert(folder);
@@ -139,7 +155,7 @@ class Neighbours {
 
   void compare() {
     ProjectVersion& after = change().after();
-    for (const std::string& folder : change().damaged()) warn_of_unread(folder);
+    for (const auto& [folder, place] : change().damaged()) warn_of_unread(folder, place);
     for (const std::string& root : after.hand_written())
       add_root(states_.emplace_back(*after.files().load(root), target_, root).backend());
     if (!states_.empty() && (saved_.has_lost_report() || saved_.is_mixed()))
@@ -153,6 +169,18 @@ class Neighbours {
             joined({"the hand-written root ", root, " may lose ", harm,
                     ", because generated files change; it gets no moves, so read its plan"}));
       }
+    }
+  }
+
+  /// Finds the roots that the project has brought, and that it drops or turns into modules.
+  void warn_of_departures() {
+    for (const auto& [root, states] : saved_.manifest().hand_written) {
+      if (by_path_.contains(root) || !saved_.has_generated_in(root)) continue;
+      departed_.push_back(root);
+      warnings_.push_back(
+          joined({"the hand-written root ", root,
+                  " is no root after this save, so its state may be left behind, or pass to a root "
+                  "that lacks some of its objects; read the plan of that state"}));
     }
   }
 
@@ -214,6 +242,7 @@ class Neighbours {
   std::set<std::string> generated_;
   /// The other folders that may be roots.
   std::set<std::string> others_{};
+  std::vector<std::string> departed_{};
   std::optional<ProjectChange> change_{};
   std::list<RootState> states_{};
   /// The text of each file for `-backend-config`, by its path.

@@ -227,7 +227,8 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   const std::vector<std::string> spared = saved.spare_sources(files);
   Neighbours neighbours(assembly, roots, files, saved, options.write.target);
   neighbours.add_warnings(warnings);
-  bool needs_digests = saved.manifest().is_pending || !saved.manifest().addresses.empty();
+  bool needs_digests = saved.manifest().is_pending || !saved.manifest().addresses.empty() ||
+                       !saved.manifest().hand_written.empty();
   bool has_other_edits = false;
   std::map<std::string, MoveSuggestions> moves;
   if (options.moves || !saved.manifest().moves.empty()) {
@@ -255,6 +256,8 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   if (!needs_digests && !report.has_changes()) {
     saved.manifest().addresses.clear();
     saved.manifest().states.clear();
+  } else {
+    neighbours.record();
   }
   if (!report.edited.empty() && !options.overwrite_edits) {
     fail({"cannot save the project in ", folder, ": someone else wrote or changed ",

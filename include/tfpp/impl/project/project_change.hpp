@@ -4,6 +4,7 @@
 #include <tfpp/impl/project/project_version.hpp>
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -25,7 +26,7 @@ class ProjectChange {
         after_(saved, saved.with_kept_line_ends(next), target) {
     for (const std::string& root : assembly.order()) after_.files().create(root);
     for (const std::string& root : assembly.order()) after_.files().load(root);
-    const std::set<std::string> hand_written = roots_among(others, assembly);
+    const std::set<std::string> hand_written = roots_among(others, assembly, saved.manifest());
     for (ProjectVersion* version : {&before_, &after_}) version->set_hand_written(hand_written);
     for (const std::string& root : assembly.order()) after_.add_root(root);
     before_.add_roots_before(after_);
@@ -36,22 +37,32 @@ class ProjectChange {
   /// Returns the generated files of the earlier version.
   [[nodiscard]] const FileContents& earlier_files() const noexcept { return earlier_; }
   /// Returns the other folders that have errors after the save, or call one that cannot be read.
-  [[nodiscard]] const std::set<std::string>& damaged() const noexcept { return damaged_; }
+  /// Each comes with the place of its first error, if it has one.
+  [[nodiscard]] const std::map<std::string, std::string>& damaged() const noexcept {
+    return damaged_;
+  }
 
  private:
-  std::set<std::string> roots_among(std::set<std::string> folders, const Assembly& assembly) {
+  std::set<std::string> roots_among(std::set<std::string> folders, const Assembly& assembly,
+                                    const Manifest& manifest) {
     std::set<std::string> unread;
     for (const std::string& folder : folders) {
       try {
-        if (after_.files().load(folder)) continue;
+        for (const Diagnostic& one :
+             after_.files().located(after_.files().load(folder).diagnostics()))
+          if (one.severity == Severity::error)
+            damaged_.emplace(folder,
+                             joined({one.range.file, ":", std::to_string(one.range.start.line)}));
       } catch (const Error&) {
         unread.insert(folder);
+        damaged_.emplace(folder, "");
       }
-      damaged_.insert(folder);
     }
     std::erase_if(folders, [&](const std::string& folder) {
       if (unread.contains(folder) || holds_only_settings(folder)) return true;
-      const bool is_module = assembly.has_module(folder) || after_.files().is_called(folder);
+      const bool is_module =
+          after_.files().is_called(folder) ||
+          (assembly.has_module(folder) && !manifest.hand_written.contains(folder));
       return is_module && !after_.state_of(folder).is_evident();
     });
     return folders;
@@ -70,7 +81,7 @@ class ProjectChange {
   FileContents earlier_;
   ProjectVersion before_;
   ProjectVersion after_;
-  std::set<std::string> damaged_{};
+  std::map<std::string, std::string> damaged_{};
 };
 
 }  // namespace detail

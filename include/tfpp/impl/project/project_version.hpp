@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/project/folder_preview.hpp>
+#include <tfpp/impl/project/root_outputs.hpp>
 #include <tfpp/impl/project/root_state.hpp>
 
 #include <algorithm>
@@ -13,7 +14,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -47,18 +47,23 @@ class ProjectVersion {
                  const std::optional<Target>& target)
       : saved_(saved), files_(saved, generated, target), target_(target) {}
 
+  ProjectVersion(const ProjectVersion&) = delete;
+  ProjectVersion& operator=(const ProjectVersion&) = delete;
+
   [[nodiscard]] FolderPreview& files() noexcept { return files_; }
   [[nodiscard]] const std::map<std::string, State>& roots() const noexcept { return roots_; }
 
   [[nodiscard]] const std::set<std::string>& hand_written() const noexcept { return hand_written_; }
 
   /// Names the roots that are not the project's. Call this before `add_root`.
-  void set_hand_written(const std::set<std::string>& paths) { readable_ = hand_written_ = paths; }
+  void set_hand_written(const std::set<std::string>& paths) {
+    hand_written_ = paths;
+    for (const std::string& path : paths) outputs_.add_root(path, /*is_generated=*/false);
+  }
 
   void add_root(const std::string& path) {
-    readable_.insert(path);
     roots_.emplace(path, state_of(path));
-    by_reader_name_.emplace(remote_state_name(path), path);
+    outputs_.add_root(path, /*is_generated=*/true);
   }
 
   /// Works out which folders were roots before `next`. The manifest knows only those of a save with
@@ -108,7 +113,11 @@ class ProjectVersion {
         .shared_values = [this]() -> const SharedValues& { return shared_values(); },
         .remote_output =
             [this, path](std::string_view state, std::string_view name) {
-              return remote_output(path, std::string(state), std::string(name));
+              return outputs_.described(path, state, name);
+            },
+        .remote_record =
+            [this, path](std::string_view state, std::string_view name) {
+              return outputs_.recorded(path, state, name);
             }};
   }
 
@@ -136,18 +145,11 @@ class ProjectVersion {
   }
 
  private:
-  /// A root, and one of its outputs. An empty name stands for all.
-  using OutputName = std::pair<std::string, std::string>;
-  struct Output {
-    /// It leaves out the values of `reads`.
-    std::string digest{};
-    std::set<OutputName> reads{};
-  };
-
   /// Decides about a folder with generated files that is no root in `next`.
   bool was_root(const std::string& path, ProjectVersion& next) {
     const auto& recorded = saved_.manifest().states;
     if (recorded.contains(path)) return true;
+    if (hand_written_.contains(path) || saved_.manifest().hand_written.contains(path)) return false;
     const bool stays = next.files_.folders().contains(path);
     if (!state_of(path).is_evident()) return recorded.empty() && !stays && !files_.is_called(path);
     if (stays && !recorded.empty()) return next.files_.is_called(path) && !files_.is_called(path);
@@ -173,68 +175,15 @@ class ProjectVersion {
     return *shared_values_;
   }
 
-  /// Returns the roots that a block of `reader` may read. Only the project's own name theirs.
-  std::set<std::string> roots_read_by(const std::string& reader, const std::string& state) {
-    const auto read = by_reader_name_.find(state);
-    const auto others = [&](const LoadedFile& file) {
-      return file.document.find(joined({"data.", grammar::remote_state_type, ".", state})) &&
-             !file.path.ends_with(remote_state_file);
-    };
-    if (read != by_reader_name_.end() && roots_.contains(reader) &&
-        std::ranges::none_of(files_.load(reader).files(), others))
-      return {read->second};
-    std::set<std::string> all = readable_;
-    all.erase(reader);
-    return all;
-  }
-
-  /// Describes an output and all those that it may pass on. They can form a cycle.
-  std::string remote_output(const std::string& reader, const std::string& state,
-                            const std::string& name) {
-    std::set<OutputName> reached;
-    std::vector<OutputName> pending;
-    for (const std::string& path : roots_read_by(reader, state)) pending.emplace_back(path, name);
-    while (!pending.empty()) {
-      const auto [next, is_new] = reached.insert(std::move(pending.back()));
-      pending.pop_back();
-      if (!is_new) continue;
-      for (const OutputName& read : output(*next).reads)
-        if (read.first != reader) pending.push_back(read);
-    }
-    std::string out;
-    for (const OutputName& one : reached) out += output(one).digest;
-    return out;
-  }
-
-  const Output& output(const OutputName& which) {
-    const std::string& path = which.first;
-    const std::string& name = which.second;
-    if (const auto known = outputs_.find(which); known != outputs_.end()) return known->second;
-    Output out;
-    RootVersion version = root(path);
-    version.remote_output = [&](std::string_view state, std::string_view read) {
-      for (const std::string& other : roots_read_by(path, std::string(state)))
-        out.reads.emplace(other, read);
-      return std::string();
-    };
-    const LoadedDirectory& module = *version.directory;
-    if (module && !module->outputs(name.empty() ? "*" : name).empty())
-      out.digest = described_output(version, name);
-    return outputs_.emplace(which, std::move(out)).first->second;
-  }
-
   SavedFolder& saved_;
   FolderPreview files_;
   std::optional<Target> target_;
   std::optional<SharedValues> shared_values_{};
   std::map<std::string, State> roots_{};
   std::set<std::string> hand_written_{};
-  /// The roots of both kinds.
-  std::set<std::string> readable_{};
   /// The roots that only the other version has.
   std::set<std::string> others_{};
-  std::map<std::string, std::string> by_reader_name_{};
-  std::map<OutputName, Output> outputs_{};
+  RootOutputs outputs_{[this](const std::string& path) { return root(path); }};
 };
 
 }  // namespace detail

@@ -49,6 +49,7 @@ class SavedFolder {
     manifest_.addresses = std::move(last.addresses);
     manifest_.deleted = std::move(last.deleted);
     manifest_.states = std::move(last.states);
+    manifest_.hand_written = std::move(last.hand_written);
   }
 
   [[nodiscard]] const std::string& folder() const noexcept { return folder_; }
@@ -57,6 +58,14 @@ class SavedFolder {
   }
   [[nodiscard]] bool has(std::string_view name) const {
     return system::type_of(path_of(name)) != system::FileType::missing;
+  }
+  /// Returns whether a save has written a file directly into a folder.
+  [[nodiscard]] bool has_generated_in(const std::string& folder) const {
+    const std::string start = path_in(folder, "");
+    for (auto at = manifest_.files.lower_bound(start);
+         at != manifest_.files.end() && at->first.starts_with(start); ++at)
+      if (at->first.find('/', start.size()) == std::string::npos) return true;
+    return false;
   }
   /// It accepts the files of an interrupted save too.
   [[nodiscard]] Manifest& manifest() noexcept { return manifest_; }

@@ -11,6 +11,7 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -25,8 +26,10 @@ class StateSuccession {
   using Record = std::map<std::string, std::map<std::string, std::string>>;
 
   /// @param after Must outlive this object.
-  StateSuccession(ProjectVersion& before, const ProjectVersion& after, const Record& record)
+  StateSuccession(ProjectVersion& before, const ProjectVersion& after, const Manifest& manifest)
       : after_(after.roots()) {
+    const Record& record = manifest.states;
+    const auto gone = states_of_gone(manifest.hand_written, after.hand_written());
     for (const auto* roots : {&before.roots(), &after_})
       for (const auto& [root, state] : *roots) learn_digests(state);
     roots_ = after.hand_written();
@@ -43,7 +46,13 @@ class StateSuccession {
     }
     for (const auto& [root, state] : after_) {
       former_[root] = choose_former(root, state.places);
-      if (!record.contains(root) && before.was_used_by_hand(root)) adopted_.insert(root);
+      const std::size_t count = taken_over_.size();
+      if (manifest.hand_written.contains(root)) taken_over_.push_back(root);
+      for (const auto& [file, digest] : state.digests)
+        if (const auto same = gone.find(halves_of(digest).first); same != gone.end())
+          taken_over_.push_back(same->second);
+      if (!record.contains(root) && (taken_over_.size() != count || before.was_used_by_hand(root)))
+        adopted_.insert(root);
       for (const auto& [file, place] : state.places)
         if (!is_shared(file) && (adopted_.contains(former_[root]) || !had(former_[root], place)))
           new_places_.emplace(root, place);
@@ -56,6 +65,9 @@ class StateSuccession {
   [[nodiscard]] const std::string& former_path_of(const std::string& root) const {
     return former_.at(root);
   }
+
+  /// Returns the hand-written roots whose folders or states a generated root now has.
+  [[nodiscard]] const std::vector<std::string>& taken_over() const noexcept { return taken_over_; }
 
   /// Adds the states that no comparison of a root with its former self covers.
   void report(std::map<std::string, MoveSuggestions>& found) const {
@@ -135,6 +147,16 @@ class StateSuccession {
   static std::pair<std::string, std::string> halves_of(const std::string& digest) {
     const std::size_t space = (std::min)(digest.find(' '), digest.size());
     return {digest.substr(0, space), digest.substr(space)};
+  }
+
+  /// Returns the hand-written roots that are gone, by the digests of their states.
+  static std::map<std::string, std::string> states_of_gone(const Record& recorded,
+                                                           const std::set<std::string>& present) {
+    std::map<std::string, std::string> out;
+    for (const auto& [root, digests] : recorded)
+      for (const auto& [file, digest] : digests)
+        if (!present.contains(root)) out.emplace(halves_of(digest).first, root);
+    return out;
   }
 
   void learn_digests(const State& state) {
@@ -243,6 +265,7 @@ class StateSuccession {
   std::map<std::string, Earlier> before_{};
   /// The new roots whose folders were in use. Blocks may have been deleted before the save.
   std::set<std::string> adopted_{};
+  std::vector<std::string> taken_over_{};
   /// The places of both versions, by each half of their digests.
   StatePlaces by_digest_{};
   /// These three have the earlier roots that a save has written.

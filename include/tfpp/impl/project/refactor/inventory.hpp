@@ -70,6 +70,9 @@ class Inventory final : private OpenContents {
   using OpenContents::variables;
   /// Describes the named output of the root module. An undeclared name stands for all outputs.
   std::string output_text(std::string_view name) { return text_of_value(outputs_of(root(), name)); }
+  [[nodiscard]] bool has_secret_output(std::string_view name) {
+    return has_mark(outputs_of(root(), name).deep_marks(), EvaluatedMarks::sensitive);
+  }
   /// Describes an expression in the root module.
   std::string root_text(const ValueReader& value) {
     Scope scope(*this, root().site({}));

@@ -214,9 +214,12 @@ class OpenContents : protected BlockContents {
     std::string out = ValueSymbol::of_object(block_address_of(address)).as_string();
     if (&block.row() != &grammar::resource_block)
       return joined({out, text_in(block.get("version")), content_of(block, scope)});
-    if (name == "id" || name == "arn") return out;
-    return out + (block.get(name) ? text_of_value(value_of(block.get(name), scope))
-                                  : content_of(block, scope));
+    if (block.get(name)) return out + text_of_value(value_of(block.get(name), scope));
+    // A computed value may change whenever the object does. Only a provider knows more.
+    out += text_of_value(value_of(block.block("lifecycle").get("replace_triggered_by"), scope));
+    const bool is_built_in_id = block.label(0) == "terraform_data" && name == "id";
+    return out + (is_built_in_id ? text_of_value(value_of(block.get("triggers_replace"), scope))
+                                 : content_of(block, scope));
   }
 
   const Deployment* deployment_;

@@ -65,6 +65,10 @@ struct RootVersion {
   /// If set, it describes an output that the `terraform_remote_state` block of a name reads. An
   /// empty first name stands for any other reader, and an empty second one for all outputs.
   std::function<std::string(std::string_view, std::string_view)> remote_output{};
+  /// Likewise for a manifest: without secrets, and with each variable file by itself. The keys are
+  /// paths from this root, and the empty one stands for no file.
+  std::function<std::map<std::string, std::string>(std::string_view, std::string_view)>
+      remote_record{};
 
   /// Takes the values of `other` for the variables that have none here.
   /// @param over_defaults Whether that includes the variables that have a default.
