@@ -142,7 +142,8 @@ inline void make_set_of_instances(Tape& tape, ValueRef list) {
 /// The slow path of `append_argument`, which handles every name and row.
 TFPP_NOINLINE inline std::uint16_t append_checked_argument(
     Tape& tape, const grammar::BlockType& row, const text::KeyText& name, bool is_listed,
-    const ValueView& value, std::size_t items, const std::source_location* where = nullptr) {
+    const ValueView& value, std::size_t items, const std::source_location* where = nullptr,
+    bool is_checked = false) {
   const bool unlisted = !is_listed && row.content != grammar::Content::closed;
   const grammar::Argument* listed = unlisted ? nullptr : grammar::find_argument(row, name.view());
   const grammar::Reading reading = listed != nullptr ? listed->reading : row.rest;
@@ -155,7 +156,8 @@ TFPP_NOINLINE inline std::uint16_t append_checked_argument(
     make_set_of_instances(tape, tape.cursor<ArgumentRef>(at).value());
     depth = 0;
   }
-  if (reading != grammar::Reading::expression || (listed == nullptr && !unlisted)) {
+  if (listed == nullptr ? reading != grammar::Reading::expression || !unlisted
+                        : reading != grammar::Reading::expression && !is_checked) {
     check_argument(row, name.view(), listed, tape.cursor<ArgumentRef>(at).value());
   }
   if (listed != nullptr && !listed->excludes.empty()) [[unlikely]] {
@@ -169,9 +171,10 @@ TFPP_NOINLINE inline std::uint16_t append_checked_argument(
 inline std::uint16_t append_argument(Tape& tape, const grammar::BlockType& row,
                                      const text::KeyText& name, bool is_listed,
                                      const ValueView& value, std::size_t items,
-                                     const std::source_location* where = nullptr) {
+                                     const std::source_location* where = nullptr,
+                                     bool is_checked = false) {
   if (!is_usual_argument(row, name)) [[unlikely]]
-    return append_checked_argument(tape, row, name, is_listed, value, items, where);
+    return append_checked_argument(tape, row, name, is_listed, value, items, where, is_checked);
   append_argument_name(tape, name, grammar::Reading::expression, where);
   return append_value(tape, EncodeMode::any, value);
 }

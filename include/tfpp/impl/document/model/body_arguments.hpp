@@ -62,8 +62,9 @@ inline void replace_argument(BodyStorage& body, ArgumentRef existing, const Name
 }
 
 /// Adds, replaces or removes an argument. `value` must not use the body.
+/// @param is_checked Whether the value is known to fit the argument.
 inline void store_argument(BodyStorage& body, const Name& name, const ValueView& value,
-                           std::source_location where) {
+                           std::source_location where, bool is_checked = false) {
   const std::size_t at = body.tape().size();
   try {
     if (const ArgumentRef existing = body.argument(name.key())) [[unlikely]] {
@@ -79,7 +80,7 @@ inline void store_argument(BodyStorage& body, const Name& name, const ValueView&
     if (is_listed) body.require_validation();
     body.commit_argument(at, name.key(),
                          append_argument(body.open_tape(), body.row(), name.key(), is_listed, value,
-                                         body.items_offset(), &where));
+                                         body.items_offset(), &where, is_checked));
   } catch (...) {
     undo(body, at, name.view());
   }
@@ -157,7 +158,8 @@ inline void extend_list(BodyStorage& body, const Name& name,
   const Expr* const only = elements.size() == 1 ? elements.begin()->as_expr() : nullptr;
   if (only == nullptr) return set(ExtendedList{{}, elements, check});
   if (check != nullptr) change_or_undo(body, name.view(), [&] { check(only->view().text); });
-  store_argument(body, name, Elements{elements}, no_location);
+  store_argument(body, name, Elements{elements}, no_location,
+                 check != nullptr && !only->view().is_template);
 }
 
 /// Wraps in `toset` the lists that a standalone body could not know to be `for_each` arguments.

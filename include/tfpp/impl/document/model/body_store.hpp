@@ -98,7 +98,8 @@ class BodyStore : public ExpressionOperators {
   void erase_items(std::string_view name, bool with_argument = true);
 
   /// Appends `elements` to a list argument, flattening nested lists. If given, `check` validates
-  /// the text of each reference and throws to reject it.
+  /// the text of each reference and throws to reject it. It must be at least as strict as the
+  /// grammar.
   void add_to_list(const Name& name, std::initializer_list<ValueView> elements,
                    void (*check)(std::string_view) = nullptr);
 
