@@ -483,7 +483,7 @@ tfpp_add_test(files_judged CONFORMANCE RANDOM
   conformance/schemas.test.cpp
   conformance/test_files.test.cpp
   conformance/variable_values.test.cpp)
-tfpp_add_test(laws_judged JUDGED RANDOM
+tfpp_add_test(laws_judged CONFORMANCE RANDOM
   laws/composition.test.cpp
   laws/deployments.test.cpp
   laws/guards.test.cpp
