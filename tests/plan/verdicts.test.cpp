@@ -545,6 +545,32 @@ BOOST_AUTO_TEST_CASE(a_mocked_module_does_not_hide_that_instances_wait_for_its_r
   BOOST_TEST(said_of(reader + "for_each = toset(module.net.zones) }") == "");
 }
 
+BOOST_AUTO_TEST_CASE(an_attribute_keeps_its_own_cause_in_a_loop) {
+  const auto said_of = [](const std::string& attribute) {
+    return plan_of(
+               "resource a_new net {}\nresource a_vm s {\ncount = 1\nsize = a_new.net.id\n}\n"
+               "locals { all = [for s in a_vm.s : s." +
+                   attribute +
+                   "] }\n"
+                   "resource a_vm t { for_each = toset(local.all) }",
+               {.schemas = tfpp_test::plan_schemas()})
+        .diagnostics.text();
+  };
+  BOOST_TEST(says(said_of("id"), {"error", "a_vm.s.id comes from the provider"}));
+  BOOST_TEST(says(said_of("zone"), {"warning", "part of a_vm.s comes from the provider"}));
+  for (const char* attribute : {"id", "zone"})
+    BOOST_TEST(said_of(attribute).find("a_new.net.id comes") == std::string::npos, attribute);
+  BOOST_TEST(says(said_of("size"), {"a_new.net.id comes"}));
+}
+
+BOOST_AUTO_TEST_CASE(an_output_stays_sensitive_if_the_mock_of_its_module_lacks_it) {
+  const Plan plan = plan_of_files(
+      {{"main.tf", "module m { source = \"./m\" }\noutput o { value = module.m.key }"},
+       {"m/main.tf", "output key {\nvalue = 1\nsensitive = true\n}"}},
+      {.mocks = Mocks().module("module.m", {})});
+  BOOST_TEST(says(plan.diagnostics.text(), {"Output refers to sensitive values"}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace plan_verdicts_tests

@@ -5,6 +5,7 @@
 #include <tfpp/impl/project/plan/plan_state.hpp>
 
 #include <algorithm>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -80,14 +81,17 @@ class ObjectShape {
   }
 
   /// Returns the object for references.
-  [[nodiscard]] EvaluatedValue referenced(SchemaItem schema,
-                                          const std::vector<PlannedAttribute>& given) const {
+  /// @param amend if set, may change each attribute
+  [[nodiscard]] EvaluatedValue referenced(
+      SchemaItem schema, const std::vector<PlannedAttribute>& given,
+      const std::function<void(SchemaItem, EvaluatedValue&)>& amend = {}) const {
     std::vector<EvaluatedValue::Member> members;
     members.reserve(schema.items().size());
     for (const SchemaItem item : schema.items()) {
       const PlannedAttribute* const found = find_attribute(given, item.name());
       members.push_back(
           {std::string(item.name()), found != nullptr ? found->referenced : unset(item)});
+      if (amend) amend(item, members.back().value);
     }
     return EvaluatedValue::object(std::move(members));
   }

@@ -8,6 +8,7 @@
 #include <tfpp/impl/project/plan/planned_body.hpp>
 
 #include <cstddef>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -62,7 +63,7 @@ class PlanObject {
     for (const PlannedAttribute& given : object_.attributes) result.causes.add(given.causes);
     result.causes.add(cause({}));
     if (block_.schema && !is_imported() && plan_.spend(2 * block_.schema.items().size(), site()))
-      result.value = shape().referenced(block_.schema, object_.attributes);
+      result.value = shape().referenced(block_.schema, object_.attributes, origins());
     for (std::size_t i = 0; i < result.value.size(); ++i) {
       const SchemaItem item = block_.schema[result.value.key(i)];
       if (item.is_block() || find_attribute(object_.attributes, item.name()) == nullptr)
@@ -77,6 +78,22 @@ class PlanObject {
   [[nodiscard]] bool is_imported() const { return object_.origin != PlannedOrigin::created; }
 
   // Resources and data sources.
+
+  /// Returns a function that tells each unknown attribute its own causes, which it then keeps in a
+  /// loop.
+  [[nodiscard]] std::function<void(SchemaItem, EvaluatedValue&)> origins() const {
+    Traced computed{{}, cause({})};
+    plan_.inputs.notes.record(computed);
+    return [this, shared = computed.value.origin()](SchemaItem item, EvaluatedValue& value) {
+      if (value.is_known() || value.origin() != 0) return;
+      const PlannedAttribute* const given = find_attribute(object_.attributes, item.name());
+      if (given == nullptr ? !item.is_computed() : given->causes.flags == 0) return;
+      if (given == nullptr && item.name() != "id") return value.set_origin(shared);
+      Traced own{value, given != nullptr ? given->causes : cause("id")};
+      plan_.inputs.notes.record(own);
+      value = std::move(own.value);
+    };
+  }
 
   /// Records the arguments in `value` that are unknown although they are not computed.
   void note_unset(Traced& whole, const EvaluatedValue& value, SchemaItem item) const {
@@ -185,14 +202,18 @@ class PlanObject {
 
   [[nodiscard]] Traced output(std::string_view name) const {
     const EvaluatedValue* const mocked = evaluated_member(object_.mock, name);
-    if (mocked == nullptr) return unmocked(joined({site().address(), ".", name}));
-    if (block_.called == nullptr) return {*mocked};
+    Traced result =
+        mocked != nullptr ? Traced{*mocked} : unmocked(joined({site().address(), ".", name}));
+    if (block_.called == nullptr) return result;
     const BlockView declared = block_.called->find(grammar::output_block.name, {name});
-    if (has_mark(declared_marks(declared), EvaluatedMarks::sensitive))
+    if (has_mark(declared_marks(declared), EvaluatedMarks::sensitive)) {
       plan_.note_secret_output(*block_.called);
-    return {block_.called->constraint(declared.get("type"))
-                .convert(*mocked)
-                .value.with_marks(declared_marks(declared))};
+      if (mocked == nullptr) result.causes.flags |= Causes::secret;
+    }
+    result.value = block_.called->constraint(declared.get("type"))
+                       .convert(result.value)
+                       .value.with_marks(declared_marks(declared));
+    return result;
   }
 
   /// @pre The module cannot be read.

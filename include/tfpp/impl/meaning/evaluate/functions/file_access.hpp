@@ -65,8 +65,8 @@ inline CallResult fail_missing(const FunctionCall& call, std::size_t argument) {
   // `${path.module}` starts with a dot. Paths that start with / or ~ need no hint either.
   const bool is_plain = path.as_string().find_first_of("./~") != 0;
   return fail(joined({"there is no file ", shown_path(call),
-                      is_plain ? "; paths are relative to Terraform's working directory, so start "
-                                 "the path with ${path.module}/ for a file of this module"
+                      is_plain ? "; paths are relative to Terraform's working directory, so the "
+                                 "path of a module's own file starts with ${path.module}/"
                                : ""}),
               argument);
 }
