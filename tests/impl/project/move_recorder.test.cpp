@@ -524,6 +524,80 @@ BOOST_AUTO_TEST_CASE(a_root_without_files_is_compared_like_any_other) {
   BOOST_TEST(save(Root("a"), out).moves.empty());
 }
 
+BOOST_AUTO_TEST_CASE(what_only_a_save_without_moves_wrote_is_named_once_it_is_gone) {
+  const auto with = [](const std::string& more, const char* keys) {
+    return Root("a").file(
+        "main.tf", "resource a_b c { for_each = toset(" + std::string(keys) + ") }\n" + more);
+  };
+  const Root first = with("", R"(["x"])");
+  for (const Project& between :
+       {Project().add(with("resource a_b d {}", R"(["x"])")),
+        Project().add(with("", R"(["x", "y"])")), Project().add(first, root_with("b", "x"))}) {
+    const Folder out;
+    save(first, out);
+    between.save(out.path());
+    Project().add(first).save(out.path());
+    BOOST_TEST(says(save(first, out).text(), {"outside a save with moves"}));
+    BOOST_TEST(save(first, out).moves.empty());
+  }
+  const Folder out;
+  save(first, out);
+  Project().add(with("resource a_b d {}", R"(["x"])")).save(out.path());
+  BOOST_TEST(save(with("resource a_b d {}", R"(["x"])"), out).moves.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_variable_file_that_one_checkout_lacks_is_not_forgotten) {
+  const Root root = Root("a").file(
+      "main.tf", "variable n { default = [] }\nresource a_b c { for_each = toset(var.n) }");
+  for (const bool changes : {false, true}) {
+    const Folder out;
+    out.write({{"a/prod.tfvars", R"(n = ["a", "b"])"}});
+    save(root, out);
+    std::filesystem::remove(out.path() / "a/prod.tfvars");
+    BOOST_TEST(says(save(root, out).text(), {"prod.tfvars, which is missing here"}));
+    BOOST_TEST(save(root, out).moves.empty());
+    out.write({{"a/prod.tfvars", changes ? R"(n = ["a"])" : R"(n = ["a", "b"])"}});
+    BOOST_TEST(save(root, out).moves.empty() == !changes);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_secret_counts_with_the_file_that_selects_from_it) {
+  const Root root =
+      Root("a").file("main.tf",
+                     "variable env { default = \"dev\" }\nvariable u { sensitive = true }\n"
+                     "resource a_b c { for_each = toset(nonsensitive([for u in var.u : u.name if "
+                     "u.env == var.env])) }");
+  for (const std::string file : {"a/secrets.auto.tfvars", "a/prod.secret.tfvars"}) {
+    const Folder out;
+    const auto said_of = [&](const std::string& name, const std::string& key) {
+      out.write(
+          {{"a/prod.tfvars", "env = \"prod\""},
+           {file, "u = [{ env = \"prod\", name = \"" + name + "\", key = \"" + key + "\" }]"}});
+      return save(root, out).moves["a"].text();
+    };
+    said_of("x", "old");
+    BOOST_TEST(said_of("x", "new") == "");
+    BOOST_TEST(says(said_of("y", "new"), {"a_b.c", "(with prod.tfvars)"}));
+  }
+}
+
+BOOST_AUTO_TEST_CASE(backend_files_beside_the_roots_must_not_name_one_state) {
+  const Project project =
+      Project().add(Root("app").backend("local", {}), Root("db").backend("local", {}),
+                    Root("net").backend("local", {{"path", "../net.tfstate"}}));
+  const auto warns = [&](const std::string& file, const std::string& path) {
+    const Folder out;
+    out.write({{"backends/app.tfbackend", "path = \"../app.tfstate\""},
+               {"backends/" + file + ".tfbackend", "path = \"" + path + '"'}});
+    return !project.save(out.path()).warnings.empty();
+  };
+  for (const char* file : {"db", "other"}) {
+    BOOST_TEST(warns(file, "../app.tfstate"));
+    BOOST_TEST(warns(file, "../net.tfstate"));
+    BOOST_TEST(!warns(file, "../db.tfstate"));
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace move_recorder_tests

@@ -144,7 +144,10 @@ class AddressDigests {
     for (const auto& [path, values] : files) {
       Digests effects;
       const auto is_secret = [&](const auto& entry) { return secrets_.contains(entry.first); };
-      if (std::ranges::any_of(values, is_secret)) effects = effect_of_secrets(version, values);
+      if (std::ranges::any_of(values, is_secret)) {
+        effects = effect_of_secrets(version, values);
+        add_companions(version, path, files);
+      }
       for (const auto& [name, value] : values) {
         if (!deciding_.contains(name)) continue;
         Deployment one = open_;
@@ -159,6 +162,22 @@ class AddressDigests {
           if (found[block] != digest) effects[block] += joined({name, "=", found[block]});
       }
       add_file(path, effects);
+    }
+  }
+
+  /// Other values may select from a secret, so its file also counts with each that it is likely to
+  /// be used with: any if it is automatic, and otherwise those with its first name.
+  void add_companions(const RootVersion& version, const std::string& path,
+                      const std::map<std::string, VariableSources>& files) {
+    const std::string start = path.substr(0, path.find_first_of(".-_", path.rfind('/') + 1));
+    for (auto [other, values] : files) {
+      if (other == path || (!FileName(path).is_automatic() && !FileName(other).is_automatic() &&
+                            !other.starts_with(start)))
+        continue;
+      const auto is_deciding = [&](const auto& entry) { return deciding_.contains(entry.first); };
+      if (std::ranges::none_of(values, is_deciding)) continue;
+      values.insert(files.at(path).begin(), files.at(path).end());
+      add_file(joined({path, " (with ", other, ")"}), effect_of_secrets(version, values));
     }
   }
 

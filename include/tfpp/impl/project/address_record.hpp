@@ -4,6 +4,7 @@
 #include <tfpp/impl/project/address_digests.hpp>
 
 #include <algorithm>
+#include <cstddef>
 #include <set>
 #include <string>
 #include <string_view>
@@ -38,7 +39,9 @@ class AddressRecord {
       if (key.starts_with(file_key) && is_automatic(std::string_view(key).substr(file_key.size())))
         files.insert(key);
     for (const auto& entry : digests_)
-      if (entry.first.starts_with(file_key)) files.insert(entry.first);
+      if (entry.first.starts_with(file_key) &&
+          (entry.second != missing || later.digests_.contains(entry.first)))
+        files.insert(entry.first);
     std::set<std::pair<std::string, std::string>> out;
     for (const auto& entry : digests_) {
       const std::string& block = entry.first;
@@ -59,8 +62,38 @@ class AddressRecord {
     });
   }
 
+  /// Returns the digests, and those of `earlier` for each file for `-var-file` that is missing
+  /// here. It may be missing only from this checkout.
+  [[nodiscard]] Digests with_missing_files_of(const AddressRecord& earlier) const {
+    Digests out = digests_;
+    for (const auto& [key, digest] : earlier.digests_) {
+      const std::size_t at = key.find(file_key);
+      if (at == std::string::npos) continue;
+      const std::string file = key.substr(at + file_key.size());
+      if (!lacks_file(file) || is_automatic(file) || !digests_.contains(key.substr(0, at)) ||
+          at == 0)
+        continue;
+      out[key] = digest;
+      out[key.substr(at)] = missing;
+    }
+    return out;
+  }
+
+  /// Returns the digests after a save without moves. It adds the new blocks, and marks those that
+  /// change, because a state may keep that version even if a later save undoes it.
+  [[nodiscard]] Digests passed_through(const AddressRecord& later) const {
+    Digests out = digests_;
+    for (const auto& [key, digest] : later.digests_) {
+      const std::string block = key.substr(0, key.find(file_key));
+      if (block.empty() ? digests_.empty() : !digests_.contains(block)) out.emplace(key, digest);
+      if (block == key && out[key] != digest) out[key] = "changed";
+    }
+    return out;
+  }
+
  private:
   static constexpr std::string_view file_key = AddressDigests::file_key;
+  static constexpr std::string_view missing = "missing";
 
   /// Only the path of another root's file starts like the source of a local module.
   static bool is_automatic(std::string_view path) {

@@ -78,6 +78,11 @@ class MoveRecorder {
       states_.report(found_);
       record_states();
       report_other_edits();
+    } else if (!manifest_.addresses.empty()) {
+      for (const std::string& root : assembly_.order()) {
+        auto& own = manifest_.addresses[root];
+        own = AddressRecord(own).passed_through(AddressRecord(after_.root(root)));
+      }
     }
     manifest_.moves = std::move(all);
     return std::move(found_);
@@ -128,7 +133,7 @@ class MoveRecorder {
       inherited.insert(former);
       const RootVersion next = after_.root(root);
       const AddressRecord now = *next.directory ? AddressRecord(next) : recorded;
-      manifest_.addresses[root] = now.digests();
+      manifest_.addresses[root] = now.with_missing_files_of(recorded);
       // What is not recorded could be renamed by hand without notice.
       has_other_edits_ = has_other_edits_ || (has_record && recorded.lacks_part_of(now));
       const auto changed = recorded.changed_in(now);
@@ -142,7 +147,11 @@ class MoveRecorder {
           continue;
         // A checkout without someone's own file is still current.
         has_other_edits_ = has_other_edits_ || !now.lacks_file(file);
-        found_[root].unknown.push_back({block, edit_of(file, former)});
+        found_[root].unknown.push_back(
+            {block, now.lacks_file(file)
+                        ? joined({"it depends on ", shown_file(file),
+                                  ", which is missing here; if it was removed, read the plan"})
+                        : edit_of(file, former)});
       }
     }
     for (const auto& [root, digests] : saved) {
@@ -160,9 +169,8 @@ class MoveRecorder {
       return "it has changed, and the saved files do not load beside those that are kept by hand; "
              "add a moved block if it has moved, and read the plan";
     if (!file.empty()) {
-      return joined(
-          {"it depends on ", shown_file(file),
-           ", which was added, changed or removed outside a save with moves; read the plan"});
+      return joined({"it depends on ", shown_file(file),
+                     ", which was added or changed outside a save with moves; read the plan"});
     }
     return "it was changed outside a save with moves, or a file or another root's output that "
            "decides "

@@ -6,6 +6,8 @@
 #include <tfpp/impl/project/saved_folder.hpp>
 #include <tfpp/impl/project/shared_states.hpp>
 
+#include <algorithm>
+#include <cstddef>
 #include <list>
 #include <map>
 #include <optional>
@@ -90,6 +92,7 @@ class Neighbours {
   void add_root(const RootBackend& backend) {
     by_path_.emplace(backend.root().path, &backend);
     roots_.push_back(&backend);
+    if (backend.takes_files() && is_partial(backend)) partial_.push_back(&backend);
   }
 
   [[nodiscard]] bool is_generated(const RootBackend& backend) const {
@@ -184,29 +187,44 @@ class Neighbours {
     }
   }
 
-  /// Returns the nearest root above a file if `-backend-config` applies to it, or null.
-  [[nodiscard]] const RootBackend* owner_of(std::string path) const {
+  /// Returns the nearest root above a file, or null.
+  [[nodiscard]] const RootBackend* root_above(std::string path) const {
     while (path != ".") {
       path = folder_of(path);
-      if (const auto root = by_path_.find(path); root != by_path_.end())
-        return root->second->block().type() == grammar::backend_block.name ? root->second : nullptr;
+      if (const auto root = by_path_.find(path); root != by_path_.end()) return root->second;
     }
     return nullptr;
+  }
+
+  /// Returns the root that a file beside the roots is probably for: one that lacks settings, and
+  /// of those the one with the longest name that the path has.
+  [[nodiscard]] const RootBackend* root_beside(const std::string& path) const {
+    const RootBackend* out = nullptr;
+    std::size_t longest = 0;
+    for (const RootBackend* root : partial_) {
+      const std::string name = root->root().path.substr(root->root().path.rfind('/') + 1);
+      const std::size_t size = path.find(name) == std::string::npos ? 0 : name.size();
+      if (out == nullptr || size > longest) out = root;
+      longest = (std::max)(longest, size);
+    }
+    return out;
   }
 
   /// Returns the states that files select, by their roots.
   std::map<const RootBackend*, std::vector<StateLocation>> selected_states() {
     std::map<const RootBackend*, std::vector<StateLocation>> out;
     for (const auto& [path, text] : settings_) {
-      const RootBackend* const owner = owner_of(path);
-      if (owner == nullptr) continue;
+      const RootBackend* const above = root_above(path);
+      const RootBackend* const owner = above != nullptr ? above : root_beside(path);
+      if (owner == nullptr || !owner->takes_files()) continue;
       BackendSettings settings(*owner);
       const StateContext context{.folder = saved_.folder(), .settings_file = path};
       const std::string own = StateLocation(settings, context).key();
       if (!settings.override_with_file(path, text).empty()) {
         // Other programs use the other suffixes too.
         if (path.find(grammar::backend_file_suffix) != std::string::npos) warn_of_unread(path);
-      } else if (StateLocation location(settings, context); location.key() != own) {
+      } else if (StateLocation location(settings, context);
+                 location.key() != own && (above != nullptr || location.is_comparable())) {
         out[owner].push_back(std::move(location));
       }
     }
@@ -238,6 +256,7 @@ class Neighbours {
   std::optional<Target> target_;
   /// The project's own come first.
   std::vector<const RootBackend*> roots_{};
+  std::vector<const RootBackend*> partial_{};
   std::map<std::string, const RootBackend*> by_path_{};
   std::set<std::string> generated_;
   /// The other folders that may be roots.

@@ -231,7 +231,7 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
                        !saved.manifest().hand_written.empty();
   bool has_other_edits = false;
   std::map<std::string, MoveSuggestions> moves;
-  if (options.moves || !saved.manifest().moves.empty()) {
+  if (options.moves || !saved.manifest().moves.empty() || !saved.manifest().addresses.empty()) {
     MoveRecorder recorder(assembly, files, saved, neighbours.change(), options);
     moves = recorder.run();
     needs_digests = needs_digests || recorder.has_own_files();

@@ -127,7 +127,7 @@ class ProjectVersion {
     const RootVersion version = root(path);
     State out{.files = backend_files_of(state, version),
               .has_backend = state.has_backend(),
-              .is_partial = state.is_partial(),
+              .is_partial = is_partial(state.backend()),
               .has_state_file = has(grammar::default_state_file)};
     std::erase_if(out.files, [&](const auto& file) {
       return file.first.starts_with('/') && is_in_any(shown_file(file.first), hand_written_);

@@ -90,6 +90,9 @@ class RootBackend {
     return block_.where().line() != 0 ? block_.where() : root_->where;
   }
 
+  /// Returns whether `-backend-config` applies, which it does not to `cloud`.
+  [[nodiscard]] bool takes_files() const { return block_.type() == grammar::backend_block.name; }
+
   /// Returns the type of the backend. `cloud` keeps states where `remote` does.
   [[nodiscard]] std::string_view type() const {
     if (!block_) return "local";

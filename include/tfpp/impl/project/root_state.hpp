@@ -28,6 +28,13 @@ struct StatePlace {
   friend bool operator==(const StatePlace&, const StatePlace&) = default;
 };
 
+/// Returns whether a backend seems to expect more settings from `-backend-config`.
+inline bool is_partial(const RootBackend& backend) {
+  const BackendSettings settings(backend);
+  return backend.block() &&
+         (settings.values().empty() || !StateLocation(settings, {}).is_comparable());
+}
+
 /// The backend of one version of a root.
 class RootState {
  public:
@@ -40,17 +47,6 @@ class RootState {
 
   [[nodiscard]] const RootBackend& backend() const noexcept { return backend_; }
   [[nodiscard]] bool has_backend() const { return backend_.block().exists(); }
-  /// Returns whether `-backend-config` applies, which it does not to `cloud`.
-  [[nodiscard]] bool takes_files() const {
-    return backend_.block().type() == grammar::backend_block.name;
-  }
-  /// Returns whether the backend seems to expect more settings from `-backend-config`.
-  [[nodiscard]] bool is_partial() const {
-    const BackendSettings settings(backend_);
-    return has_backend() &&
-           (settings.values().empty() || !StateLocation(settings, {}).is_comparable());
-  }
-
   /// @param version Gives the values of the settings that are expressions.
   /// @param folder The project's folder. Without it, the result is the same in every checkout.
   /// @param file The path of a file for `-backend-config`, or empty.
@@ -110,7 +106,7 @@ inline bool is_backend_file(std::string_view path) {
 inline std::map<std::string, std::string> backend_files_of(const RootState& state,
                                                            const RootVersion& version) {
   std::map<std::string, std::string> out;
-  if (!state.takes_files()) return out;
+  if (!state.backend().takes_files()) return out;
   for (std::string_view rest = grammar::backend_file_names; version.fetch_below && !rest.empty();) {
     const std::string_view pattern = grammar::take_word(rest);
     version.fetch_below({}, pattern.substr(pattern.rfind('*')));
@@ -137,7 +133,7 @@ inline StatePlaces places_of(const RootState& state, const RootVersion& version,
     const StatePlace place = state.place(version, folder, file);
     if (place == own) continue;
     out.emplace(name, place);
-    is_completed = is_completed || (!name.starts_with('/') && state.is_partial());
+    is_completed = is_completed || (!name.starts_with('/') && is_partial(state.backend()));
   }
   if (!is_completed) out.emplace("", own);
   return out;
