@@ -571,6 +571,47 @@ BOOST_AUTO_TEST_CASE(an_output_stays_sensitive_if_the_mock_of_its_module_lacks_i
   BOOST_TEST(says(plan.diagnostics.text(), {"Output refers to sensitive values"}));
 }
 
+BOOST_AUTO_TEST_CASE(a_data_source_without_a_schema_is_not_passed_in_silence) {
+  const std::string text = "data a_zones z {}\noutput o { value = data.a_zones.z.nope }";
+  BOOST_TEST(verdict_on(text, {}, nullptr) == "(Unknown resource type)");
+  BOOST_TEST(verdict_on(text) == "Unsupported attribute");
+}
+
+BOOST_AUTO_TEST_CASE(the_defaults_of_a_reader_complete_mocked_outputs) {
+  const Plan plan = plan_of(
+      "data terraform_remote_state s {\nbackend = \"local\"\ndefaults = { a = 1, b = 1 }\n}\n"
+      "output o { value = data.terraform_remote_state.s.outputs }",
+      {.mocks = Mocks().data("terraform_remote_state", {{"outputs", Object{{"b", 2}}}})});
+  BOOST_TEST(output_is(plan, "o", Object{{"a", 1}, {"b", 2}}));
+}
+
+BOOST_AUTO_TEST_CASE(a_list_mocks_an_output_that_is_a_set) {
+  const Plan plan = plan_of_files(
+      {{"main.tf",
+        "module m { source = \"./m\" }\nresource terraform_data t { for_each = module.m.names }"},
+       {"m/main.tf", "output names { value = toset([\"a\"]) }"}},
+      {.mocks = Mocks().module("module.m", {{"names", List{"x"}}})});
+  BOOST_TEST(creates(plan, "terraform_data.t[\"x\"]"));
+}
+
+BOOST_AUTO_TEST_CASE(a_splat_makes_a_read_wait_for_the_whole_module) {
+  const auto plans = [](const std::string& value) {
+    return plan_of_files(
+               {{"main.tf",
+                 "module m {\nsource = \"./m\"\ncount = 1\n}\nresource a_vm off { count = 0 * " +
+                     value + " }\nmodule n {\nsource = \"./n\"\ndepends_on = [a_vm.off]\n}"},
+                {"m/main.tf", "resource a_vm v {}\noutput o { value = 1 }"},
+                {"n/main.tf",
+                 "data a_zones z {}\nresource a_vm t { count = length(data.a_zones.z.names) }"}},
+               {.schemas = tfpp_test::plan_schemas(),
+                .mocks = Mocks().data("a_zones", {{"names", List{"a"}}})})
+        .ok;
+  };
+  BOOST_TEST(plans("module.m[0].o"));
+  BOOST_TEST(!plans("one(module.m[*].o)"));
+  BOOST_TEST(!plans("module.m[1 - 1].o"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace plan_verdicts_tests

@@ -238,6 +238,20 @@ BOOST_AUTO_TEST_CASE(an_expected_failure_needs_a_key_that_can_exist) {
   BOOST_TEST(expecting("count = 1\n") == "");
 }
 
+BOOST_AUTO_TEST_CASE(an_import_needs_an_instance_among_those_that_an_output_decides) {
+  const auto errors = [](const std::string& key) {
+    return tfpp_test::check_folder_fully({{"main.tf",
+                                           "module m { source = \"./m\" }\nresource terraform_data "
+                                           "a { for_each = toset(module.m.keys) }\n"
+                                           "import {\nto = terraform_data.a[\"" +
+                                               key + "\"]\nid = \"x\"\n}"},
+                                          {"m/main.tf", "output keys { value = [\"a\"] }"}})
+        .size();
+  };
+  BOOST_TEST(errors("a") == 0U);
+  BOOST_TEST(errors("z") == 1U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_call_flow_tests

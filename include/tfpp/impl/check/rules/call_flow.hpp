@@ -5,7 +5,9 @@
 #include <tfpp/impl/check/instances/triggers.hpp>
 #include <tfpp/impl/check/rules/certain_values.hpp>
 #include <tfpp/impl/check/rules/given_values.hpp>
+#include <tfpp/impl/check/rules/imports.hpp>
 #include <tfpp/impl/check/rules/missing_library.hpp>
+#include <tfpp/impl/check/rules/typed_values.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -47,6 +49,7 @@ class CallFlowCheck final : private CertainValues {
       }
     }
     MoveFindings::report_all(*this);
+    if (!root().facts.module.is_for_opentofu()) check_imports();
   }
 
  private:
@@ -55,6 +58,16 @@ class CallFlowCheck final : private CertainValues {
     for (std::size_t i = 0; i < called.size(); ++i)
       if (called[i].module() != nullptr) size += size_of(*called[i].module());
     return size;
+  }
+
+  /// The outputs of modules may decide the keys of an import or of its resource.
+  void check_imports() {
+    const std::vector<BlockView>& imports = root().facts.written(grammar::import_block);
+    if (imports.empty()) return;
+    TypedValues::RuleScope scope(*this);
+    for (const BlockView& block : imports)
+      if (!reported_.contains(block.get("to").node()))
+        ImportCheck::check_instances(*this, scope, block, problems_);
   }
 
   void check_block(ModuleInstance& module, const BlockView& block) {

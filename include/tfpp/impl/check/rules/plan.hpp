@@ -120,7 +120,7 @@ class PlanCheck : public RuleCheck {
       for (const BlockView& block : tree.root().facts.blocks)
         TriggerFindings::report(tree, tree.root(), block);
     }
-    for (const BlockView& block : module_.merged().blocks(grammar::import_block.name)) {
+    for (const BlockView& block : tree.root().facts.written(grammar::import_block)) {
       if (knows_instances() && !reported_.contains(block.get("to").node()))
         ImportCheck::check_instances(tree, scope, block, problems_);
     }

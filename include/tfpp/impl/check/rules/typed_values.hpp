@@ -19,7 +19,7 @@ class TypedValues final : public CertainValues {
   /// Presents it to those rules.
   class RuleScope final : public ModuleScope {
    public:
-    explicit RuleScope(TypedValues& tree)
+    explicit RuleScope(CertainValues& tree)
         : ModuleScope(tree.root().facts.module, tree.root().facts.overrides),
           names_(tree, tree.root().site({})) {}
 

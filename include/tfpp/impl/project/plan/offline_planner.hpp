@@ -179,7 +179,10 @@ class OfflinePlanner {
   void complete(BlockInstances& block) {
     const Site site = block.site();
     const bool is_resource = &block.block.row() == &grammar::resource_block;
-    if (is_resource && !plan_.planned(block).objects.empty()) add_resource(block);
+    if (!block.is_call() && !plan_.planned(block).objects.empty()) {
+      if (is_resource) writer_.resources.push_back(&block);
+      warn_of_missing_schema(block);
+    }
     if (block.schema && (!block.list.has_any() || block.is_data())) {
       PlanScope scope(plan_, site);
       PlannedBody(scope, ObjectShape(block)).validate(block.block, block.schema);
@@ -208,8 +211,7 @@ class OfflinePlanner {
     plan_.spend(steps, site);
   }
 
-  void add_resource(BlockInstances& block) {
-    writer_.resources.push_back(&block);
+  void warn_of_missing_schema(const BlockInstances& block) {
     const std::string_view type = block.block.label(0);
     if (block.schema || !plan_.findings.is_new(type)) return;
     plan_.findings.warn(

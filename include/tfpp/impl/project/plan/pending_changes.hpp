@@ -117,11 +117,12 @@ class PendingChanges {
     if (steps.starts_with(AddressKind::variable) && module.call != nullptr)
       add({&module.call->module, {}, module.call->arguments.get(steps[1])});
     if (!block) return;
-    if (!is_call || first_attribute(reference).empty()) return add({&module, block});
+    // After a splat or a computed key, Terraform sees only a reference to the whole call.
+    const std::size_t output = steps.is_key(2) ? 3 : 2;
+    if (!is_call || !steps.is_name(output)) return add({&module, block});
     for (ModuleInstance* child : plan_.instances(module, block).children)
       if (child != nullptr)
-        add({child,
-             child->facts.module.find(grammar::output_block.name, {first_attribute(reference)})});
+        add({child, child->facts.module.find(grammar::output_block.name, {steps[output]})});
   }
 
   PlanContext& plan_;

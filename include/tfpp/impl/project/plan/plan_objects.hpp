@@ -7,6 +7,7 @@
 #include <tfpp/impl/project/plan/plan_scope.hpp>
 #include <tfpp/impl/project/plan/planned_body.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <functional>
 #include <optional>
@@ -126,6 +127,7 @@ class PlanObject {
       given = body.mocked({}, block_.schema, object_.mock);
     } else if (ObjectShape::is_built_in(block_)) {
       PlannedBody::merge(given, built_in(given));
+      if (block_.is_data() && !object_.is_made_up) add_default_outputs(given);
     }
     object_.attributes = std::move(given);
     object_.nested_defaults = body.nested_defaults();
@@ -158,6 +160,19 @@ class PlanObject {
     const EvaluatedValue output = value.is_null() ? EvaluatedValue::null(value.type())
                                                   : EvaluatedValue::unknown(value.type());
     return {{"output", output, output, output.is_known() ? Causes() : cause("output")}};
+  }
+
+  /// A state's outputs go over the `defaults` of its reader.
+  static void add_default_outputs(PlannedBody::Attributes& given) {
+    const PlannedAttribute* const defaults = find_attribute(given, "defaults");
+    const auto outputs = std::ranges::find(given, "outputs", &PlannedAttribute::name);
+    if (defaults == nullptr || outputs == given.end() || !outputs->referenced.has_content()) return;
+    std::vector<EvaluatedValue::Member> members;
+    for (const EvaluatedValue* all : {&defaults->referenced, &std::as_const(outputs->referenced)}) {
+      for (std::size_t i = 0; i < all->size() && grammar::has_keys(all->kind()); ++i)
+        members.push_back({all->key(i), all->elements()[i]});
+    }
+    outputs->shown = outputs->referenced = EvaluatedValue::object(std::move(members));
   }
 
   /// Returns why an attribute is unknown, or why some are if `name` is empty.
@@ -210,6 +225,11 @@ class PlanObject {
       plan_.note_secret_output(*block_.called);
       if (mocked == nullptr) result.causes.flags |= Causes::secret;
     }
+    // A `List` may stand for a set, but not in the override of a test.
+    if (mocked != nullptr && declared &&
+        plan_.output_type(*block_.called, declared).is(EvaluatedKind::set) &&
+        !PlanMocks(plan_).overrides(site()))
+      result.value = convert(result.value, EvaluatedType::set({})).value;
     result.value = block_.called->constraint(declared.get("type"))
                        .convert(result.value)
                        .value.with_marks(declared_marks(declared));

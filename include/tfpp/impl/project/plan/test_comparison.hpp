@@ -112,6 +112,7 @@ class TestComparison {
     };
     std::set<std::string, std::less<>> excused(plan.mocked_modules.begin(),
                                                plan.mocked_modules.end());
+    excused.insert(plan.left_out.begin(), plan.left_out.end());
     for (const Diagnostic& problem : plan.diagnostics)
       if (is_late(problem)) excused.insert(problem.address);
     const auto is_excused = [&](std::string_view address) {
