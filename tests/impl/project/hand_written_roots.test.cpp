@@ -373,7 +373,8 @@ BOOST_AUTO_TEST_CASE(the_values_of_a_root_that_is_read_may_be_missing_but_not_ch
     out.write({{file, "k = [\"a\", \"b\"]\np = { u = \"new\" }"}});
     BOOST_TEST(project.is_current(out.path(), options));
     out.write({{file, "k = [\"a\"]\np = { u = \"new\" }"}});
-    BOOST_TEST(says(project.save(out.path(), options).text(), {"terraform_data.x", "../" + file}));
+    BOOST_TEST(says(project.save(out.path(), options).text(),
+                    {"terraform_data.x", "depends on ../" + file}));
   }
 }
 

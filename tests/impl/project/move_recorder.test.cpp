@@ -596,6 +596,9 @@ BOOST_AUTO_TEST_CASE(backend_files_beside_the_roots_must_not_name_one_state) {
     BOOST_TEST(warns(file, "../net.tfstate"));
     BOOST_TEST(!warns(file, "../db.tfstate"));
   }
+  const Folder out;
+  out.write({{"backends/prod.tfbackend", "path = \"../s.tfstate\""}});
+  BOOST_TEST(says(project.save(out.path()).text(), {"app", "db", "the same state"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

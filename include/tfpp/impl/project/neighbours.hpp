@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/project/folder_states.hpp>
 #include <tfpp/impl/project/hand_written_roots.hpp>
 #include <tfpp/impl/project/root_state.hpp>
 #include <tfpp/impl/project/saved_folder.hpp>
 #include <tfpp/impl/project/shared_states.hpp>
 
-#include <algorithm>
-#include <cstddef>
 #include <list>
 #include <map>
 #include <optional>
@@ -40,8 +39,8 @@ class FolderRoots {
   std::vector<RootBackend> backends_{};
 };
 
-/// Compares the roots with the hand-written ones, and with the files for `-backend-config`. Any of
-/// those may be out of use, so it only warns.
+/// Finds the hand-written roots and the files for `-backend-config`, and warns of what a save may
+/// do to them.
 class Neighbours {
  public:
   /// The arguments must outlive this object.
@@ -52,9 +51,10 @@ class Neighbours {
         saved_(saved),
         target_(target),
         generated_(assembly.order().begin(), assembly.order().end()) {
-    for (const RootBackend& backend : roots.backends()) add_root(backend);
+    for (const RootBackend& backend : roots.backends())
+      all_states_.add_root(backend, /*is_own=*/true);
     for (const auto& [path, content] : next)
-      if (is_backend_file(path)) settings_.emplace(path, content.text);
+      if (is_backend_file(path)) all_states_.add_file(path, content.text);
     find_other_folders(read_own_files());
     try {
       if (!others_.empty()) compare();
@@ -62,7 +62,9 @@ class Neighbours {
       warnings_.push_back(joined({"the hand-written roots cannot be compared: ", error.what()}));
     }
     warn_of_departures();
-    warn_of_states();
+    const std::vector<std::string> shared = all_states_.warnings();
+    for (const std::string& path : all_states_.unread()) warn_of_unread(path);
+    warnings_.insert(warnings_.end(), shared.begin(), shared.end());
   }
   Neighbours(const Neighbours&) = delete;
   Neighbours& operator=(const Neighbours&) = delete;
@@ -89,16 +91,6 @@ class Neighbours {
   }
 
  private:
-  void add_root(const RootBackend& backend) {
-    by_path_.emplace(backend.root().path, &backend);
-    roots_.push_back(&backend);
-    if (backend.takes_files() && is_partial(backend)) partial_.push_back(&backend);
-  }
-
-  [[nodiscard]] bool is_generated(const RootBackend& backend) const {
-    return generated_.contains(backend.root().path);
-  }
-
   /// @param place That of the first error, if it is known.
   void warn_of_unread(const std::string& path, const std::string& place = {}) {
     warnings_.push_back(
@@ -124,7 +116,7 @@ class Neighbours {
       const std::string text = read_file(file, error);
       if (error != 0) warn_of_unread(path);
       if (is_configuration) (error == 0 ? found : others).insert(folder_of(path));
-      if (!is_configuration) settings_.emplace(path, text);
+      if (!is_configuration) all_states_.add_file(path, text);
     }
     std::erase_if(found, [&](const std::string& folder) { return others.contains(folder); });
     return found;
@@ -160,7 +152,8 @@ class Neighbours {
     ProjectVersion& after = change().after();
     for (const auto& [folder, place] : change().damaged()) warn_of_unread(folder, place);
     for (const std::string& root : after.hand_written())
-      add_root(states_.emplace_back(*after.files().load(root), target_, root).backend());
+      all_states_.add_root(states_.emplace_back(*after.files().load(root), target_, root).backend(),
+                           /*is_own=*/false);
     if (!states_.empty() && (saved_.has_lost_report() || saved_.is_mixed()))
       warnings_.emplace_back(
           "the previous save ended before it could report; read the plans of the hand-written "
@@ -178,7 +171,7 @@ class Neighbours {
   /// Finds the roots that the project has brought, and that it drops or turns into modules.
   void warn_of_departures() {
     for (const auto& [root, states] : saved_.manifest().hand_written) {
-      if (by_path_.contains(root) || !saved_.has_generated_in(root)) continue;
+      if (all_states_.has_root(root) || !saved_.has_generated_in(root)) continue;
       departed_.push_back(root);
       warnings_.push_back(
           joined({"the hand-written root ", root,
@@ -187,85 +180,17 @@ class Neighbours {
     }
   }
 
-  /// Returns the nearest root above a file, or null.
-  [[nodiscard]] const RootBackend* root_above(std::string path) const {
-    while (path != ".") {
-      path = folder_of(path);
-      if (const auto root = by_path_.find(path); root != by_path_.end()) return root->second;
-    }
-    return nullptr;
-  }
-
-  /// Returns the root that a file beside the roots is probably for: one that lacks settings, and
-  /// of those the one with the longest name that the path has.
-  [[nodiscard]] const RootBackend* root_beside(const std::string& path) const {
-    const RootBackend* out = nullptr;
-    std::size_t longest = 0;
-    for (const RootBackend* root : partial_) {
-      const std::string name = root->root().path.substr(root->root().path.rfind('/') + 1);
-      const std::size_t size = path.find(name) == std::string::npos ? 0 : name.size();
-      if (out == nullptr || size > longest) out = root;
-      longest = (std::max)(longest, size);
-    }
-    return out;
-  }
-
-  /// Returns the states that files select, by their roots.
-  std::map<const RootBackend*, std::vector<StateLocation>> selected_states() {
-    std::map<const RootBackend*, std::vector<StateLocation>> out;
-    for (const auto& [path, text] : settings_) {
-      const RootBackend* const above = root_above(path);
-      const RootBackend* const owner = above != nullptr ? above : root_beside(path);
-      if (owner == nullptr || !owner->takes_files()) continue;
-      BackendSettings settings(*owner);
-      const StateContext context{.folder = saved_.folder(), .settings_file = path};
-      const std::string own = StateLocation(settings, context).key();
-      if (!settings.override_with_file(path, text).empty()) {
-        // Other programs use the other suffixes too.
-        if (path.find(grammar::backend_file_suffix) != std::string::npos) warn_of_unread(path);
-      } else if (StateLocation location(settings, context);
-                 location.key() != own && (above != nullptr || location.is_comparable())) {
-        out[owner].push_back(std::move(location));
-      }
-    }
-    return out;
-  }
-
-  void warn_of_states() {
-    auto selected = selected_states();
-    std::vector<StateLocation> all;
-    for (const RootBackend* root : roots_) {
-      StateLocation usual(BackendSettings(*root), {saved_.folder()});
-      if (usual.is_comparable() || selected[root].empty()) all.push_back(std::move(usual));
-      all.insert(all.end(), selected[root].begin(), selected[root].end());
-    }
-    const auto matters = [&](const StateLocation& a, const StateLocation& b) {
-      if (!is_generated(a.backend())) return a.is_comparable() && a.key() == b.key();
-      // The files of one root may be meant to complete each other.
-      if (&a.backend() == &b.backend()) return a.key() == b.key();
-      // `require_own_states` has compared the others.
-      return !is_generated(b.backend()) || !a.settings_file().empty() || !b.settings_file().empty();
-    };
-    const SharedStates shared(std::move(all), matters);
-    for (const SharedState& state : shared.found()) warnings_.push_back("the " + state.text());
-  }
-
   const Assembly& assembly_;
   const FileContents& next_;
   SavedFolder& saved_;
   std::optional<Target> target_;
-  /// The project's own come first.
-  std::vector<const RootBackend*> roots_{};
-  std::vector<const RootBackend*> partial_{};
-  std::map<std::string, const RootBackend*> by_path_{};
   std::set<std::string> generated_;
   /// The other folders that may be roots.
   std::set<std::string> others_{};
   std::vector<std::string> departed_{};
   std::optional<ProjectChange> change_{};
   std::list<RootState> states_{};
-  /// The text of each file for `-backend-config`, by its path.
-  std::map<std::string, std::string> settings_{};
+  FolderStates all_states_{saved_.folder()};
   std::vector<std::string> warnings_{};
 };
 

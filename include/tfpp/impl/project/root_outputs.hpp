@@ -48,8 +48,9 @@ class RootOutputs {
           continue;
         }
         const std::string file = key.substr(AddressDigests::file_key.size());
-        out[joined({relative_path(reader, file.starts_with('/') ? "." : one.first), "/",
-                    shown_file(file)})] += digest == AddressDigests::no_effect ? "" : digest;
+        const std::string path =
+            file.starts_with('/') ? shown_file(file) : path_in(one.first, file);
+        out[relative_path(reader, path)] += digest == AddressDigests::no_effect ? "" : digest;
       }
     }
     return out;
