@@ -518,6 +518,9 @@ BOOST_AUTO_TEST_CASE(the_mock_of_an_output_needs_the_shape_that_the_module_gives
   BOOST_TEST(fits("{ a = [1], b = 2 }", Object{{"b", "x"}}));
   BOOST_TEST(!fits("{ a = [1], b = 2 }", Object{{"a", "x"}}));
   BOOST_TEST(fits("var.v", List{"a"}));
+  BOOST_TEST(fits("[for r in terraform_data.r : r.id]", List{"a"}));
+  BOOST_TEST(!fits("[for r in terraform_data.r : r.id]", Object{{"a", 1}}));
+  BOOST_TEST(!fits("{ for i, r in terraform_data.r : i => r.id }", List{"a"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_mocked_module_does_not_hide_that_instances_wait_for_its_resources) {

@@ -47,7 +47,14 @@ class PlanContext : public RootFolders, public InstanceTree {
     TypedValues& tree =
         typed_.try_emplace(&module, module, root_folders, /*is_root=*/false, ignored_)
             .first->second;
-    return known->second = tree.output(tree.root(), block).value.type();
+    EvaluatedType& type = known->second = tree.output(tree.root(), block).value.type();
+    // A loop has its shape whatever it runs over.
+    with_syntax_of(block.get("value"), false, [&](const SyntaxTree& syntax) {
+      if (!type.is_dynamic()) return;
+      if (syntax.root().kind() == SyntaxKind::for_tuple) type = EvaluatedType::list({});
+      if (syntax.root().kind() == SyntaxKind::for_object) type = EvaluatedType::map({});
+    });
+    return type;
   }
 
   /// Returns the objects of a block, with their mocks.
