@@ -601,6 +601,28 @@ BOOST_AUTO_TEST_CASE(backend_files_beside_the_roots_must_not_name_one_state) {
   BOOST_TEST(says(project.save(out.path()).text(), {"app", "db", "the same state"}));
 }
 
+BOOST_AUTO_TEST_CASE(a_renamed_root_leaves_workspaces_behind_that_this_checkout_may_lack) {
+  const auto root = [](const char* path) {
+    return Root(path)
+        .backend("local", {{"path", "../s"}})
+        .add(Resource("a_b", "c").set("name", expr("terraform.workspace")));
+  };
+  const Folder out;
+  save(root("a"), out);
+  BOOST_TEST(says(save(root("b"), out).text(), {"the state of any other workspace of a"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_root_that_becomes_hand_written_does_not_leave_its_state) {
+  const Folder out;
+  Project()
+      .add(root_with("a", "x"), root_with("b", "x"))
+      .save(out.path(), {.moves = MoveHistory{}});
+  out.write({{"a/main.tf", "resource terraform_data y {}"}});
+  const std::string text = save(root_with("b", "x"), out).text();
+  BOOST_TEST(says(text, {"root a may lose terraform_data.x"}));
+  BOOST_TEST(text.find("left behind") == std::string::npos, text);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace move_recorder_tests

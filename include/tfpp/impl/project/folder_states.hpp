@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/project/root_state.hpp>
 #include <tfpp/impl/project/shared_states.hpp>
 

@@ -26,7 +26,7 @@ class StateSuccession {
   using Record = std::map<std::string, std::map<std::string, std::string>>;
 
   /// @param after Must outlive this object.
-  StateSuccession(ProjectVersion& before, const ProjectVersion& after, const Manifest& manifest)
+  StateSuccession(ProjectVersion& before, ProjectVersion& after, const Manifest& manifest)
       : after_(after.roots()) {
     const Record& record = manifest.states;
     const auto gone = states_of_gone(manifest.hand_written, after.hand_written());
@@ -37,6 +37,9 @@ class StateSuccession {
     for (const auto& [root, state] : before.roots()) {
       const bool was_saved = before.files().folders().contains(root);
       if (!was_saved && !state.is_evident()) continue;
+      // `HandWrittenRoots` compares a root that the project hands over with its states.
+      if (after.hand_written().contains(root) && after.state_of(root).places == state.places)
+        continue;
       const auto recorded = record.find(root);
       Earlier& earlier = before_[root];
       earlier =
@@ -178,7 +181,8 @@ class StateSuccession {
 
   [[nodiscard]] Earlier earlier_of(const State& state,
                                    const std::map<std::string, std::string>& recorded) const {
-    Earlier out{{}, state.is_partial, state.unused_workspaces};
+    // The states of other workspaces may be in another checkout.
+    Earlier out{{}, state.is_partial, state.reads_workspace ? "" : state.unused_workspaces};
     for (const auto& [file, place] : state.places) {
       // Without its hand-written settings, a folder names a state that it has never had.
       const bool lacks_settings =

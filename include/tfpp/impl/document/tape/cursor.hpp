@@ -333,6 +333,11 @@ class Items : public NodeRange<ItemRef> {
   [[nodiscard]] NodeRange<BlockRef> blocks() const noexcept { return {first_, end_}; }
   [[nodiscard]] NodeRange<CommentRef> comments() const noexcept { return {first_, end_}; }
 
+  /// See `NodeRef::may_hold_text`.
+  [[nodiscard]] bool may_hold_text(std::string_view part) const noexcept {
+    return bytes().find(part) != std::string_view::npos;
+  }
+
   // The parts of this range around one of its items. A null `item` stands for the end.
 
   [[nodiscard]] Items before(ItemRef item) const noexcept {

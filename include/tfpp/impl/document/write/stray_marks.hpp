@@ -4,8 +4,6 @@
 #include <tfpp/document.hpp>
 #include <tfpp/impl/document/expr/marks.hpp>
 
-#include <string_view>
-
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
@@ -23,7 +21,7 @@ inline void check_unmarked(BlockRef block) {
         "there, or use Scope::resolve"});
 }
 inline void check_unmarked(const Document& document) {
-  if (document.tape().items().bytes().find(any_mark) != std::string_view::npos)
+  if (document.tape().items().may_hold_text(any_mark))
     for (const BlockTree::Entry& entry : document.tree().entries())
       check_unmarked(block_of(document, entry));
   for (const ItemRef item : document.header().items())
