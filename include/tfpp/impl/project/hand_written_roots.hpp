@@ -72,6 +72,7 @@ class HandWrittenRoots {
     const MoveFinder finder(before, after, {.by_content = false});
     const MoveSuggestions known{.lost = finder.suggestions().lost};
     std::vector<std::string> out;
+    out.reserve(known.lost.size());
     for (const MoveWarning& object : known.lost) out.push_back(object.address);
     const PossibleLosses possible(from, to);
     for (const PossibleLosses::Entry* entry : possible.missing_from(known))
