@@ -337,19 +337,19 @@ BOOST_AUTO_TEST_CASE(a_reader_is_told_that_two_roots_swap_their_states) {
 BOOST_AUTO_TEST_CASE(a_reader_of_ids_is_told_that_their_objects_may_be_replaced) {
   const auto is_told = [](const std::string& type, const std::string& body) {
     const Folder out;
-    std::string said;
-    for (const std::string value : {"1", "2"}) {
+    const auto said_of = [&](const std::string& value) {
       out.write({{"net/main.tf",
                   "locals { v = " + value +
                       " }\nresource terraform_data t { input = local.v }\nresource " + type +
                       " r {\n" + body + "\n}\noutput z { value = [" + type + ".r.id] }"}});
-      said = Project()
-                 .add(readers()[0])
-                 .save(out.path(), {.moves = MoveHistory{}})
-                 .moves["app"]
-                 .text();
-    }
-    return !said.empty();
+      return Project()
+          .add(readers()[0])
+          .save(out.path(), {.moves = MoveHistory{}})
+          .moves["app"]
+          .text();
+    };
+    said_of("1");
+    return !said_of("2").empty();
   };
   BOOST_TEST(is_told("terraform_data", "triggers_replace = local.v"));
   BOOST_TEST(is_told("terraform_data", "lifecycle { replace_triggered_by = [terraform_data.t] }"));

@@ -567,12 +567,13 @@ BOOST_AUTO_TEST_CASE(a_secret_counts_with_the_file_that_selects_from_it) {
                      "variable env { default = \"dev\" }\nvariable u { sensitive = true }\n"
                      "resource a_b c { for_each = toset(nonsensitive([for u in var.u : u.name if "
                      "u.env == var.env])) }");
+  const auto users = [](const std::string& name, const std::string& key) {
+    return R"(u = [{ env = "prod", name = ")" + name + R"(", key = ")" + key + R"(" }])";
+  };
   for (const std::string file : {"a/secrets.auto.tfvars", "a/prod.secret.tfvars"}) {
     const Folder out;
     const auto said_of = [&](const std::string& name, const std::string& key) {
-      out.write(
-          {{"a/prod.tfvars", "env = \"prod\""},
-           {file, "u = [{ env = \"prod\", name = \"" + name + "\", key = \"" + key + "\" }]"}});
+      out.write({{"a/prod.tfvars", "env = \"prod\""}, {file, users(name, key)}});
       return save(root, out).moves["a"].text();
     };
     said_of("x", "old");
