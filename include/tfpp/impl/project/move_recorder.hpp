@@ -173,8 +173,8 @@ class MoveRecorder {
                      ", which was added or changed outside a save with moves; read the plan"});
     }
     return "it was changed outside a save with moves, or a file or another root's output that "
-           "decides "
-           "or replaces its instances was; add a moved block if it has moved, and read the plan";
+           "decides or replaces its instances was; add a moved block if it has moved, and read "
+           "the plan";
   }
 
   /// A merge or a lost manifest can leave moves in the file that the next save would drop.

@@ -258,8 +258,7 @@ class Converter {
     if (!is_settled_) return element.without_optional();
     return fail(
         "the elements have no type in common; if one has null or a value without a type where "
-        "another has a list or an "
-        "object, wrap both in tolist or tomap");
+        "another has a list or an object, wrap both in tolist or tomap");
   }
 
   /// Converts elements to their common type, as far as that is certain. Returns false if it fails.
