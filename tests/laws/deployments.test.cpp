@@ -59,7 +59,7 @@ std::string with_text(std::string_view pattern, char mark, const std::string& te
 
 /// One resource, and everything that decides its instances.
 struct Part {
-  std::string prefix;
+  std::string prefix{};
   std::size_t source = 0;
   std::size_t repetition = 0;
   bool is_in_module = false;
@@ -185,6 +185,32 @@ std::string said_of_reader(const std::vector<Part>& parts, const tfpp_test::Scra
   return Project().add(app).save(out.path(), {.moves = MoveHistory{}}).moves["app"].text();
 }
 
+/// Returns the warnings for a hand-written `app` if the outputs of a generated `net` come from a
+/// variable file that is edited by hand.
+std::string warnings_of_edits(const std::vector<Part>& parts,
+                              const tfpp_test::ScratchDirectory& out) {
+  Files app_files{{"main.tf",
+                   "variable env { default = \"dev\" }\n"
+                   "data terraform_remote_state net { backend = \"local\" }\n"}};
+  Files others;
+  std::string outputs;
+  std::string values;
+  for (const Part& part : parts) {
+    if (!std::string_view(sources[part.source]).ends_with("outputs.@keys")) continue;
+    // The reader stays as it was.
+    Part{part.prefix, part.source}.write(app_files, others, others);
+    outputs +=
+        with_text("variable @keys {}\noutput @keys { value = var.@keys }\n", '@', part.prefix);
+    values += part.prefix + "keys = " + part.keys + '\n';
+  }
+  for (const auto& [name, text] : app_files) out.write({{"app/" + name, text}});
+  out.write({{"net/terraform.tfvars", values}});
+  return Project()
+      .add(Root("net").file("main.tf", outputs))
+      .save(out.path(), {.moves = MoveHistory{}})
+      .text();
+}
+
 /// The default workspace with the defaults, and two others with a file and with a variable.
 RunOptions deployment(int number) {
   RunOptions run = tfpp_test::without_settings();
@@ -242,8 +268,11 @@ void try_refactorings(Random& random, const std::string& new_path, Tally& tally)
   warnings_by_hand(parts, mixed.path());
   const tfpp_test::ScratchDirectory reading;
   said_of_reader(parts, reading);
+  const tfpp_test::ScratchDirectory edited;
+  warnings_of_edits(parts, edited);
 
   for (Part& part : parts) part.change(random);
+  const std::string edits = warnings_of_edits(parts, edited);
   const std::string read = said_of_reader(parts, reading);
   const std::string warned = warnings_by_hand(parts, mixed.path());
   const MoveSuggestions report =
@@ -264,6 +293,9 @@ void try_refactorings(Random& random, const std::string& new_path, Tally& tally)
       const std::string block = address.substr(0, address.find('['));
       const Part& part = parts[std::stoul(change.name.substr(1))];
       const bool is_gone = !part.exists;
+      if (std::string_view(sources[part.source]).ends_with("outputs.@keys") &&
+          part.keys != Part().keys)
+        BOOST_TEST(has(edits, part.prefix), address << " is destroyed\n" << edits);
       if (part.is_remote()) BOOST_TEST(has(read, block), address << " is destroyed\n" << read);
       BOOST_TEST(
           (has(said, '\n' + address + '\n') || has(said, '\n' + block + (is_gone ? "" : "[*]"))),
@@ -278,6 +310,7 @@ void try_refactorings(Random& random, const std::string& new_path, Tally& tally)
     if (part.is_unchanged) BOOST_TEST(!has(said, part.prefix), part.prefix << '\n' << report);
     if (part.is_unchanged) BOOST_TEST(!has(warned, part.prefix), part.prefix << '\n' << warned);
     if (part.is_unchanged) BOOST_TEST(!has(read, part.prefix), part.prefix << '\n' << read);
+    if (part.is_unchanged) BOOST_TEST(!has(edits, part.prefix), part.prefix << '\n' << edits);
     if (part.is_unchanged && !part.is_remote())
       BOOST_TEST(!has(guard, part.prefix), part.prefix << '\n' << guard);
     if (part.is_unchanged) continue;

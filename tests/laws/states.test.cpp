@@ -95,10 +95,11 @@ Version changed(const Version& version, int changes, Random& random) {
   }
 }
 
-SaveReport save(const Version& version, const tfpp_test::ScratchDirectory& out) {
+SaveReport save(const Version& version, const tfpp_test::ScratchDirectory& out,
+                const ProjectOptions& options = {.moves = MoveHistory{}}) {
   Project project;
   for (const Setup& root : version) project.add(root.root(out));
-  return project.save(out.path(), {.moves = MoveHistory{}});
+  return project.save(out.path(), options);
 }
 
 BOOST_AUTO_TEST_SUITE(laws_states)
@@ -138,6 +139,31 @@ BOOST_AUTO_TEST_CASE(no_state_changes_hands_without_notice, *tfpp_test::random_t
     }
   }
   BOOST_TEST(harmful >= 10 * tfpp_test::test_rounds());
+}
+
+BOOST_AUTO_TEST_CASE(no_state_of_a_save_without_moves_is_forgotten, *tfpp_test::random_test()) {
+  Random random(4006);
+  std::size_t harmful = 0;
+  for (std::size_t round = 0; round < 20 * tfpp_test::test_rounds(); ++round) {
+    const Version first = {{.path = "a", .own = "s", .object = "x"}, {.path = "b", .object = "y"}};
+    const Version passing = changed(first, 3, random);
+    const tfpp_test::ScratchDirectory out;
+    save(first, out);
+    save(passing, out, {});
+    for (const Setup& root : passing)
+      for (const char* name : {"b.tf", "p.tfbackend"})
+        std::filesystem::remove(out.path() / root.path / name);
+    save(first, out, {});
+    SaveReport report = save(first, out);
+    for (const auto& [state, root] : users_in(passing)) {
+      if (users_in(first).contains(state)) continue;
+      ++harmful;
+      BOOST_TEST(report.moves[root->path].text().find("read the plan") != std::string::npos,
+                 "round " << round << ", " << state << ":\n"
+                          << report);
+    }
+  }
+  BOOST_TEST(harmful >= 5 * tfpp_test::test_rounds());
 }
 
 BOOST_AUTO_TEST_SUITE_END()

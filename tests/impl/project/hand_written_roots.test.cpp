@@ -378,6 +378,51 @@ BOOST_AUTO_TEST_CASE(the_values_of_a_root_that_is_read_may_be_missing_but_not_ch
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_root_is_told_once_of_an_edit_by_hand_to_something_that_it_uses) {
+  const Project project = Project().add(
+      Root("net").file("main.tf",
+                       "variable k { default = [] }\noutput z { value = concat(var.k, "
+                       "jsondecode(file(\"k.json\"))) }"),
+      LocalModule("m").add(
+          Output("z").value(expr(R"(jsondecode(file("${path.module}/k.json")))"))));
+  const ProjectOptions options{.moves = MoveHistory{}};
+  const Files start{{"net/k.json", "[1]"},
+                    {"m/k.json", "[2]"},
+                    {"net/terraform.tfvars", "k = [3]"},
+                    {"net/prod.tfvars", "k = [4]"},
+                    {"old/main.tf",
+                     calling("../m") + "\ndata terraform_remote_state n { backend = \"local\" }\n" +
+                         "resource a_b other {}\nresource a_b x { for_each = "
+                         "toset(concat(module.m.z, data.terraform_remote_state.n.outputs.z)) }"}};
+  for (const Files& edit : std::vector<Files>{{{"net/k.json", "[]"}},
+                                              {{"m/k.json", "[]"}},
+                                              {{"net/terraform.tfvars", "k = []"}},
+                                              {{"net/prod.tfvars", "k = []"}},
+                                              {{"net/new.auto.tfvars", "k = []"}}}) {
+    for (const ProjectOptions& next : {options, ProjectOptions()}) {
+      BOOST_TEST_INFO_SCOPE(edit.begin()->first);
+      const Folder out;
+      out.write(start);
+      project.save(out.path(), options);
+      BOOST_TEST(project.is_current(out.path(), next));
+      out.write(edit);
+      BOOST_TEST(says(project.is_current(out.path(), next).message(), {"root old may lose a_b.x"}));
+      BOOST_TEST(says(project.save(out.path(), next).text(), {"root old may lose a_b.x: "}));
+      BOOST_TEST(project.save(out.path(), next).warnings.empty());
+    }
+  }
+}
+
+BOOST_AUTO_TEST_CASE(blocks_that_come_and_go_in_a_root_by_hand_need_no_save) {
+  const Folder out;
+  const Project project = Project().add(Root("app").add(Resource("a_b", "c")));
+  out.write({{"old/main.tf", "resource a_b one {}\nresource a_b two { v = 1 }"}});
+  project.save(out.path(), {.moves = MoveHistory{}});
+  out.write({{"old/main.tf", "resource a_b new {}\nresource a_b two { v = 2 }"}});
+  BOOST_TEST(project.is_current(out.path(), {.moves = MoveHistory{}}));
+  BOOST_TEST(project.save(out.path(), {.moves = MoveHistory{}}).warnings.empty());
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace hand_written_roots_tests

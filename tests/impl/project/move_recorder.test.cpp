@@ -624,6 +624,37 @@ BOOST_AUTO_TEST_CASE(a_root_that_becomes_hand_written_does_not_leave_its_state) 
   BOOST_TEST(text.find("left behind") == std::string::npos, text);
 }
 
+BOOST_AUTO_TEST_CASE(a_state_that_only_saves_without_moves_used_is_reported) {
+  const auto at = [](const char* root, const char* state) {
+    return root_with(root, "x").backend("local", {{"path", state}});
+  };
+  const Folder out;
+  save(at("a", "../s"), out);
+  Project().add(at("a", "../t"), at("b", "../u")).save(out.path());
+  const Project project = Project().add(at("a", "../s"), at("b", "../v"));
+  project.save(out.path());
+  BOOST_TEST(!project.is_current(out.path(), {.moves = MoveHistory{}}));
+  SaveReport report = project.save(out.path(), {.moves = MoveHistory{}});
+  for (const char* root : {"a", "b"})
+    BOOST_TEST(says(report.moves[root].text(), {"the state of", "left behind"}));
+  project.save(out.path());
+  BOOST_TEST(project.save(out.path(), {.moves = MoveHistory{}}).moves.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_module_that_reads_the_workspace_shows_that_its_root_may_have_several) {
+  for (const std::string name : {"terraform . workspace", "\"terraform.workspace\""}) {
+    const auto root = [&](const char* path) {
+      return Root(path)
+          .backend("local", {{"path", "../s"}})
+          .add(Module("m").source("./m"))
+          .file("m/main.tf", "resource a_b c { name = " + name + " }");
+    };
+    const Folder out;
+    save(root("a"), out);
+    BOOST_TEST(save(root("b"), out).moves.contains("a") == !name.starts_with('"'), name);
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace move_recorder_tests

@@ -47,11 +47,13 @@ struct Manifest {
   /// By root and address: the version that deleted an object, which older states still have.
   std::map<std::string, std::map<std::string, unsigned>> deleted{};
   /// By root and file for `-backend-config`: a digest of its state's location, as the last save
-  /// with moves saw it.
+  /// with moves saw it. Later saves without moves add theirs, one in a line.
   std::map<std::string, std::map<std::string, std::string>> states{};
   /// Likewise for the hand-written roots that any save has seen. One that is gone stays until a
   /// generated root takes its place.
   std::map<std::string, std::map<std::string, std::string>> hand_written{};
+  /// Like `addresses`, for the hand-written roots, as the last save saw them.
+  std::map<std::string, std::map<std::string, std::string>> hand_written_addresses{};
   /// Whether a save has started and not finished.
   bool is_pending = false;
 
@@ -92,6 +94,7 @@ struct Manifest {
     read("deleted", manifest.deleted);
     read("states", manifest.states);
     read("hand_written", manifest.hand_written);
+    read("hand_written_addresses", manifest.hand_written_addresses);
     manifest.is_pending = is_true_in(json, "pending");
     return manifest;
   }
@@ -133,6 +136,7 @@ struct Manifest {
     if (!deleted.empty()) json.set("deleted", deleted);
     if (!states.empty()) json.set("states", states);
     if (!hand_written.empty()) json.set("hand_written", hand_written);
+    if (!hand_written_addresses.empty()) json.set("hand_written_addresses", hand_written_addresses);
     return JsonValue(json).json(Layout::pretty) + '\n';
   }
 };

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/project/address_record.hpp>
-#include <tfpp/impl/project/project_change.hpp>
+#include <tfpp/impl/project/other_edits.hpp>
 #include <tfpp/impl/project/refactor/earlier_moves.hpp>
 #include <tfpp/impl/project/refactor/move_finder.hpp>
 #include <tfpp/impl/project/refactor/skipped_versions.hpp>
@@ -31,6 +30,7 @@ class MoveRecorder {
         saved_(saved),
         manifest_(saved.manifest()),
         options_(options),
+        change_(change),
         before_(change.before()),
         after_(change.after()),
         states_(before_, after_, manifest_) {
@@ -79,10 +79,7 @@ class MoveRecorder {
       record_states();
       report_other_edits();
     } else if (!manifest_.addresses.empty()) {
-      for (const std::string& root : assembly_.order()) {
-        auto& own = manifest_.addresses[root];
-        own = AddressRecord(own).passed_through(AddressRecord(after_.root(root)));
-      }
+      record_passage();
     }
     manifest_.moves = std::move(all);
     return std::move(found_);
@@ -96,6 +93,17 @@ class MoveRecorder {
 
  private:
   using Deletions = std::map<std::string, unsigned>;
+
+  /// A state may keep the version of a save without moves, even if a later save undoes it.
+  void record_passage() {
+    for (const auto& [root, state] : after_.roots()) {
+      auto& addresses = manifest_.addresses[root];
+      addresses = AddressRecord(addresses).passed_through(AddressRecord(after_.root(root)));
+      if (manifest_.states.empty() || !after_.files().load(root)) continue;
+      for (const auto& [file, digest] : state.digests)
+        StateSuccession::add_digest(manifest_.states[root][file], digest);
+    }
+  }
 
   void record_states() {
     auto saved = std::exchange(manifest_.states, {});
@@ -119,39 +127,21 @@ class MoveRecorder {
     }
   }
 
-  /// The earlier version is what the folder holds today. Only the digests from the last save can
-  /// show that someone has edited, added or deleted a file since.
   void report_other_edits() {
     auto saved = std::exchange(manifest_.addresses, {});
     const bool has_record = !saved.empty();
     if (!has_record) report_edited_files();
     std::set<std::string> inherited;
-    const std::set<std::string> roots(assembly_.order().begin(), assembly_.order().end());
     for (const std::string& root : assembly_.order()) {
       const std::string& former = states_.former_path_of(root);
-      const AddressRecord recorded(saved[former]);
       inherited.insert(former);
-      const RootVersion next = after_.root(root);
-      const AddressRecord now = *next.directory ? AddressRecord(next) : recorded;
-      manifest_.addresses[root] = now.with_missing_files_of(recorded);
+      const OtherEdits edits(change_, former, root, AddressRecord(saved[former]));
+      manifest_.addresses[root] = edits.digests();
       // What is not recorded could be renamed by hand without notice.
-      has_other_edits_ = has_other_edits_ || (has_record && recorded.lacks_part_of(now));
-      const auto changed = recorded.changed_in(now);
-      if (changed.empty()) continue;
-      std::set<std::string> blocks;
-      for (const auto& change : changed) blocks.insert(change.first);
-      for (const auto& [block, file] : recorded.changed_in(AddressRecord(before_.root(former)))) {
-        // A file that the roots shared may now belong to a new one.
-        if (!blocks.contains(block) ||
-            (file.starts_with('/') && is_in_any(shown_file(file), roots)))
-          continue;
-        // A checkout without someone's own file is still current.
-        has_other_edits_ = has_other_edits_ || !now.lacks_file(file);
-        found_[root].unknown.push_back(
-            {block, now.lacks_file(file)
-                        ? joined({"it depends on ", shown_file(file),
-                                  ", which is missing here; if it was removed, read the plan"})
-                        : edit_of(file, former)});
+      has_other_edits_ = has_other_edits_ || (has_record && edits.has_additions());
+      for (const OtherEdits::Edit& edit : edits.all()) {
+        has_other_edits_ = has_other_edits_ || !edit.lacks_file;
+        found_[root].unknown.push_back(edit.warning);
       }
     }
     for (const auto& [root, digests] : saved) {
@@ -161,20 +151,6 @@ class MoveRecorder {
           {"the root " + root,
            "it was renamed or removed outside a save with moves; read the plan of its state"});
     }
-  }
-
-  /// Explains an entry of `AddressRecord::changed_in`.
-  std::string edit_of(const std::string& file, const std::string& root) {
-    if (const LoadedDirectory& last = before_.files().load(root); !last && !last.files().empty())
-      return "it has changed, and the saved files do not load beside those that are kept by hand; "
-             "add a moved block if it has moved, and read the plan";
-    if (!file.empty()) {
-      return joined({"it depends on ", shown_file(file),
-                     ", which was added or changed outside a save with moves; read the plan"});
-    }
-    return "it was changed outside a save with moves, or a file or another root's output that "
-           "decides or replaces its instances was; add a moved block if it has moved, and read "
-           "the plan";
   }
 
   /// A merge or a lost manifest can leave moves in the file that the next save would drop.
@@ -379,6 +355,7 @@ class MoveRecorder {
   const ProjectOptions& options_;
   /// Several roots may inherit from one.
   const std::map<std::string, Deletions> deleted_before_ = manifest_.deleted;
+  ProjectChange& change_;
   ProjectVersion& before_;
   ProjectVersion& after_;
   StateSuccession states_;

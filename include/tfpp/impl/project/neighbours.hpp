@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/project/folder_states.hpp>
 #include <tfpp/impl/project/hand_written_roots.hpp>
+#include <tfpp/impl/project/other_edits.hpp>
 #include <tfpp/impl/project/root_state.hpp>
 #include <tfpp/impl/project/saved_folder.hpp>
 #include <tfpp/impl/project/shared_states.hpp>
@@ -45,11 +46,13 @@ class Neighbours {
  public:
   /// The arguments must outlive this object.
   Neighbours(const Assembly& assembly, const FolderRoots& roots, const FileContents& next,
-             SavedFolder& saved, const std::optional<Target>& target)
+             SavedFolder& saved, const ProjectOptions& options)
       : assembly_(assembly),
         next_(next),
         saved_(saved),
-        target_(target),
+        target_(options.write.target),
+        follows_edits_(options.moves || !saved.manifest().addresses.empty() ||
+                       !saved.manifest().hand_written_addresses.empty()),
         generated_(assembly.order().begin(), assembly.order().end()) {
     for (const RootBackend& backend : roots.backends())
       all_states_.add_root(backend, /*is_own=*/true);
@@ -73,6 +76,9 @@ class Neighbours {
     warnings.insert(warnings.end(), warnings_.begin(), warnings_.end());
   }
 
+  /// Returns whether it has warned of changes that only recording the addresses settles.
+  [[nodiscard]] bool has_other_edits() const noexcept { return has_other_edits_; }
+
   /// Puts the hand-written roots into the manifest. Call it after everything has read that.
   void record() {
     auto& recorded = saved_.manifest().hand_written;
@@ -83,6 +89,10 @@ class Neighbours {
       for (const auto& [file, digest] : change().after().state_of(root).digests)
         recorded[root][file] = digest;
     }
+    std::erase_if(addresses_, [&](const auto& entry) {
+      return entry.second.empty() || !recorded.contains(entry.first);
+    });
+    saved_.manifest().hand_written_addresses = addresses_;
   }
 
   /// Returns both versions of the folder. Most saves need neither, so they are made on demand.
@@ -165,7 +175,25 @@ class Neighbours {
             joined({"the hand-written root ", root, " may lose ", harm,
                     ", because generated files change; it gets no moves, so read its plan"}));
       }
+      if (follows_edits_) warn_of_other_edits(root);
     }
+  }
+
+  void warn_of_other_edits(const std::string& root) {
+    const OtherEdits edits(change(), root, root, AddressRecord(addresses_[root]));
+    addresses_[root] = edits.digests();
+    const LoadedDirectory& module = change().after().files().load(root);
+    std::map<std::string, std::vector<std::string>> by_reason;
+    for (const auto& [edit, lacks_file] : edits.all()) {
+      // Whoever deletes or renames a block of the root itself knows of that.
+      const auto address = InstanceAddress::parse(edit.address);
+      if (address && !module->find(address->steps.front().name)) continue;
+      has_other_edits_ = has_other_edits_ || !lacks_file;
+      by_reason[edit.reason].push_back(edit.address);
+    }
+    for (const auto& [reason, blocks] : by_reason)
+      warnings_.push_back(
+          joined({"the hand-written root ", root, " may lose ", listed(blocks), ": ", reason}));
   }
 
   /// Finds the roots that the project has brought, and that it drops or turns into modules.
@@ -184,10 +212,15 @@ class Neighbours {
   const FileContents& next_;
   SavedFolder& saved_;
   std::optional<Target> target_;
+  bool follows_edits_;
   std::set<std::string> generated_;
   /// The other folders that may be roots.
   std::set<std::string> others_{};
   std::vector<std::string> departed_{};
+  /// What `record` puts into `Manifest::hand_written_addresses`.
+  std::map<std::string, AddressRecord::Digests> addresses_ =
+      saved_.manifest().hand_written_addresses;
+  bool has_other_edits_ = false;
   std::optional<ProjectChange> change_{};
   std::list<RootState> states_{};
   FolderStates all_states_{saved_.folder()};

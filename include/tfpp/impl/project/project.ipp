@@ -225,17 +225,17 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   const FolderRoots roots(assembly, saved, options.write.target);
   std::vector<std::string> warnings = require_own_states(roots.backends(), folder);
   const std::vector<std::string> spared = saved.spare_sources(files);
-  Neighbours neighbours(assembly, roots, files, saved, options.write.target);
+  Neighbours neighbours(assembly, roots, files, saved, options);
   neighbours.add_warnings(warnings);
   bool needs_digests = saved.manifest().is_pending || !saved.manifest().addresses.empty() ||
                        !saved.manifest().hand_written.empty();
-  bool has_other_edits = false;
+  bool has_other_edits = neighbours.has_other_edits();
   std::map<std::string, MoveSuggestions> moves;
   if (options.moves || !saved.manifest().moves.empty() || !saved.manifest().addresses.empty()) {
     MoveRecorder recorder(assembly, files, saved, neighbours.change(), options);
     moves = recorder.run();
     needs_digests = needs_digests || recorder.has_own_files();
-    has_other_edits = recorder.has_other_edits();
+    has_other_edits = has_other_edits || recorder.has_other_edits();
     files = assembly.render(options.write, options.source_map);
     saved.spare_sources(files);
   }
@@ -250,6 +250,8 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
     report.written.emplace_back(manifest_file);
     report.diff = "record addresses that have changed since the last save with moves\n";
     for (const auto& [root, found] : report.moves) report.diff += found.text();
+    if (neighbours.has_other_edits())
+      for (const std::string& warning : report.warnings) report.diff += warning + '\n';
   }
   if (options.dry_run) return std::move(report);
   // An up-to-date folder of an earlier release stays as it is.

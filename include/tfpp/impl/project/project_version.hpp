@@ -32,7 +32,6 @@ class ProjectVersion {
     bool is_partial = false;
     /// Whether the folder has the file of the default workspace.
     bool has_state_file = false;
-    bool reads_workspace = false;
     /// The usual directory of the other workspaces, as `StatePlace` has it, unless that exists.
     std::string unused_workspaces{};
 
@@ -130,11 +129,6 @@ class ProjectVersion {
               .has_backend = state.has_backend(),
               .is_partial = is_partial(state.backend()),
               .has_state_file = has(grammar::default_state_file)};
-    out.reads_workspace =
-        std::ranges::any_of(version.directory->files(), [](const LoadedFile& file) {
-          return DocumentAccess::source(file.document).text.find("terraform.workspace") !=
-                 std::string::npos;
-        });
     std::erase_if(out.files, [&](const auto& file) {
       return file.first.starts_with('/') && is_in_any(shown_file(file.first), hand_written_);
     });

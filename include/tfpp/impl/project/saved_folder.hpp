@@ -50,6 +50,7 @@ class SavedFolder {
     manifest_.deleted = std::move(last.deleted);
     manifest_.states = std::move(last.states);
     manifest_.hand_written = std::move(last.hand_written);
+    manifest_.hand_written_addresses = std::move(last.hand_written_addresses);
   }
 
   [[nodiscard]] const std::string& folder() const noexcept { return folder_; }

@@ -9,6 +9,7 @@
 #include <cstddef>
 #include <map>
 #include <set>
+#include <sstream>
 #include <string>
 #include <utility>
 #include <vector>
@@ -25,9 +26,9 @@ class StateSuccession {
  public:
   using Record = std::map<std::string, std::map<std::string, std::string>>;
 
-  /// @param after Must outlive this object.
+  /// @param before Must outlive this object, as must `after`.
   StateSuccession(ProjectVersion& before, ProjectVersion& after, const Manifest& manifest)
-      : after_(after.roots()) {
+      : earlier_version_(before), after_(after.roots()) {
     const Record& record = manifest.states;
     const auto gone = states_of_gone(manifest.hand_written, after.hand_written());
     for (const auto* roots : {&before.roots(), &after_})
@@ -54,7 +55,7 @@ class StateSuccession {
       for (const auto& [file, digest] : state.digests)
         if (const auto same = gone.find(halves_of(digest).first); same != gone.end())
           taken_over_.push_back(same->second);
-      if (!record.contains(root) && (taken_over_.size() != count || before.was_used_by_hand(root)))
+      if (taken_over_.size() != count || (!record.contains(root) && before.was_used_by_hand(root)))
         adopted_.insert(root);
       for (const auto& [file, place] : state.places)
         if (!is_shared(file) && (adopted_.contains(former_[root]) || !had(former_[root], place)))
@@ -63,6 +64,11 @@ class StateSuccession {
   }
   StateSuccession(const StateSuccession&) = delete;
   StateSuccession& operator=(const StateSuccession&) = delete;
+
+  /// Adds a digest to an entry of a `Record`, which has a line for each place that a save has used.
+  static void add_digest(std::string& entry, const std::string& digest) {
+    if (entry.find(digest) == std::string::npos) entry += entry.empty() ? digest : '\n' + digest;
+  }
 
   /// Returns the root that had the state of `root`, or else `root` itself.
   [[nodiscard]] const std::string& former_path_of(const std::string& root) const {
@@ -110,7 +116,8 @@ class StateSuccession {
         const bool is_swapped = !file.empty() && next != nullptr && next->key != place.key;
         const bool is_kept = user != in_use.end() && !is_swapped;
         if (is_kept &&
-            (user->second == place.workspaces || place.workspaces == earlier.unused_workspaces))
+            (user->second == place.workspaces ||
+             (place.workspaces == earlier.unused_workspaces && !may_use_workspaces(root))))
           continue;
         found[root].unknown.push_back(left_behind(root, file, is_kept));
       }
@@ -181,21 +188,23 @@ class StateSuccession {
 
   [[nodiscard]] Earlier earlier_of(const State& state,
                                    const std::map<std::string, std::string>& recorded) const {
-    // The states of other workspaces may be in another checkout.
-    Earlier out{{}, state.is_partial, state.reads_workspace ? "" : state.unused_workspaces};
+    Earlier out{{}, state.is_partial, state.unused_workspaces};
     for (const auto& [file, place] : state.places) {
       // Without its hand-written settings, a folder names a state that it has never had.
       const bool lacks_settings =
           state.has_backend ? state.is_partial && !recorded.contains("") : !state.has_state_file;
       const auto digest = recorded.find(file);
-      const bool is_recorded = digest != recorded.end() && digest->second == state.digests.at(file);
+      const bool is_recorded = digest != recorded.end() &&
+                               digest->second.find(state.digests.at(file)) != std::string::npos;
       if (is_recorded || !file.empty() || recorded.empty() || !lacks_settings)
         out.places.emplace(file, place);
     }
-    for (const auto& [file, digest] : recorded) {
+    for (const auto& [file, entry] : recorded) {
       const auto today = state.digests.find(file);
-      if (today == state.digests.end() || today->second != digest)
-        out.places.emplace(file, place_of(digest));
+      std::istringstream lines(entry);
+      for (std::string digest; std::getline(lines, digest);)
+        if (today == state.digests.end() || today->second != digest)
+          out.places.emplace(file, place_of(digest));
     }
     // A file that the roots shared may now belong to a new one.
     std::erase_if(out.places, [&](const auto& entry) {
@@ -246,6 +255,12 @@ class StateSuccession {
     return is_adopted ? "the state of a hand-written root" : "";
   }
 
+  /// The local states of other workspaces may be in another checkout.
+  [[nodiscard]] bool may_use_workspaces(const std::string& root) const {
+    const RootVersion version = earlier_version_.root(root);
+    return !*version.directory || Inventory(version).reads_workspace();
+  }
+
   [[nodiscard]] bool had(const std::string& root, const StatePlace& place) const {
     const auto earlier = before_.find(root);
     return earlier != before_.end() &&
@@ -263,6 +278,7 @@ class StateSuccession {
                     "move it or destroy them with the previous version"})};
   }
 
+  ProjectVersion& earlier_version_;
   const std::map<std::string, State>& after_;
   std::set<std::string> roots_{};
   std::set<std::string> earlier_roots_{};

@@ -28,25 +28,25 @@ class BlockContents : private RootFolders, protected InstanceTree {
   /// Fetches the files that an expression reads.
   class Scope final : public InstanceScope {
    public:
-    Scope(BlockContents& tree, const Site& at)
-        : InstanceScope(tree, at), version_(tree.version_), is_open_(tree.is_open()) {}
+    Scope(BlockContents& tree, const Site& at) : InstanceScope(tree, at), contents_(tree) {}
 
     ReferencedValue value_of(const SyntaxNode& reference) override {
-      if (is_open_ || !is_workspace(reference)) return InstanceScope::value_of(reference);
+      if (contents_.is_open() || !is_workspace(reference))
+        return InstanceScope::value_of(reference);
+      contents_.reads_workspace_ = true;
       return {EvaluatedValue::string(grammar::default_workspace), 1};
     }
     ReferencedFile file_at(std::string_view path) override {
-      if (version_.fetch) version_.fetch(path);
+      if (contents_.version_.fetch) contents_.version_.fetch(path);
       return InstanceScope::file_at(path);
     }
     std::optional<std::vector<DirectoryEntry>> files_in(std::string_view path) override {
-      if (version_.fetch) version_.fetch(path);
+      if (contents_.version_.fetch) contents_.version_.fetch(path);
       return InstanceScope::files_in(path);
     }
 
    private:
-    const RootVersion& version_;
-    bool is_open_;
+    BlockContents& contents_;
   };
 
   explicit BlockContents(const RootVersion& root_version)
@@ -57,6 +57,8 @@ class BlockContents : private RootFolders, protected InstanceTree {
   [[nodiscard]] const RootVersion& version() const noexcept { return version_; }
   /// Returns whether the variables and the workspace may be others than the files give.
   [[nodiscard]] virtual bool is_open() const noexcept = 0;
+  /// Returns whether a description so far has assumed the default workspace.
+  [[nodiscard]] bool reads_workspace() const noexcept { return reads_workspace_; }
 
   /// Returns whether `block` calls a module that can be read, in all its instances.
   static bool is_entered(const BlockInstances& block) noexcept {
@@ -371,6 +373,7 @@ class BlockContents : private RootFolders, protected InstanceTree {
   static constexpr std::size_t deepest_part = 64;
 
   RootVersion version_;
+  bool reads_workspace_ = false;
   SymbolScope::Cache cache_{};
   std::map<const CheckedModule*, ModuleProviders> providers_{};
 };

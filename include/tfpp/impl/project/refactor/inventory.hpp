@@ -67,6 +67,7 @@ class Inventory final : private OpenContents {
   [[nodiscard]] const std::set<std::string>& skipped_files() const noexcept { return skipped_; }
 
   using OpenContents::is_open;
+  using OpenContents::reads_workspace;
   using OpenContents::variables;
   /// Describes the named output of the root module. An undeclared name stands for all outputs.
   std::string output_text(std::string_view name) { return text_of_value(outputs_of(root(), name)); }

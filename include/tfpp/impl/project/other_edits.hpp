@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/project/address_record.hpp>
+#include <tfpp/impl/project/project_change.hpp>
+#include <tfpp/refactor/suggestions.hpp>
+
+#include <set>
+#include <string>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The blocks of a root that have changed since its addresses were recorded, but not by this save.
+///
+/// The earlier version of a save is what the folder holds today. Only the recorded digests can show
+/// that someone has edited, added or deleted a file since.
+class OtherEdits {
+ public:
+  struct Edit {
+    MoveWarning warning{};
+    /// Whether its cause is a missing file, which may be missing only from this checkout.
+    bool lacks_file = false;
+  };
+
+  /// @param former The path of `root` before the save.
+  OtherEdits(ProjectChange& change, const std::string& former, const std::string& root,
+             const AddressRecord& recorded) {
+    const RootVersion next = change.after().root(root);
+    const AddressRecord now = *next.directory ? AddressRecord(next) : recorded;
+    digests_ = now.with_missing_files_of(recorded);
+    has_additions_ = recorded.lacks_part_of(now);
+    std::set<std::string> changed;
+    for (const auto& entry : recorded.changed_in(now)) changed.insert(entry.first);
+    if (changed.empty()) return;
+    std::set<std::string> roots;
+    for (const auto& entry : change.after().roots()) roots.insert(entry.first);
+    const RootVersion last = change.before().root(former);
+    for (const auto& [block, file] : recorded.changed_in(AddressRecord(last))) {
+      // A file that the roots shared may now belong to a new one.
+      if (!changed.contains(block) || (file.starts_with('/') && is_in_any(shown_file(file), roots)))
+        continue;
+      edits_.push_back({{block, reason_for(file, now, *last.directory)}, now.lacks_file(file)});
+    }
+  }
+
+  [[nodiscard]] const std::vector<Edit>& all() const noexcept { return edits_; }
+  /// Returns the record for after the save.
+  [[nodiscard]] const AddressRecord::Digests& digests() const noexcept { return digests_; }
+  /// Returns whether the root has a block or a variable file that was not recorded.
+  [[nodiscard]] bool has_additions() const noexcept { return has_additions_; }
+
+ private:
+  /// @param file From `AddressRecord::changed_in`.
+  static std::string reason_for(const std::string& file, const AddressRecord& now,
+                                const LoadedDirectory& last) {
+    if (now.lacks_file(file)) {
+      return joined({"it depends on ", shown_file(file),
+                     ", which is missing here; if it was removed, read the plan"});
+    }
+    if (!last && !last.files().empty())
+      return "it has changed, and the saved files do not load beside those that are kept by hand; "
+             "add a moved block if it has moved, and read the plan";
+    if (!file.empty()) {
+      return joined({"it depends on ", shown_file(file),
+                     ", which was added or changed outside a save with moves; read the plan"});
+    }
+    return "the block, or a file or another root's output that it depends on, was changed outside "
+           "a save with moves; add a moved block if it has moved, and read the plan";
+  }
+
+  std::vector<Edit> edits_{};
+  AddressRecord::Digests digests_{};
+  bool has_additions_ = false;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
