@@ -198,18 +198,8 @@ class CheckDiagnostics {
   [[nodiscard]] Diagnostic report(CheckProblem& problem) {
     Diagnostic diagnostic = to_diagnostic(problem);
     if (!locate(diagnostic, problem.part)) return diagnostic;
-    for (const Document* document : std::exchange(unread_, {})) add_secrets(*document);
-    // An unknown argument may be a secret whose name is misspelled.
-    const bool may_be_misspelled =
-        !secrets_.empty() && problem.violates(rules::unknown_module_argument);
-    const std::string_view name =
-        std::string_view(diagnostic.path).substr(0, text::identifier_end(diagnostic.path, 0));
-    const bool is_source = secrets_.has_source(diagnostic.address == grammar::locals_block.name
-                                                   ? joined({"local.", name})
-                                                   : diagnostic.address);
-    screen_excerpt(diagnostic,
-                   {.is_about_secret = problem.hides_source || may_be_misspelled || is_source ||
-                                       quotes_secret_template(diagnostic)});
+    screen_excerpt(diagnostic, {.is_about_secret =
+                                    problem.hides_source || may_quote_secret(problem, diagnostic)});
     if (problem.related.node) {
       Diagnostic there;
       locate(there, problem.related);
@@ -217,6 +207,28 @@ class CheckDiagnostics {
       diagnostic.related_note = std::move(problem.related_note);
     }
     return diagnostic;
+  }
+
+  bool may_quote_secret(const CheckProblem& problem, const Diagnostic& diagnostic) {
+    // Most notes are about whole blocks, and the search for secrets costs a tenth of a check.
+    if (quotes_only_header(diagnostic)) return false;
+    for (const Document* document : std::exchange(unread_, {})) add_secrets(*document);
+    // An unknown argument may be a secret whose name is misspelled.
+    if (!secrets_.empty() && problem.violates(rules::unknown_module_argument)) return true;
+    const std::string_view name =
+        std::string_view(diagnostic.path).substr(0, text::identifier_end(diagnostic.path, 0));
+    return secrets_.has_source(diagnostic.address == grammar::locals_block.name
+                                   ? joined({"local.", name})
+                                   : diagnostic.address) ||
+           quotes_secret_template(diagnostic);
+  }
+
+  static bool quotes_only_header(const Diagnostic& diagnostic) {
+    const std::string& line = diagnostic.snippet;
+    return diagnostic.severity == Severity::note && diagnostic.path.empty() &&
+           line.ends_with('{') && line.find_first_of("={") == line.size() - 1 &&
+           diagnostic.snippet_offset + line.find_first_not_of(" \t") ==
+               diagnostic.range.start.offset;
   }
 
   void add_secrets(const Document& document) {

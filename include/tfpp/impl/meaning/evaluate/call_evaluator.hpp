@@ -346,7 +346,8 @@ class CallEvaluator {
     if (has_dynamic && traits.checks_each_argument &&
         !has_valid_rest(signature, traits, behavior, values))
       return {};
-    if (has_dynamic && !traits.takes_unknown_type) return EvaluatedValue().with_marks(marks);
+    if (has_dynamic && !traits.takes_unknown_type)
+      return with_origin(EvaluatedValue().with_marks(marks), values);
     functions::CallResult result = run(signature.name, traits, behavior, values, marks);
     if (result.problem) return fail_call(signature, *result.problem);
     if (evaluator_.budget().is_exhausted()) return {};
@@ -354,10 +355,25 @@ class CallEvaluator {
         !node_.text().starts_with("provider::") &&
         functions::are_wholly_known(functions::FunctionCall{evaluator_, values}))
       evaluator_.scope().leaves_unknown(signature.name);
-    if (!result.value)
-      result.value = EvaluatedValue::unknown(type_of_text(signature.result)).with_marks(marks);
+    result.value = result.value
+                       ? with_origin(*std::move(result.value), values)
+                       : EvaluatedValue::unknown(type_of_text(signature.result)).with_marks(marks);
     if (result.value->is_known() || traits.may_be_null) return std::move(*result.value);
     return result.value->never_null();
+  }
+
+  /// Notes that Terraform has no type for a result either, if it knows the arguments no better.
+  EvaluatedValue with_origin(EvaluatedValue result, const std::vector<EvaluatedValue>& values) {
+    if (result.is_known() || !result.type().has_dynamic()) return result;
+    bool has_untyped = false;
+    for (const EvaluatedValue& one : values) {
+      if (one.is_wholly_known()) continue;
+      has_untyped = !one.has_known_type() && evaluator_.budget().spend(one.weight()) &&
+                    lacks_types_for_terraform(one);
+      if (!has_untyped) break;
+    }
+    if (has_untyped) result.set_origin(origin_without_type);
+    return result;
   }
 
   /// Terraform does not stop checking at an argument that only tfpp does not know.
