@@ -131,6 +131,30 @@ BOOST_AUTO_TEST_CASE(no_message_about_a_changed_or_damaged_file_holds_a_secret,
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_secret_that_is_commented_out_stays_one) {
+  for (const auto& [name, pattern] : places) {
+    if (!std::string_view(name).ends_with(".tf") && !std::string_view(name).ends_with(".tfvars"))
+      continue;
+    const std::string text = with_secret(pattern, "hunter2");
+    const std::string old = with_secret(pattern, "hunter1");
+    const std::size_t start = old.rfind('\n', old.find(mark)) + 1;
+    const std::string line = old.substr(start, old.find('\n', start) + 1 - start);
+    for (const std::string& next :
+         {std::string(text).insert(start, "# " + line), "/*" + old + "*/\n" + text}) {
+      const std::string all = messages_about(module_with(name, old), module_with(name, next));
+      BOOST_TEST((has(all, "out of date") && !has(all, mark)), next << '\n' << all);
+    }
+  }
+  for (const auto& [name, pattern] :
+       Files{{"terraform.tfvars", "pw = 1 // was #\n"},
+             {"a.tf", "provider p {\n token = 1 // was #\n}\n"},
+             {"b.tf", "variable v {\n sensitive = true\n default = 1 // was #\n}\n"}}) {
+    const std::string all = messages_about(module_with(name, with_secret(pattern, "")),
+                                           module_with(name, with_secret(pattern, "hunter1")));
+    BOOST_TEST((has(all, "out of date") && !has(all, mark)), all);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(a_literal_that_is_passed_on_to_a_secret_is_one) {
   for (const char* receiver :
        {"module m {\n source = \"./m\"\n pin = local.b\n}\n",

@@ -74,7 +74,7 @@ std::string changes_between(const tfpp::Document& before, const tfpp::Document& 
   const tfpp::Difference difference = tfpp::diff(before, after, options);
   if (difference.empty()) return {};
   std::vector<tfpp::Change> changes =
-      options.secrets.names().hidden_in({difference.begin(), difference.end()});
+      options.secrets.names().hidden_in({difference.begin(), difference.end()}, after.kind());
   for (tfpp::Change& change : changes) {
     change.address = tfpp::detail::text::printable(change.address);
     change.path = tfpp::detail::text::printable(change.path);

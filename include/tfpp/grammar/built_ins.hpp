@@ -27,6 +27,11 @@ inline constexpr std::string_view built_in_provider = "terraform";
   return type.substr(0, type.find('_'));
 }
 
+/// Internal. The built-in resource type, and its only argument that replaces an object.
+inline constexpr std::string_view data_resource_type = "terraform_data";
+/// Internal. See `data_resource_type`.
+inline constexpr std::string_view replacement_trigger = "triggers_replace";
+
 /// A resource type or data source of the built-in provider.
 struct BuiltInResource {
   const BlockType* block = nullptr;
@@ -35,7 +40,7 @@ struct BuiltInResource {
 };
 
 inline constexpr BuiltInResource built_in_resources[] = {
-    {&resource_block, "terraform_data", terraform_data_since},
+    {&resource_block, data_resource_type, terraform_data_since},
     {&data_block, "terraform_remote_state"},
 };
 
@@ -54,7 +59,7 @@ inline constexpr BuiltInResource built_in_resources[] = {
                                                 std::string_view name) noexcept {
   if (name == "assume_role") return type == "cos" || type == "oss";
   return (name == "workspaces" && type == "remote") || (name == "exec" && type == "kubernetes") ||
-         (name == "store" && type == "terraform_data");
+         (name == "store" && type == data_resource_type);
 }
 
 /// Returns whether the result of a function changes with each call, and so is unknown in a plan.

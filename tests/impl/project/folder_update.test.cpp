@@ -269,6 +269,9 @@ BOOST_AUTO_TEST_CASE(a_save_that_stops_between_a_root_and_its_module_loses_no_mo
   BOOST_TEST(tfpp_test::says(calling("baz", "b").save(out.path(), with_moves).text(),
                              {"module.foo", "interrupted save"}));
   std::erase_if(left, [](const auto& file) { return file.first.ends_with(".tmp"); });
+  const Folder plain;
+  plain.write(left);
+  BOOST_TEST(tfpp_test::says(project.save(plain.path()).text(), {"its new moves were discarded"}));
   BOOST_TEST((saved_over(left, project) == end));
   left[".tfpp-journal"].pop_back();
   BOOST_TEST(tfpp_test::rejects([&] { return saved_over(left, project); }, {".tfpp-journal"}));

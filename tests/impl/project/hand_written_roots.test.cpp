@@ -423,6 +423,23 @@ BOOST_AUTO_TEST_CASE(blocks_that_come_and_go_in_a_root_by_hand_need_no_save) {
   BOOST_TEST(project.save(out.path(), {.moves = MoveHistory{}}).warnings.empty());
 }
 
+BOOST_AUTO_TEST_CASE(a_new_block_whose_instances_can_change_is_not_current_until_it_is_recorded) {
+  const ProjectOptions options{.moves = MoveHistory{}};
+  const Project modules = Project().add(module_with("m", "x"));
+  for (const Project& project : {modules, Project(modules).add(Root("app"))}) {
+    for (const std::string& block :
+         {calling("../m"), std::string("resource a_b c { count = length(file(\"../k\")) }")}) {
+      const Folder out;
+      project.save(out.path(), options);
+      out.write({{"old/main.tf", block}});
+      BOOST_TEST(
+          says(project.is_current(out.path(), options).message(), {"out of date", " in old"}));
+      project.save(out.path(), options);
+      BOOST_TEST(project.is_current(out.path(), options));
+    }
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace hand_written_roots_tests

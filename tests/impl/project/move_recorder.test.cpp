@@ -655,6 +655,37 @@ BOOST_AUTO_TEST_CASE(a_module_that_reads_the_workspace_shows_that_its_root_may_h
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_save_says_that_errors_keep_it_from_recording_moves) {
+  const Folder out;
+  save(root_with("a", "x"), out);
+  out.write({{"a/terraform.tfvars", "v = ["}});
+  BOOST_TEST(save(root_with("a", "x"), out).moves["a"].unknown.empty());
+  BOOST_TEST(says(save(root_with("a", "y"), out).text(), {"records no moves"}));
+  std::filesystem::remove(out.path() / "a/terraform.tfvars");
+  BOOST_TEST(says(save(root_with("a", "y"), out).text(), {"terraform_data.x", "had errors"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_failed_verdict_has_the_report_and_names_what_is_not_recorded) {
+  const Folder out;
+  const Root root = Root("a").add(Variable("n"), Resource("a_b", "c").count(var("n")));
+  const auto verdict = [&](const Root& next) {
+    return Project().add(next).is_current(out.path(), {.moves = MoveHistory{}}).message();
+  };
+  save(root, out);
+  BOOST_TEST(says(verdict(Root("a").add(Variable("n"))), {"change a/", "moves in a:", "a_b.c"}));
+  out.write({{"a/new.tfvars", "n = 2"}});
+  BOOST_TEST(says(verdict(root), {"out of date", "a_b.c in a with new.tfvars"}));
+}
+
+BOOST_AUTO_TEST_CASE(any_save_warns_of_the_local_state_of_a_root_that_is_gone) {
+  const Folder out;
+  Project().add(root_with("a", "x"), root_with("b", "x")).save(out.path());
+  out.write({{"a/terraform.tfstate", "{}"}});
+  const SaveReport report = Project().add(root_with("c", "x")).save(out.path());
+  BOOST_TEST(report.warnings.size() == 1U);
+  BOOST_TEST(says(report.text(), {"the root a is gone, but its local state"}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace move_recorder_tests

@@ -3,8 +3,8 @@
 
 #include <tfpp/impl/project/address_digests.hpp>
 
-#include <algorithm>
 #include <cstddef>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -55,11 +55,17 @@ class AddressRecord {
     return out;
   }
 
-  /// Returns whether `later` has a block, or a variable file that matters to one, which this lacks.
-  [[nodiscard]] bool lacks_part_of(const AddressRecord& later) const {
-    return std::ranges::any_of(later.digests_, [&](const auto& entry) {
-      return !entry.first.starts_with(file_key) && !digests_.contains(entry.first);
-    });
+  /// Returns the blocks of `later` that this lacks, or that a variable file which this lacks
+  /// matters to. Each comes with that file, or with an empty name.
+  [[nodiscard]] std::map<std::string, std::string> added_in(const AddressRecord& later) const {
+    std::map<std::string, std::string> out;
+    for (const auto& [key, digest] : later.digests_) {
+      const std::size_t at = key.find(file_key);
+      if (at == 0 || digests_.contains(key)) continue;
+      out.emplace(key.substr(0, at),
+                  at == std::string::npos ? "" : key.substr(at + file_key.size()));
+    }
+    return out;
   }
 
   /// Returns the digests, and those of `earlier` for each file for `-var-file` that is missing

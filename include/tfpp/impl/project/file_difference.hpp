@@ -125,7 +125,7 @@ inline std::string file_difference(const std::string& path, const std::string& b
     const Loaded new_file = load(after, {.name = path});
     const Difference changes = old_file && new_file ? diff(*old_file, *new_file) : Difference({});
     if (!changes.empty())
-      return Difference(secrets.hidden_in({changes.begin(), changes.end()})).text();
+      return Difference(secrets.hidden_in({changes.begin(), changes.end()}, name.kind)).text();
     for (const std::string* text : {&before, &after}) {
       if (secrets.are_in(*text) ||
           may_hold_secret(name, *text, name.syntax == Syntax::native, secrets))

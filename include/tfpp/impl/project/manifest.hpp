@@ -23,6 +23,8 @@ namespace detail {
 struct RecordedMove : SuggestedMove {
   std::string root{};
   unsigned version = 0;
+
+  [[nodiscard]] std::string key() const { return joined({root, "\n", from, "\n", to}); }
 };
 
 /// Returns `text` with every line ending in `line_end`, as version control may check it out.

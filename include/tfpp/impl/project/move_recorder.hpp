@@ -78,8 +78,9 @@ class MoveRecorder {
       states_.report(found_);
       record_states();
       report_other_edits();
-    } else if (!manifest_.addresses.empty()) {
-      record_passage();
+    } else {
+      report_discarded(all);
+      if (!manifest_.addresses.empty()) record_passage();
     }
     manifest_.moves = std::move(all);
     return std::move(found_);
@@ -88,8 +89,8 @@ class MoveRecorder {
   /// Returns whether `run` has needed a file that no save writes.
   [[nodiscard]] bool has_own_files() noexcept { return after_.files().has_own_files(); }
 
-  /// Returns whether `run` has reported changes that only recording the addresses settles.
-  [[nodiscard]] bool has_other_edits() const noexcept { return has_other_edits_; }
+  /// Returns the changes that `run` has found, and that only recording them settles.
+  [[nodiscard]] const std::set<std::string>& unrecorded() const noexcept { return unrecorded_; }
 
  private:
   using Deletions = std::map<std::string, unsigned>;
@@ -122,8 +123,8 @@ class MoveRecorder {
         const auto earlier = recorded.find(entry.first);
         return earlier != recorded.end() ? earlier->second != entry.second : !entry.first.empty();
       });
-      has_other_edits_ =
-          has_other_edits_ || (has_record && (lacks_file ? has_news : now != recorded));
+      if (has_record && (lacks_file ? has_news : now != recorded))
+        unrecorded_.insert("the states of " + root);
     }
   }
 
@@ -131,22 +132,24 @@ class MoveRecorder {
     auto saved = std::exchange(manifest_.addresses, {});
     const bool has_record = !saved.empty();
     if (!has_record) report_edited_files();
+    // A project without roots needs a sign that it has been saved with moves.
+    if (assembly_.order().empty()) manifest_.addresses.try_emplace(".");
     std::set<std::string> inherited;
     for (const std::string& root : assembly_.order()) {
       const std::string& former = states_.former_path_of(root);
       inherited.insert(former);
       const OtherEdits edits(change_, former, root, AddressRecord(saved[former]));
       manifest_.addresses[root] = edits.digests();
-      // What is not recorded could be renamed by hand without notice.
-      has_other_edits_ = has_other_edits_ || (has_record && edits.has_additions());
+      for (const auto& [block, text] : edits.additions())
+        if (has_record) unrecorded_.insert(text);
       for (const OtherEdits::Edit& edit : edits.all()) {
-        has_other_edits_ = has_other_edits_ || !edit.lacks_file;
+        if (!edit.lacks_file) unrecorded_.insert(joined({edit.warning.address, " in ", root}));
         found_[root].unknown.push_back(edit.warning);
       }
     }
     for (const auto& [root, digests] : saved) {
       if (digests.empty() || inherited.contains(root) || before_.roots().contains(root)) continue;
-      has_other_edits_ = true;
+      unrecorded_.insert("the end of the root " + root);
       found_[root].unknown.push_back(
           {"the root " + root,
            "it was renamed or removed outside a save with moves; read the plan of its state"});
@@ -175,6 +178,15 @@ class MoveRecorder {
           {from, joined({"its move to ", to, " is in ", path,
                          " but not in the manifest, so saving drops it; add it to the program"})});
     }
+  }
+
+  void report_discarded(const std::vector<RecordedMove>& kept) {
+    std::set<std::string> lost = saved_.draft_moves();
+    for (const RecordedMove& move : kept) lost.erase(move.key());
+    if (lost.empty()) return;
+    found_["."].unknown.push_back({"an interrupted save",
+                                   "its new moves were discarded, and a save without moves finds "
+                                   "none; add moved blocks, and read the plan"});
   }
 
   void report_edited_files() {
@@ -238,8 +250,15 @@ class MoveRecorder {
         former != root && recorded != manifest_.addresses.end() &&
         AddressRecord(recorded->second).changed_in(AddressRecord(next)).empty())
       last.borrow_values(*next.directory, /*over_defaults=*/true);
-    if (!*next.directory)
-      return {.diagnostics = after_.files().located(next.directory->diagnostics())};
+    if (!*next.directory) {
+      MoveSuggestions failed{.diagnostics = after_.files().located(next.directory->diagnostics())};
+      if (options_.moves && change_.rewrites_configuration())
+        failed.unknown.push_back(
+            {"the root " + root,
+             "it has errors, so this save records no moves; if blocks have moved, restore the "
+             "folder, repair the errors and save again, or add moved blocks"});
+      return failed;
+    }
     const LoadedDirectory& previous = *last.directory;
     const Inventory after(next);
     std::optional<Inventory> old;
@@ -360,7 +379,7 @@ class MoveRecorder {
   ProjectVersion& after_;
   StateSuccession states_;
   std::map<std::string, MoveSuggestions> found_{};
-  bool has_other_edits_ = false;
+  std::set<std::string> unrecorded_{};
 };
 
 }  // namespace detail

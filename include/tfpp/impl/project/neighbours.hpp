@@ -51,8 +51,7 @@ class Neighbours {
         next_(next),
         saved_(saved),
         target_(options.write.target),
-        follows_edits_(options.moves || !saved.manifest().addresses.empty() ||
-                       !saved.manifest().hand_written_addresses.empty()),
+        follows_edits_(options.moves || !saved.manifest().addresses.empty()),
         generated_(assembly.order().begin(), assembly.order().end()) {
     for (const RootBackend& backend : roots.backends())
       all_states_.add_root(backend, /*is_own=*/true);
@@ -65,6 +64,7 @@ class Neighbours {
       warnings_.push_back(joined({"the hand-written roots cannot be compared: ", error.what()}));
     }
     warn_of_departures();
+    if (!options.moves) warn_of_local_states();
     const std::vector<std::string> shared = all_states_.warnings();
     for (const std::string& path : all_states_.unread()) warn_of_unread(path);
     warnings_.insert(warnings_.end(), shared.begin(), shared.end());
@@ -76,8 +76,8 @@ class Neighbours {
     warnings.insert(warnings.end(), warnings_.begin(), warnings_.end());
   }
 
-  /// Returns whether it has warned of changes that only recording the addresses settles.
-  [[nodiscard]] bool has_other_edits() const noexcept { return has_other_edits_; }
+  /// Returns the changes in hand-written roots that only recording them settles.
+  [[nodiscard]] const std::set<std::string>& unrecorded() const noexcept { return unrecorded_; }
 
   /// Puts the hand-written roots into the manifest. Call it after everything has read that.
   void record() {
@@ -150,8 +150,7 @@ class Neighbours {
     }
     for (const auto& [folder, module] : written) {
       if (RootBackend(module, target_).block() || saved_.manifest().hand_written.contains(folder) ||
-          saved_.has(path_in(folder, grammar::default_state_file)) ||
-          saved_.has(path_in(folder, grammar::local_workspaces.fallback)))
+          saved_.has_local_state_in(folder))
         folders.insert(folder);
     }
     std::erase_if(folders, [&](const std::string& folder) { return generated_.contains(folder); });
@@ -179,16 +178,27 @@ class Neighbours {
     }
   }
 
+  /// Returns whether the objects of a block can change without an edit to `root`.
+  static bool may_change_by_itself(const Document& root, const std::string& block) {
+    const auto address = InstanceAddress::parse(block);
+    if (!address || address->steps.front().is_module()) return address.has_value();
+    const BlockView found = root.find(block);
+    return found.get("count") || found.get("for_each") || found.get(grammar::replacement_trigger);
+  }
+
   void warn_of_other_edits(const std::string& root) {
     const OtherEdits edits(change(), root, root, AddressRecord(addresses_[root]));
     addresses_[root] = edits.digests();
     const LoadedDirectory& module = change().after().files().load(root);
+    for (const auto& [address, text] : edits.additions())
+      if (!saved_.manifest().addresses.empty() && may_change_by_itself(*module, address))
+        unrecorded_.insert(text);
     std::map<std::string, std::vector<std::string>> by_reason;
     for (const auto& [edit, lacks_file] : edits.all()) {
       // Whoever deletes or renames a block of the root itself knows of that.
       const auto address = InstanceAddress::parse(edit.address);
       if (address && !module->find(address->steps.front().name)) continue;
-      has_other_edits_ = has_other_edits_ || !lacks_file;
+      if (!lacks_file) unrecorded_.insert(joined({edit.address, " in ", root}));
       by_reason[edit.reason].push_back(edit.address);
     }
     for (const auto& [reason, blocks] : by_reason)
@@ -208,6 +218,23 @@ class Neighbours {
     }
   }
 
+  /// A save with moves knows more; see `StateSuccession`.
+  void warn_of_local_states() {
+    std::set<std::string> emptied;
+    for (const auto& [path, fingerprints] : saved_.manifest().files)
+      if (FileName(path).is_configuration()) emptied.insert(folder_of(path));
+    for (const auto& [path, content] : next_)
+      if (FileName(path).is_configuration()) emptied.erase(folder_of(path));
+    for (const std::string& folder : emptied) {
+      if (all_states_.has_root(folder) || saved_.manifest().hand_written.contains(folder) ||
+          !saved_.has_local_state_in(folder))
+        continue;
+      warnings_.push_back(joined({"the root ", folder,
+                                  " is gone, but its local state is left; move it, or destroy its "
+                                  "objects with the previous version"}));
+    }
+  }
+
   const Assembly& assembly_;
   const FileContents& next_;
   SavedFolder& saved_;
@@ -220,7 +247,7 @@ class Neighbours {
   /// What `record` puts into `Manifest::hand_written_addresses`.
   std::map<std::string, AddressRecord::Digests> addresses_ =
       saved_.manifest().hand_written_addresses;
-  bool has_other_edits_ = false;
+  std::set<std::string> unrecorded_{};
   std::optional<ProjectChange> change_{};
   std::list<RootState> states_{};
   FolderStates all_states_{saved_.folder()};

@@ -5,8 +5,10 @@
 #include <tfpp/impl/project/project_change.hpp>
 #include <tfpp/refactor/suggestions.hpp>
 
+#include <map>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace tfpp {
@@ -31,31 +33,39 @@ class OtherEdits {
     const RootVersion next = change.after().root(root);
     const AddressRecord now = *next.directory ? AddressRecord(next) : recorded;
     digests_ = now.with_missing_files_of(recorded);
-    has_additions_ = recorded.lacks_part_of(now);
+    for (const auto& [block, file] : recorded.added_in(now))
+      additions_[block] =
+          joined({block, " in ", root, file.empty() ? "" : " with ", shown_file(file)});
     std::set<std::string> changed;
     for (const auto& entry : recorded.changed_in(now)) changed.insert(entry.first);
     if (changed.empty()) return;
     std::set<std::string> roots;
     for (const auto& entry : change.after().roots()) roots.insert(entry.first);
     const RootVersion last = change.before().root(former);
+    std::set<std::string> said;
     for (const auto& [block, file] : recorded.changed_in(AddressRecord(last))) {
       // A file that the roots shared may now belong to a new one.
       if (!changed.contains(block) || (file.starts_with('/') && is_in_any(shown_file(file), roots)))
         continue;
-      edits_.push_back({{block, reason_for(file, now, *last.directory)}, now.lacks_file(file)});
+      Edit edit{{block, reason_for(file, recorded, now, *last.directory)}, now.lacks_file(file)};
+      // The files of a root at the top are also beside it.
+      if (said.insert(block + edit.warning.reason).second) edits_.push_back(std::move(edit));
     }
   }
 
   [[nodiscard]] const std::vector<Edit>& all() const noexcept { return edits_; }
   /// Returns the record for after the save.
   [[nodiscard]] const AddressRecord::Digests& digests() const noexcept { return digests_; }
-  /// Returns whether the root has a block or a variable file that was not recorded.
-  [[nodiscard]] bool has_additions() const noexcept { return has_additions_; }
+  /// Returns a description of each block that is new, or has a new variable file. It could be
+  /// changed by hand without notice until it is recorded.
+  [[nodiscard]] const std::map<std::string, std::string>& additions() const noexcept {
+    return additions_;
+  }
 
  private:
   /// @param file From `AddressRecord::changed_in`.
-  static std::string reason_for(const std::string& file, const AddressRecord& now,
-                                const LoadedDirectory& last) {
+  static std::string reason_for(const std::string& file, const AddressRecord& recorded,
+                                const AddressRecord& now, const LoadedDirectory& last) {
     if (now.lacks_file(file)) {
       return joined({"it depends on ", shown_file(file),
                      ", which is missing here; if it was removed, read the plan"});
@@ -63,17 +73,23 @@ class OtherEdits {
     if (!last && !last.files().empty())
       return "it has changed, and the saved files do not load beside those that are kept by hand; "
              "add a moved block if it has moved, and read the plan";
+    if (recorded.lacks_file(file)) {
+      return joined({"it depends on ", shown_file(file),
+                     ", which the last save with moves did not have; unless it was only missing "
+                     "from that checkout, read the plan"});
+    }
     if (!file.empty()) {
       return joined({"it depends on ", shown_file(file),
-                     ", which was added or changed outside a save with moves; read the plan"});
+                     ", which was changed outside a save with moves; read the plan"});
     }
     return "the block, or a file or another root's output that it depends on, was changed outside "
-           "a save with moves; add a moved block if it has moved, and read the plan";
+           "a save with moves or while the root had errors; add a moved block if it has moved, and "
+           "read the plan";
   }
 
   std::vector<Edit> edits_{};
   AddressRecord::Digests digests_{};
-  bool has_additions_ = false;
+  std::map<std::string, std::string> additions_{};
 };
 
 }  // namespace detail

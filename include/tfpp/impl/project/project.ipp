@@ -229,13 +229,14 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   neighbours.add_warnings(warnings);
   bool needs_digests = saved.manifest().is_pending || !saved.manifest().addresses.empty() ||
                        !saved.manifest().hand_written.empty();
-  bool has_other_edits = neighbours.has_other_edits();
+  std::set<std::string> unrecorded = neighbours.unrecorded();
   std::map<std::string, MoveSuggestions> moves;
-  if (options.moves || !saved.manifest().moves.empty() || !saved.manifest().addresses.empty()) {
+  if (options.moves || !saved.manifest().moves.empty() || !saved.manifest().addresses.empty() ||
+      !saved.draft_moves().empty()) {
     MoveRecorder recorder(assembly, files, saved, neighbours.change(), options);
     moves = recorder.run();
     needs_digests = needs_digests || recorder.has_own_files();
-    has_other_edits = has_other_edits || recorder.has_other_edits();
+    unrecorded.insert(recorder.unrecorded().begin(), recorder.unrecorded().end());
     files = assembly.render(options.write, options.source_map);
     saved.spare_sources(files);
   }
@@ -246,12 +247,10 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   report.moves = std::move(moves);
   report.skipped = skipped_states_of(*this);
   report.warnings = std::move(warnings);
-  if (options.dry_run && has_other_edits && !report.has_changes()) {
+  if (options.dry_run && !unrecorded.empty() && !report.has_changes()) {
     report.written.emplace_back(manifest_file);
-    report.diff = "record addresses that have changed since the last save with moves\n";
-    for (const auto& [root, found] : report.moves) report.diff += found.text();
-    if (neighbours.has_other_edits())
-      for (const std::string& warning : report.warnings) report.diff += warning + '\n';
+    report.diff = joined({"record what has changed since the last save with moves: ",
+                          listed(std::vector(unrecorded.begin(), unrecorded.end())), "\n"});
   }
   if (options.dry_run) return std::move(report);
   // An up-to-date folder of an earlier release stays as it is.
@@ -264,7 +263,8 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   if (!report.edited.empty() && !options.overwrite_edits) {
     fail({"cannot save the project in ", folder, ": someone else wrote or changed ",
           listed(report.edited),
-          "; move the changes into the program, and save with ProjectOptions::overwrite_edits"});
+          "; move any changes into the program and save with ProjectOptions::overwrite_edits, or "
+          "move the files away"});
   }
   update.apply();
   return std::move(report);

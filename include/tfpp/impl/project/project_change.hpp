@@ -30,12 +30,20 @@ class ProjectChange {
     for (ProjectVersion* version : {&before_, &after_}) version->set_hand_written(hand_written);
     for (const std::string& root : assembly.order()) after_.add_root(root);
     before_.add_roots_before(after_);
+    rewrites_configuration_ = std::ranges::any_of(earlier_, [&](const auto& file) {
+      const auto same = next.find(file.first);
+      return FileName(file.first).is_configuration() && !file.first.ends_with(moved_file) &&
+             (same == next.end() ||
+              with_line_ends(same->second.text, "\n") != with_line_ends(file.second.text, "\n"));
+    });
   }
 
   [[nodiscard]] ProjectVersion& before() noexcept { return before_; }
   [[nodiscard]] ProjectVersion& after() noexcept { return after_; }
   /// Returns the generated files of the earlier version.
   [[nodiscard]] const FileContents& earlier_files() const noexcept { return earlier_; }
+  /// Returns whether the save changes or removes a configuration file.
+  [[nodiscard]] bool rewrites_configuration() const noexcept { return rewrites_configuration_; }
   /// Returns the other folders that have errors after the save, or call one that cannot be read.
   /// Each comes with the place of its first error, if it has one.
   [[nodiscard]] const std::map<std::string, std::string>& damaged() const noexcept {
@@ -82,6 +90,7 @@ class ProjectChange {
   ProjectVersion before_;
   ProjectVersion after_;
   std::map<std::string, std::string> damaged_{};
+  bool rewrites_configuration_ = false;
 };
 
 }  // namespace detail

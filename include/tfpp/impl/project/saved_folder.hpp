@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/leftovers.hpp>
 #include <tfpp/impl/project/assembly.hpp>
@@ -45,6 +46,8 @@ class SavedFolder {
     if (is_mixed()) return;
     Manifest last = Manifest::parse(former_[std::string(manifest_file)], path_of(journal_file));
     committed_.files = std::move(last.files);
+    for (const RecordedMove& move : manifest_.moves) draft_moves_.insert(move.key());
+    for (const RecordedMove& move : last.moves) draft_moves_.erase(move.key());
     manifest_.moves = std::move(last.moves);
     manifest_.addresses = std::move(last.addresses);
     manifest_.deleted = std::move(last.deleted);
@@ -60,6 +63,11 @@ class SavedFolder {
   [[nodiscard]] bool has(std::string_view name) const {
     return system::type_of(path_of(name)) != system::FileType::missing;
   }
+  /// Returns whether a folder has a state at a usual path of the local backend.
+  [[nodiscard]] bool has_local_state_in(const std::string& folder) const {
+    return has(path_in(folder, grammar::default_state_file)) ||
+           has(path_in(folder, grammar::local_workspaces.fallback));
+  }
   /// Returns whether a save has written a file directly into a folder.
   [[nodiscard]] bool has_generated_in(const std::string& folder) const {
     const std::string start = path_in(folder, "");
@@ -74,6 +82,9 @@ class SavedFolder {
   /// Returns whether an interrupted save left no journal, as those of 0.2 and 0.3 did. The manifest
   /// then has the moves of that save, and the files are of no single version.
   [[nodiscard]] bool is_mixed() const noexcept { return manifest_.is_pending && former_.empty(); }
+
+  /// Returns the keys of the moves that an interrupted save was adding.
+  [[nodiscard]] const std::set<std::string>& draft_moves() const noexcept { return draft_moves_; }
 
   /// Returns whether the last save stopped between its commit and its end. A journal from before
   /// any change has the current manifest.
@@ -224,6 +235,7 @@ class SavedFolder {
   /// Has the files of the last complete save.
   Manifest committed_{};
   std::map<std::string, std::optional<std::string>> former_{};
+  std::set<std::string> draft_moves_{};
 };
 
 }  // namespace detail

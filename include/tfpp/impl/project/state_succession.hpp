@@ -11,6 +11,7 @@
 #include <set>
 #include <sstream>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -270,10 +271,14 @@ class StateSuccession {
 
   [[nodiscard]] MoveWarning left_behind(const std::string& root, const std::string& file,
                                         bool only_workspaces) const {
+    const auto heir = after_.find(root);
+    const std::string_view cause = heir == after_.end() ? "no root is known to use it now"
+                                   : file.empty() || heir->second.files.contains(file)
+                                       ? "its backend settings have changed"
+                                       : "that file is missing here, and may have been removed";
     return {joined({"the state of ", only_workspaces ? "any other workspace of " : "", root,
                     file.empty() ? "" : " with ", shown_file(file)}),
-            joined({after_.contains(root) ? "its backend settings have changed"
-                                          : "no root is known to use it now",
+            joined({cause,
                     ", so it may be left behind with its objects; read the plan, and if it is, "
                     "move it or destroy them with the previous version"})};
   }

@@ -48,7 +48,7 @@ TFPP_INLINE Difference difference_between(const Document& before, const Document
   std::vector<Change> changes = recorder.take();
   SecretNames secrets;
   if (!changes.empty()) secrets.add(before).add(after);
-  return Difference(secrets.hidden_in(std::move(changes)));
+  return Difference(secrets.hidden_in(std::move(changes), after.kind()));
 }
 
 }  // namespace detail

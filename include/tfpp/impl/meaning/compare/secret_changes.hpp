@@ -4,6 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/compare/change.hpp>
 #include <tfpp/impl/language/diagnostic/secrets.hpp>
+#include <tfpp/impl/language/grammar/readings.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -126,7 +127,8 @@ class SecretNames {
 
   /// Hides the secrets in `changes`. The changes within one secret become a single change, because
   /// its keys are secret too.
-  [[nodiscard]] std::vector<Change> hidden_in(std::vector<Change> changes) const {
+  /// @param kind That of the compared files.
+  [[nodiscard]] std::vector<Change> hidden_in(std::vector<Change> changes, FileKind kind) const {
     std::vector<Change> out;
     std::set<std::string> secrets;
     for (Change& change : changes) {
@@ -135,6 +137,7 @@ class SecretNames {
       };
       const std::size_t end = end_of_name(change.path, is_secret, /*is_assigned=*/false);
       const auto shows_secret = [&](std::string_view value) {
+        if (may_be_in_comment(change, value, kind)) return true;
         if (change.address.starts_with("local.") && has_source(change.address)) return true;
         if (change.path == "type" && addresses_.contains(change.address) && may_have_default(value))
           return true;
@@ -172,6 +175,40 @@ class SecretNames {
   static constexpr const char* any_file = "file(";
   /// Of more names than this, any is taken to match.
   static constexpr std::size_t most_compared = 1000;
+
+  /// People comment out an old secret, or note it beside the new one.
+  [[nodiscard]] bool may_be_in_comment(const Change& change, std::string_view value,
+                                       FileKind kind) const {
+    const std::string comments =
+        change.path.ends_with(comment_property) ? std::string(value) : comments_in(value);
+    if (comments.empty()) return false;
+    const std::string_view block =
+        std::string_view(change.address).substr(0, change.address.find_first_of(".["));
+    const auto has = [&](std::string_view part) {
+      return comments.find(part) != std::string::npos;
+    };
+    return kind == FileKind::variables || addresses_.contains(change.address) ||
+           block == grammar::provider_block.name ||
+           (has(R"(\")") && (!empty() || has("sensitive")));
+  }
+
+  /// Returns the comments in compact JSON, with their escapes.
+  static std::string comments_in(std::string_view json) {
+    constexpr std::string_view key = R"("//":)";
+    std::string out;
+    for (std::size_t at = 0; (at = json.find(key, at)) != std::string_view::npos;) {
+      const std::size_t start = at += key.size();
+      for (bool is_text = false; at < json.size(); ++at) {
+        if (json[at] == '"') is_text = !is_text;
+        if (json[at] == '\\')
+          ++at;
+        else if (!is_text && json[at] == (json[start] == '[' ? ']' : '"'))
+          break;
+      }
+      out += json.substr(start, at - start);
+    }
+    return out;
+  }
 
   [[nodiscard]] bool calls_secret_template(std::string_view source) const {
     const auto has = [&](std::string_view part) {

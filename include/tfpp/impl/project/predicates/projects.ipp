@@ -15,11 +15,12 @@ TFPP_INLINE testing::Verdict Project::is_current(const PathText& folder,
                                                  ProjectOptions options) const {
   options.dry_run = true;
   const SaveReport report = save(folder, options);
+  std::string doubts;
+  for (const std::string& warning : report.warnings)
+    doubts += detail::joined({"warning: ", warning, "\n"});
+  for (const auto& [root, found] : report.moves)
+    doubts += detail::joined({"moves in ", root, ":\n", found.text()});
   if (!report.has_changes()) {
-    std::string doubts;
-    for (const std::string& warning : report.warnings)
-      doubts += detail::joined({"warning: ", warning, "\n"});
-    for (const auto& [root, found] : report.moves) doubts += found.text();
     if (doubts.empty()) return {true, detail::joined({folder, " is current"})};
     doubts.pop_back();
     return {true, detail::joined({folder, " is current, but saving would report\n", doubts})};
@@ -29,6 +30,7 @@ TFPP_INLINE testing::Verdict Project::is_current(const PathText& folder,
   if (!report.edited.empty())
     message +=
         detail::joined({"Someone else wrote or changed ", detail::listed(report.edited), ".\n"});
+  if (!doubts.empty()) message += "It would report\n" + doubts;
   message.pop_back();
   return {false, std::move(message)};
 }

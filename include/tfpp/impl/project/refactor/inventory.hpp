@@ -181,8 +181,9 @@ class Inventory final : private OpenContents {
     if (is_call)
       item.unknowns.push_back(joined(
           {text_in(block.get("version")), is_open() ? item.kind + content_of(block, scope) : ""}));
-    if (item.kind == "resource terraform_data" && !block.block("lifecycle").get("ignore_changes")) {
-      const EvaluatedValue trigger = value_of(block.get("triggers_replace"), scope);
+    if (&block.row() == &grammar::resource_block && block.label(0) == grammar::data_resource_type &&
+        !block.block("lifecycle").get("ignore_changes")) {
+      const EvaluatedValue trigger = value_of(block.get(grammar::replacement_trigger), scope);
       if (is_open() ? !trigger.is_null() : !has_mark(trigger.deep_marks(), ValueSymbol::mark))
         item.trigger = text_of_value(trigger);
     }

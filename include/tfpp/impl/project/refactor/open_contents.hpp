@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/expr/visit.hpp>
+#include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/impl/check/instances/addresses.hpp>
 #include <tfpp/impl/project/refactor/contents.hpp>
 
@@ -217,9 +218,10 @@ class OpenContents : protected BlockContents {
     if (block.get(name)) return out + text_of_value(value_of(block.get(name), scope));
     // A computed value may change whenever the object does. Only a provider knows more.
     out += text_of_value(value_of(block.block("lifecycle").get("replace_triggered_by"), scope));
-    const bool is_built_in_id = block.label(0) == "terraform_data" && name == "id";
-    return out + (is_built_in_id ? text_of_value(value_of(block.get("triggers_replace"), scope))
-                                 : content_of(block, scope));
+    const bool is_built_in_id = block.label(0) == grammar::data_resource_type && name == "id";
+    return out + (is_built_in_id
+                      ? text_of_value(value_of(block.get(grammar::replacement_trigger), scope))
+                      : content_of(block, scope));
   }
 
   const Deployment* deployment_;
