@@ -109,6 +109,16 @@ inline constexpr Part parts[] = {
         --- @m/main.tf
         output o { value = ["a"] })",
      .is_structural = true},
+    {.name = "result of a function without a type beside a list",
+     .pattern = R"(
+        variable @v { default = ["a"] }
+        output @o { value = length(tolist([flatten([<!["a"]|var.@v!>]), ["b"]])) })",
+     .is_structural = true},
+    {.name = "set that takes its type from one element",
+     .pattern = R"(
+        variable @v { default = "a" }
+        output @o { value = length(tolist([toset([<!"1"|1!>, var.@v]), ["b"]])) })",
+     .is_structural = true},
     {.name = "output as an operand",
      .pattern = R"(
         module @m { source = "./@m" }

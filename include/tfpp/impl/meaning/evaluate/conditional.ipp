@@ -72,10 +72,13 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::conditional(const SyntaxNode& node) {
     // Terraform may know a value that tfpp does not compute, and stop here with an error.
     if (!converted(choice, EvaluatedType::boolean()).ok())
       return EvaluatedValue().with_marks(marks);
+    const auto has_type_of_terraform = [](const Outcome& branch) {
+      return branch.failed() || lacks_types_for_terraform(branch.value);
+    };
     EvaluatedValue result = either(yes.value, no.value, common.type);
     if (common.type.has_dynamic() && budget_.spend(yes.value.weight() + no.value.weight()) &&
-        !(yes.value.has_known_type() && no.value.has_known_type()) &&
-        lacks_types_for_terraform(yes.value) && lacks_types_for_terraform(no.value))
+        !(yes.value.has_known_type() && no.value.has_known_type()) && has_type_of_terraform(yes) &&
+        has_type_of_terraform(no))
       result.set_origin(origin_without_type);
     budget_.spend(cost::element * result.size());
     return result.with_marks(marks);

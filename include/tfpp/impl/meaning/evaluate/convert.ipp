@@ -49,9 +49,9 @@ class Converter {
     }
     std::optional<EvaluatedValue> result = apply(value, type);
     // An unknown part may determine the type of the other parts.
-    const bool may_change = value.is_known() && !value.has_known_type() && type.has_dynamic();
+    const bool may_change = value.is_known() && !is_settled_ && type.has_dynamic();
     if (may_change && result) result = OpenTypes(*result, budget_).add(value, type).certain_part();
-    if (rules_.is_guess() || (may_change && !result && !is_settled_) || budget_.is_exhausted())
+    if (rules_.is_guess() || (may_change && !result) || budget_.is_exhausted())
       return {EvaluatedValue::unknown().with_marks(value.deep_marks()), {}};
     if (!result) return {EvaluatedValue::unknown(), std::move(problem_)};
     return {std::move(*result), {}, has_unread_number_};
@@ -340,13 +340,11 @@ TFPP_INLINE bool never_unify(const std::vector<EvaluatedValue>& values,
 TFPP_INLINE Converted convert(const EvaluatedValue& value, const EvaluatedType& type,
                               EvaluationBudget& budget) {
   if (type.is_dynamic() || (type.is_primitive() && value.kind() == type.kind())) return {value, {}};
-  Converted result = Converter(value, budget, value.has_known_type()).convert(type);
-  if (value.has_known_type() || !result.ok() || !type.has_dynamic() ||
-      !budget.spend(value.weight()) || !lacks_types_for_terraform(value))
-    return result;
-  // A value without a type does not fit beside a collection, although its later type may.
-  Converted exact = Converter(value, budget, /*is_settled=*/true).convert(type);
-  return exact.ok() ? std::move(result) : std::move(exact);
+  // Validation goes by the types that it has, although a plan may have others.
+  const bool is_settled =
+      value.has_known_type() ||
+      (type.has_dynamic() && budget.spend(value.weight()) && lacks_types_for_terraform(value));
+  return Converter(value, budget, is_settled).convert(type);
 }
 
 TFPP_INLINE Converted convert(const EvaluatedValue& value, const EvaluatedType& type) {
