@@ -297,6 +297,15 @@ inline constexpr Part parts[] = {
         })",
      .keys = "data.terraform_remote_state.@d.outputs.keys",
      .needs = Knowledge::attributes},
+    {.name = "arguments of a remote state",
+     .pattern = R"(
+        variable @v { default = { good = { x = 1 }, bad = ["a"] } }
+        data terraform_remote_state @d {
+          backend = <!"local"|"locall"!>
+          config = { path = "net.tfstate" }
+          defaults = var.@v.<!good|bad!>
+        })",
+     .needs_root = true},
     {.name = "data source in a call that waits",
      .pattern = R"(
         resource terraform_data @a { count = <!0|COUNT!> }
@@ -440,6 +449,15 @@ inline constexpr Part parts[] = {
           to = terraform_data.@a
           id = local.@ids[each.key]
         })",
+     .needs_root = true},
+    {.name = "argument of an imported object",
+     .pattern = R"(
+        resource terraform_data @a { input = { k = 1 } }
+        import {
+          to = terraform_data.@a
+          id = "old"
+        }
+        output @o { value = terraform_data.@a.input.<!k|other!> })",
      .needs_root = true},
     {.name = "overridden instances",
      .pattern = R"(

@@ -219,6 +219,63 @@ BOOST_AUTO_TEST_CASE(of_a_provider_follow_its_alias_into_modules) {
   BOOST_TEST(creates(plan, "module.m.a_new.x", with("id", "west")));
 }
 
+BOOST_AUTO_TEST_CASE(are_judged_even_if_their_instance_does_not_exist) {
+  BOOST_TEST(mocked(zones().resource("a_vm.off[0]", {{"id", "a"}})).ok);
+  for (const Object& wrong : {Object{{"idd", "a"}}, Object{{"id", List{"a"}}}})
+    BOOST_TEST(has_diagnostic(mocked(zones().resource("a_vm.off[0]", wrong)), "invalid-mock"));
+  const auto call = [](const char* output) {
+    return plan_of_files({{"main.tf", "module m {\nsource = \"./m\"\ncount = 0\n}"},
+                          {"m/main.tf", "output o { value = 1 }"}},
+                         {.mocks = Mocks().module("module.m[0]", {{output, 1}})});
+  };
+  BOOST_TEST((call("o").ok && !call("p").ok));
+}
+
+BOOST_AUTO_TEST_CASE(give_a_state_only_an_object_of_outputs) {
+  BOOST_TEST(says(plan_of(R"(data terraform_remote_state s { backend = "local" })",
+                          {.mocks = Mocks().data("terraform_remote_state", {{"outputs", "{}"}})})
+                      .diagnostics.text(),
+                  {"must be an object"}));
+}
+
+BOOST_AUTO_TEST_CASE(do_not_hide_that_an_import_may_be_late_or_make_a_read_wait) {
+  const std::string both =
+      "resource terraform_data p { count = 2 }\nresource terraform_data q {}\n";
+  BOOST_TEST(says(plan_of(both + "import {\nto = terraform_data.q\nid = terraform_data.p[0].id\n}",
+                          {.mocks = Mocks().resource("terraform_data.p", {{"id", "x"}})})
+                      .diagnostics.text(),
+                  {"An import is known only because"}));
+  const auto reading = [&](const std::string& block, const std::string& key) {
+    return plan_of(
+        both + "import {\nto = terraform_data." + block + key + "\nid = \"x\"\n}\n" +
+            "data terraform_remote_state s {\nbackend = \"local\"\ndepends_on = [terraform_data." +
+            block +
+            "]\n}\nresource terraform_data r { count = data.terraform_remote_state.s.outputs.n }",
+        {.mocks = Mocks().data("terraform_remote_state", {{"outputs", Object{{"n", 1}}}})});
+  };
+  BOOST_TEST(says(reading("q", "").diagnostics.text(), {"warning", "depends on an import"}));
+  BOOST_TEST(has_diagnostic(reading("p", "[0]"), "invalid-count-argument"));
+}
+
+BOOST_AUTO_TEST_CASE(are_not_needed_for_the_arguments_of_an_imported_object) {
+  const auto with_body = [](const std::string& body) {
+    return plan_of("resource terraform_data a {\ninput = \"k\"\n" + body +
+                   "\n}\nimport {\nto = terraform_data.a\nid = \"x\"\n}\noutput o { value = "
+                   "terraform_data.a.input }");
+  };
+  BOOST_TEST(output_is(with_body(""), "o", "k"));
+  BOOST_TEST(
+      says(output_is(with_body("lifecycle { ignore_changes = [input] }"), "o", "k").message(),
+           {"the imported object"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_workspace_needs_a_name_that_terraform_takes) {
+  for (const std::string name : {"", "feature/x", "a b"})
+    BOOST_TEST(says(plan_of("locals { a = 1 }", {.workspace = name}).diagnostics.text(),
+                    {"error: Invalid workspace name"}));
+  BOOST_TEST(plan_of("locals { a = 1 }", {.workspace = "eu-1_a.b"}).ok);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace plan_mocks_tests

@@ -142,6 +142,8 @@ class EvaluationScope {
   /// Internal. Returns true if Terraform certainly knows this unknown value, and so goes on with
   /// it.
   virtual bool terraform_knows(const EvaluatedValue& /*unknown*/) { return false; }
+  /// Internal. Returns true if references have the types that Terraform's validation gives them.
+  [[nodiscard]] virtual bool is_validation() const { return false; }
   /// Internal. Passes the bytes of a file that is too large for `file_at` to `use`, if it can.
   virtual void with_large_file(std::string_view /*path*/,
                                detail::FunctionRef<void(std::string_view)> /*use*/) {}

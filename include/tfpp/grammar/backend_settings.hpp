@@ -17,6 +17,9 @@ namespace grammar {
 /// Internal. The data source that reads the outputs in another root's state.
 inline constexpr std::string_view remote_state_type = "terraform_remote_state";
 
+/// Internal. Its argument with the outputs that a state may lack.
+inline constexpr std::string_view remote_state_defaults = "defaults";
+
 /// Internal. Returns whether a data source has the outputs of another root, as one attribute.
 constexpr bool reads_root_outputs(std::string_view type) noexcept {
   return type == remote_state_type || type == "tfe_outputs";
@@ -66,6 +69,13 @@ constexpr const BackendRow* find_backend(std::string_view type) noexcept {
   return nullptr;
 }
 
+/// Internal. Returns whether a version has a backend.
+/// @param is_old Whether that is one before `removed_backends_since`.
+constexpr bool is_backend(std::string_view type, bool is_old) noexcept {
+  return type == memory_backend || find_backend(type) != nullptr ||
+         (is_old && has_word(removed_backends, type));
+}
+
 /// Internal. The file in which `init` records the providers of a root.
 inline constexpr std::string_view dependency_lock_file = ".terraform.lock.hcl";
 /// Internal. The suffix that Terraform recommends for files for `-backend-config`.
@@ -79,6 +89,13 @@ inline constexpr std::string_view backend_file_names =
 inline constexpr std::string_view default_state_file = "terraform.tfstate";
 /// Internal. The workspace that is selected at first.
 inline constexpr std::string_view default_workspace = "default";
+/// Internal. Returns whether a name needs no escapes as a segment of a URL, as that of a workspace.
+constexpr bool is_workspace_name(std::string_view name) noexcept {
+  return !name.empty() &&
+         name.find_first_not_of(
+             "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.~$&+=:@") ==
+             std::string_view::npos;
+}
 
 /// Internal. What it means if a setting that locates a state is not set.
 enum class Unset : std::uint8_t {

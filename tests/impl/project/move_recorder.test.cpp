@@ -686,6 +686,32 @@ BOOST_AUTO_TEST_CASE(any_save_warns_of_the_local_state_of_a_root_that_is_gone) {
   BOOST_TEST(says(report.text(), {"the root a is gone, but its local state"}));
 }
 
+BOOST_AUTO_TEST_CASE(keys_that_a_secret_gives_are_recorded_whatever_else_they_are_made_of) {
+  for (const std::string keys : {R"(terraform.workspace == "scratch" ? [] : var.s)",
+                                 R"(terraform.workspace == "default" ? [] : var.s)",
+                                 R"([for u in var.s : "${terraform.workspace}-${u}"])",
+                                 R"([for u in var.s : "${var.name}-${u}"])",
+                                 R"(var.env == "p" ? var.s : [])", "var.is_on ? var.s : []"}) {
+    for (const std::string file : {"a/terraform.tfvars", "a/secrets.tfvars"}) {
+      BOOST_TEST_INFO_SCOPE(keys << " with " << file);
+      const Root root =
+          Root("a").file("main.tf",
+                         "variable s { sensitive = true }\nvariable name { type = string }\n"
+                         "variable env { default = \"d\" }\nvariable is_on { type = bool }\n"
+                         "resource a_b c { for_each = nonsensitive(toset(" +
+                             keys + ")) }");
+      const Folder out;
+      out.write({{"a/prod.tfvars", R"(env = "p")"}, {file, R"(s = ["ann"])"}});
+      save(root, out);
+      BOOST_TEST(save(root, out).moves.empty());
+      out.write({{file, R"(s = ["bob"])"}});
+      const MoveSuggestions found = save(root, out).moves["a"];
+      BOOST_TEST(found.unknown.size() == 1U, found);
+      BOOST_TEST(says(found.text(), {"a_b.c", file.substr(2)}));
+    }
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace move_recorder_tests

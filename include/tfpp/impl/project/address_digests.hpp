@@ -4,8 +4,10 @@
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/project/refactor/inventory.hpp>
 #include <tfpp/impl/project/refactor/variable_files.hpp>
+#include <tfpp/load/json_value.hpp>
 
 #include <algorithm>
+#include <cstddef>
 #include <map>
 #include <optional>
 #include <set>
@@ -27,6 +29,8 @@ class AddressDigests {
   using Digests = std::map<std::string, std::string>;
   /// Starts with a line break, because an instance key may hold any other text.
   static constexpr std::string_view file_key = "\n-var-file=";
+  /// Stands between the paths of two files that are used together.
+  static constexpr std::string_view companion_key = " (with ";
   /// The entry under a file's key alone.
   static constexpr std::string_view no_effect = "present";
 
@@ -41,7 +45,12 @@ class AddressDigests {
     for (const BlockView& variable : (*version.directory)->variables()) {
       const std::string name(variable.label(0));
       const ValueReader usual = defaults_[name] = variable.get("default");
-      if (is_secret_variable(variable)) secrets_.insert(name);
+      if (is_secret_variable(variable)) {
+        secrets_.insert(name);
+      } else if (!usual) {
+        const std::string_view type = text_in(variable.get("type"));
+        defaults_[name] = stand_ins_[type.empty() ? "string" : type];
+      }
       open_.tags[name] = secrets_.contains(name) ? shape_of(usual) : usual ? usual.json() : "";
     }
     Inventory inventory(version, &open_);
@@ -68,6 +77,8 @@ class AddressDigests {
   [[nodiscard]] const Digests& all() const noexcept { return digests_; }
 
  private:
+  static constexpr std::size_t most_paired = 16;
+
   /// Describes a secret without its strings and numbers, which could be guessed from a digest.
   static std::string shape_of(const ValueReader& value) {
     if (!value || value.is_null() || value.kind() == ValueKind::boolean)
@@ -122,15 +133,19 @@ class AddressDigests {
   [[nodiscard]] Digests effect_of_secrets(const RootVersion& version,
                                           const VariableSources& values) const {
     if (secrets_.empty()) return {};
-    Deployment known{values};
-    known.values.insert(defaults_.begin(), defaults_.end());
-    Digests with = addresses_in(version, known);
-    for (const std::string& name : secrets_) known.values.erase(name);
-    Digests without = addresses_in(version, known);
-    std::erase_if(with, [&](const auto& entry) {
-      return !digests_.contains(entry.first) || without[entry.first] == entry.second;
-    });
-    return with;
+    Digests out;
+    for (const std::string_view workspace :
+         {grammar::default_workspace, std::string_view("other")}) {
+      Deployment known{.values = values, .workspace = workspace};
+      for (const auto& [name, value] : defaults_) known.values.emplace(name, value);
+      const Digests with = addresses_in(version, known);
+      for (const std::string& name : secrets_) known.values.erase(name);
+      Digests without = addresses_in(version, known);
+      for (const auto& [block, addresses] : with)
+        if (digests_.contains(block) && without[block] != addresses)
+          out[block] += joined({workspace, addresses});
+    }
+    return out;
   }
 
   /// Any other file may replace some values of a file, so each counts with all others open.
@@ -165,19 +180,24 @@ class AddressDigests {
     }
   }
 
-  /// Other values may select from a secret, so its file also counts with each that it is likely to
-  /// be used with: any if it is automatic, and otherwise those with its first name.
+  /// Other values may select from a secret, so its file also counts with each other one. Of many
+  /// files, only an automatic one and one with the same first name are likely to be used with it.
   void add_companions(const RootVersion& version, const std::string& path,
                       const std::map<std::string, VariableSources>& files) {
+    const VariableSources& own = files.at(path);
     const std::string start = path.substr(0, path.find_first_of(".-_", path.rfind('/') + 1));
-    for (auto [other, values] : files) {
-      if (other == path || (!FileName(path).is_automatic() && !FileName(other).is_automatic() &&
-                            !other.starts_with(start)))
+    for (const auto& [other, values] : files) {
+      if (files.size() > most_paired && !FileName(path).is_automatic() &&
+          !FileName(other).is_automatic() && !other.starts_with(start))
         continue;
-      const auto is_deciding = [&](const auto& entry) { return deciding_.contains(entry.first); };
-      if (std::ranges::none_of(values, is_deciding)) continue;
-      values.insert(files.at(path).begin(), files.at(path).end());
-      add_file(joined({path, " (with ", other, ")"}), effect_of_secrets(version, values));
+      const auto adds_value = [&](const auto& entry) {
+        return deciding_.contains(entry.first) &&
+               (!secrets_.contains(entry.first) || !own.contains(entry.first));
+      };
+      if (other == path || std::ranges::none_of(values, adds_value)) continue;
+      VariableSources both = values;
+      both.insert(own.begin(), own.end());
+      add_file(joined({path, companion_key, other, ")"}), effect_of_secrets(version, both));
     }
   }
 
@@ -193,6 +213,8 @@ class AddressDigests {
   std::string remote_file_{};
   Digests digests_{};
   Deployment open_{};
+  /// By type, for the variables that need a value. Keys that a secret gives may contain those too.
+  JsonValue stand_ins_{Object{{"string", "any"}, {"any", "any"}, {"bool", true}, {"number", 1}}};
   VariableSources defaults_{};
   std::set<std::string> secrets_{};
   std::set<std::string> deciding_{};

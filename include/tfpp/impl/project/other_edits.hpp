@@ -5,10 +5,10 @@
 #include <tfpp/impl/project/project_change.hpp>
 #include <tfpp/refactor/suggestions.hpp>
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <string>
-#include <utility>
 #include <vector>
 
 namespace tfpp {
@@ -42,14 +42,22 @@ class OtherEdits {
     std::set<std::string> roots;
     for (const auto& entry : change.after().roots()) roots.insert(entry.first);
     const RootVersion last = change.before().root(former);
-    std::set<std::string> said;
+    std::map<std::string, std::set<std::string>> causes;
     for (const auto& [block, file] : recorded.changed_in(AddressRecord(last))) {
       // A file that the roots shared may now belong to a new one.
-      if (!changed.contains(block) || (file.starts_with('/') && is_in_any(shown_file(file), roots)))
-        continue;
-      Edit edit{{block, reason_for(file, recorded, now, *last.directory)}, now.lacks_file(file)};
-      // The files of a root at the top are also beside it.
-      if (said.insert(block + edit.warning.reason).second) edits_.push_back(std::move(edit));
+      if (changed.contains(block) && !(file.starts_with('/') && is_in_any(shown_file(file), roots)))
+        causes[block].insert(file);
+    }
+    for (const auto& [block, files] : causes) {
+      const bool has_single = !std::ranges::all_of(files, is_pair);
+      for (const std::string& file : files) {
+        // The files of a root at the top are also beside it.
+        if ((has_single && is_pair(file)) ||
+            (file.starts_with('/') && files.contains(shown_file(file))))
+          continue;
+        edits_.push_back(
+            {{block, reason_for(file, recorded, now, *last.directory)}, now.lacks_file(file)});
+      }
     }
   }
 
@@ -63,6 +71,10 @@ class OtherEdits {
   }
 
  private:
+  static bool is_pair(const std::string& file) {
+    return file.find(AddressDigests::companion_key) != std::string::npos;
+  }
+
   /// @param file From `AddressRecord::changed_in`.
   static std::string reason_for(const std::string& file, const AddressRecord& recorded,
                                 const AddressRecord& now, const LoadedDirectory& last) {

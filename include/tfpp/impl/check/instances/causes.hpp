@@ -138,8 +138,9 @@ class CauseNotes {
   bool add_origins(Causes& own, const EvaluatedValue& value, std::size_t& steps) const {
     if (value.is_wholly_known()) return true;
     if (!value.is_known()) {
-      if (value.origin() != 0) own.add(origins_[value.origin() - 1]);
-      return value.origin() != 0;
+      const bool is_recorded = value.origin() != 0 && value.origin() <= origins_.size();
+      if (is_recorded) own.add(origins_[value.origin() - 1]);
+      return is_recorded;
     }
     if (value.size() > steps) return false;
     steps -= value.size();

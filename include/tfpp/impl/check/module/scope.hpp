@@ -80,6 +80,7 @@ class ModuleScope : public EvaluationScope {
   /// Gives references the types that they have in Terraform's validation.
   /// @param child_of finds the called modules
   void validate_with(ChildLookup child_of) { child_of_ = std::move(child_of); }
+  [[nodiscard]] bool is_validation() const override { return static_cast<bool>(child_of_); }
 
   /// Announces that the following values belong to this top-level block.
   virtual void enter(const BlockView& /*block*/) {}

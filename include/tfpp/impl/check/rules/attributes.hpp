@@ -7,6 +7,7 @@
 #include <tfpp/impl/check/module/value_problem.hpp>
 #include <tfpp/impl/check/rules/body_report.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
+#include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
 #include <tfpp/impl/meaning/evaluate/mismatch.hpp>
 
 #include <algorithm>
@@ -43,7 +44,9 @@ class AttributeCheck {
         convert(result.value, scope_.types().constraint(attribute.type()), scope_.budget());
     if (!converted.ok()) return report_type(source, attribute, result.value, *converted.problem);
     if (stores_ephemeral(attribute, result.value)) report_ephemeral(source, attribute, outermost);
-    if (is_built_in_) check_remote_state(source, attribute.name(), result.value);
+    if (auto problem =
+            is_built_in_ ? check_remote_state(attribute.name(), result.value) : std::nullopt)
+      report_.value_error(*std::move(problem), part_of(source));
     check_flags(source, attribute, result.value);
   }
 
@@ -227,19 +230,6 @@ class AttributeCheck {
       problem.related_note = "the value is here";
     }
     report_.value_error(std::move(problem));
-  }
-
-  /// Applies the rules that the built-in provider has beyond its schema.
-  void check_remote_state(const ValueReader& source, std::string_view name,
-                          const EvaluatedValue& value) {
-    using enum EvaluatedKind;
-    if (name != "config" && name != "defaults") return;
-    if (value.kind() == dynamic || value.kind() == object || value.kind() == map) return;
-    report_.value_error(
-        {rules::remote_state,
-         name == "config" ? "Invalid backend configuration" : "Invalid default values",
-         joined({name, " must be an object, but it is ", with_article(value.type().name()), "."})},
-        part_of(source));
   }
 
   const CheckedModule& module_;

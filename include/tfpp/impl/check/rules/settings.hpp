@@ -46,9 +46,8 @@ class SettingsCheck : public RuleCheck {
   }
 
   [[nodiscard]] bool is_backend(std::string_view type) const {
-    if (grammar::has_word(grammar::removed_backends, type))
-      return !module_.target() || !module_.has(grammar::removed_backends_since);
-    return type == grammar::memory_backend || grammar::find_backend(type) != nullptr;
+    return grammar::is_backend(type,
+                               !module_.target() || !module_.has(grammar::removed_backends_since));
   }
 
   /// Returns whether no override file replaces the backend.

@@ -36,6 +36,9 @@ std::optional<Finding> check_default(const EvaluatedValue& value, const TypeCons
 /// @param may_be_empty true for OpenTofu, which leaves an empty ID to the provider
 std::optional<Finding> check_import_id(const EvaluatedValue& value, bool may_be_empty = false);
 
+/// Checks an argument of `terraform_remote_state` against the rules that go beyond its schema.
+std::optional<Finding> check_remote_state(std::string_view name, const EvaluatedValue& value);
+
 /// Checks that a `condition` converts to a bool. It does not have to be true.
 std::optional<Finding> check_condition(const EvaluatedValue& value);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
 #include <tfpp/impl/meaning/evaluate/mismatch.hpp>
@@ -125,6 +126,16 @@ TFPP_INLINE std::optional<Finding> check_import_id(const EvaluatedValue& value, 
   if (id.value.is_null()) return Finding{rule, joined({"id is null", expected})};
   if (may_be_empty || !id.value.is_known() || !id.value.as_string().empty()) return std::nullopt;
   return Finding{rule, joined({"id is empty", expected})};
+}
+
+TFPP_INLINE std::optional<Finding> check_remote_state(std::string_view name,
+                                                      const EvaluatedValue& value) {
+  if (name != "config" && name != grammar::remote_state_defaults) return std::nullopt;
+  if (value.type().is_dynamic() || grammar::has_keys(value.kind())) return std::nullopt;
+  return Finding{
+      rules::remote_state,
+      name == "config" ? "Invalid backend configuration" : "Invalid default values",
+      joined({name, " must be an object, but it is ", with_article(value.type().name()), "."})};
 }
 
 TFPP_INLINE std::optional<Finding> check_condition(const EvaluatedValue& value) {

@@ -72,8 +72,8 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::conditional(const SyntaxNode& node) {
     // Terraform may know a value that tfpp does not compute, and stop here with an error.
     if (!converted(choice, EvaluatedType::boolean()).ok())
       return EvaluatedValue().with_marks(marks);
-    const auto has_type_of_terraform = [](const Outcome& branch) {
-      return branch.failed() || lacks_types_for_terraform(branch.value);
+    const auto has_type_of_terraform = [&](const Outcome& branch) {
+      return (branch.failed() && scope_.is_validation()) || lacks_types_for_terraform(branch.value);
     };
     EvaluatedValue result = either(yes.value, no.value, common.type);
     if (common.type.has_dynamic() && budget_.spend(yes.value.weight() + no.value.weight()) &&

@@ -69,7 +69,10 @@ class MockTable {
         ++counts[word];
     for (Entry& entry : entries_) {
       kinds_.insert(entry.mock.kind);
-      has_keys_ = has_keys_ || entry.mock.pattern.find('[') != std::string::npos;
+      const bool has_key = entry.mock.pattern.find('[') != std::string::npos;
+      has_keys_ = has_keys_ || has_key;
+      if (has_key && !entry.is_block())
+        by_block_.emplace(block_address_of(entry.mock.pattern), &entry);
       const std::vector<std::string> words = entry.words();
       const auto rarest = std::ranges::min_element(
           words, {}, [&](const std::string& word) { return counts[word]; });
@@ -192,6 +195,14 @@ class MockTable {
   /// Notes a block that the configuration has, even if it has no instances.
   void declare(const Subject& subject, Misfit misfit_of, EvaluationBudget& budget) {
     values(subject, misfit_of, budget);
+    for (auto [at, end] = by_block_.equal_range(subject.address); at != end; ++at) {
+      Entry& entry = *at->second;
+      if (entry.mock.kind != subject.kind || !entry.problem.empty() ||
+          !budget.spend(entry.values.weight()))
+        continue;
+      for (std::size_t i = 0; i < entry.values.size(); ++i)
+        entry.note(i, misfit_of(entry.mock, entry.values.key(i), entry.values.elements()[i]));
+    }
     remember(subject.kind, subject.address);
     if (!subject.type.empty()) remember(subject.kind, subject.type);
   }
@@ -499,6 +510,8 @@ class MockTable {
   bool has_keys_ = false;
   /// Each mock is filed under the rarest of its words, and those of functions under `::`.
   std::unordered_map<std::string, std::vector<Entry*>> by_word_{};
+  /// The calls of `Mocks` whose patterns have keys, by the addresses of their blocks.
+  std::unordered_multimap<std::string, Entry*> by_block_{};
   /// The configurations that a run passes, by their names in the root module.
   std::unordered_map<std::string, std::string> providers_{};
   /// By the name of each configuration in the test.

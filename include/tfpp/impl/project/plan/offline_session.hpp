@@ -113,6 +113,12 @@ class OfflineSession {
   /// Fails a plan if the options do not fit the configuration. Call it after the last `plan`.
   void judge_options(Plan& plan) const {
     Diagnostics problems = inputs_.mocks.problems(has_seen_all_);
+    if (!grammar::is_workspace_name(options_.workspace)) {
+      problems.add(to_diagnostic(
+          {rules::unplanned, "Invalid workspace name",
+           joined({"OfflineOptions::workspace is ", quoted_text(options_.workspace),
+                   ", but a name needs to be safe in a URL. Use letters, digits, - and _."})}));
+    }
     for (const auto& given : inputs_.variables) {
       if (!has_seen_all_ || declared_.contains(given.first)) continue;
       SimilarNames similar(given.first);

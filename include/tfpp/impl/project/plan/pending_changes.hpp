@@ -5,8 +5,9 @@
 #include <tfpp/impl/check/instances/instance_scope.hpp>
 #include <tfpp/impl/check/module/referenced_block.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
-#include <tfpp/impl/project/plan/plan_context.hpp>
+#include <tfpp/impl/project/plan/plan_imports.hpp>
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <set>
@@ -29,6 +30,13 @@ class PendingChanges {
       known = (block.module.call != nullptr && precede(plan, *block.module.call)) ||
               PendingChanges(plan).search(block);
     return known.value_or(false);
+  }
+
+  /// Returns whether it depends on an imported object, which may or may not need a change.
+  /// @pre `precede` has returned false.
+  static bool may_precede(PlanContext& plan, BlockInstances& block) {
+    return plan.planned(block).follows_import ||
+           (block.module.call != nullptr && may_precede(plan, *block.module.call));
   }
 
  private:
@@ -59,6 +67,7 @@ class PendingChanges {
       add_calls_around(*next.module);
       next.block ? enter(*next.module, next.block) : follow(*next.module, next.value, Reach::all);
     }
+    plan_.planned(start).follows_import = has_import_;
     return is_found_;
   }
 
@@ -76,9 +85,14 @@ class PendingChanges {
   }
 
   void note_resource(ModuleInstance& module, const BlockView& block) {
-    const BlockInstances& all = plan_.instances(module, block);
-    is_found_ = is_found_ || (all.list.has_any() &&
-                              !plan_.imports.contains(block_address_of(all.site().address())));
+    BlockInstances& all = plan_.instances(module, block);
+    if (is_found_ || !all.list.has_any()) return;
+    is_found_ = !plan_.imports.contains(block_address_of(all.site().address()));
+    for (std::size_t i = 0;
+         !is_found_ && all.list.is_known && i < all.list.all.size() && plan_.spend(4, all.site());
+         ++i)
+      is_found_ = PlanImports::origin_of(plan_, all.site(i)) == PlannedOrigin::created;
+    has_import_ = has_import_ || !is_found_;
   }
 
   void enter(ModuleInstance& module, const BlockView& block) {
@@ -129,6 +143,7 @@ class PendingChanges {
   std::vector<Part> pending_{};
   std::set<std::tuple<const ModuleInstance*, NodeRef, NodeRef>> seen_{};
   bool is_found_ = false;
+  bool has_import_ = false;
 };
 
 }  // namespace detail

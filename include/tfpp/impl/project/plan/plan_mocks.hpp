@@ -153,6 +153,9 @@ class PlanMocks {
         if (value.is_null() && type.is(EvaluatedKind::object))
           return {joined({"terraform test refuses null for the object ", name, "."}), true};
       }
+      if (is_own && schema && schema.name() == grammar::remote_state_type && name == "outputs" &&
+          value.has_content() && !grammar::has_keys(value.kind()))
+        return {"The outputs of a state must be an object."};
       if (schema)
         return misfit(schema, name, value, shape.types(), is_own && shape.may_have_defaults(),
                       is_own);

@@ -124,13 +124,30 @@ class PlanObject {
       if (object_.mock.is_known() || object_.is_made_up)
         given = body.attributes(block_.block, block_.schema, {});
     } else if (is_imported()) {
-      given = body.mocked({}, block_.schema, object_.mock);
+      // The provider's values stay wherever the configuration does not replace them whole.
+      const bool ignores = block_.block.block("lifecycle").get("ignore_changes").exists();
+      std::erase_if(given, [&](const PlannedAttribute& one) {
+        const SchemaItem item = block_.schema[one.name];
+        return ignores || item.is_block() || item.is_nested_attribute();
+      });
+      PlannedBody::merge(given, body.mocked(given, block_.schema, object_.mock));
     } else if (ObjectShape::is_built_in(block_)) {
       PlannedBody::merge(given, built_in(given));
       if (block_.is_data() && !object_.is_made_up) add_default_outputs(given);
     }
+    if (block_.is_data() && object_.waits == 0 && object_.mock.is_known()) warn_of_imports();
     object_.attributes = std::move(given);
     object_.nested_defaults = body.nested_defaults();
+  }
+
+  void warn_of_imports() const {
+    if (!PendingChanges::may_precede(plan_, block_) ||
+        !plan_.findings.is_new("read after import " + block_.site().address()))
+      return;
+    plan_.findings.warn("Data source depends on an import",
+                        "If the imported object needs a change, Terraform reads this only during "
+                        "apply, and the mocked values are unknown in the plan.",
+                        block_.site(), part_of(block_.block));
   }
 
   [[nodiscard]] unsigned reason_to_wait(const PlannedBody::Attributes& given) const {
@@ -164,7 +181,7 @@ class PlanObject {
 
   /// A state's outputs go over the `defaults` of its reader.
   static void add_default_outputs(PlannedBody::Attributes& given) {
-    const PlannedAttribute* const defaults = find_attribute(given, "defaults");
+    const PlannedAttribute* const defaults = find_attribute(given, grammar::remote_state_defaults);
     const auto outputs = std::ranges::find(given, "outputs", &PlannedAttribute::name);
     if (defaults == nullptr || outputs == given.end() || !outputs->referenced.has_content()) return;
     std::vector<EvaluatedValue::Member> members;
@@ -196,19 +213,25 @@ class PlanObject {
           what + " is read during apply, because " +
               (PendingChanges::precede(plan_, block_) ? "it waits for a new resource"
                                                       : "an argument is unknown until then"));
-    if (block_.is_data()) return notes.unmocked_data(what + " is not mocked (use Mocks::data)");
+    if (block_.is_data()) {
+      const bool is_partial = evaluated_member(object_.mock, name) != nullptr;
+      return notes.unmocked_data(
+          joined({is_partial ? "part of " : "", what, " is not mocked (use Mocks::data)"}));
+    }
+    if (is_imported())
+      return notes.offline(joined({what, " comes from the imported object",
+                                   !item || item.is_computed() ? " (use Mocks::resource)" : ""}));
     if (object_.is_made_up) return notes.offline(what + " is made up by terraform test");
     // The older plugin SDK, whose `id` is optional, never plans one.
-    const bool has_new_id = block_.schema["id"] && !is_imported() &&
+    const bool has_new_id = block_.schema["id"] &&
                             (block_.schema["id"].is_optional() || ObjectShape::is_built_in(block_));
     if (has_new_id && (name.empty() || name == "id" || ObjectShape::is_built_in(block_)))
       return notes.cause(name.empty()   ? Causes::whole
                          : name == "id" ? Causes::new_id
                                         : Causes::late,
                          what + " comes from the provider (use Mocks::resource)");
-    // Terraform reads an imported object, and only the schema says what else is computed.
-    const unsigned offline =
-        is_imported() || (!block_.schema && name != "id") ? Causes::offline : 0U;
+    // Only the schema says what else is computed.
+    const unsigned offline = !block_.schema && name != "id" ? Causes::offline : 0U;
     return notes.cause(Causes::other | offline,
                        what + " comes from the provider (use Mocks::resource)");
   }

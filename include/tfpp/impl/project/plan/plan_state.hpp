@@ -72,6 +72,7 @@ struct PlannedBlock {
   std::map<NodeRef, Traced> invariants{};
   /// See `PendingChanges`.
   std::optional<bool> follows_changes{};
+  bool follows_import = false;
 };
 
 /// The outputs of the roots that a root reads, by the name of the `terraform_remote_state` block.

@@ -168,11 +168,28 @@ class PlannedBody {
       }
       given.value = std::move(result.value);
     }
+    if (body.name() == grammar::remote_state_type && !is_read_later())
+      check_reader(item.name(), given.value, source);
     EvaluatedValue unset = EvaluatedValue::null();
     if (item.is_nested_attribute()) given.value = with_computed(given.value, item, mock, unset);
     if (is_refused(given.value, item.name(), source)) given = Traced::failed();
     const EvaluatedValue value = ObjectShape::marked(given.value, item);
     out.push_back({item.name(), value, value, std::move(given.causes), std::move(unset)});
+  }
+
+  void check_reader(std::string_view name, const EvaluatedValue& value, const ValueReader& source) {
+    if (auto problem = check_remote_state(name, value))
+      scope_.report(*std::move(problem), source, value);
+    const CheckedModule& module = scope_.module().facts.module;
+    if (name != grammar::backend_block.name || !value.has_content() ||
+        value.as_string() == grammar::cloud_block.name ||
+        grammar::is_backend(value.as_string(),
+                            !module.target() || !module.has(grammar::removed_backends_since)))
+      return;
+    scope_.report({rules::remote_state, "Invalid backend configuration",
+                   joined({"There is no backend ", shown_text(value.as_string(), value.marks()),
+                           ". Expected a type such as local, s3, gcs or azurerm."})},
+                  source, value);
   }
 
   [[nodiscard]] bool is_read_later() const {

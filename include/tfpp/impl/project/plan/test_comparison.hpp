@@ -48,6 +48,14 @@ class TestComparison {
     return OfflinePlanner(module_, {}, inputs, states_).run();
   }
 
+  static bool doubts_more_imports(const Plan& other, const Plan& plan) {
+    const auto is_import = [](const Diagnostic& one) {
+      return one.address == grammar::import_block.name;
+    };
+    return std::ranges::count_if(other.diagnostics, is_import) >
+           std::ranges::count_if(plan.diagnostics, is_import);
+  }
+
   /// Replaces a plan that may fail only because the values of a test have not been converted to the
   /// provider's types. Its errors stay as warnings.
   void plan_without_types(Plan& plan) const {
@@ -88,11 +96,7 @@ class TestComparison {
                   "The mocks of resources are left unknown, as in terraform test. Their values "
                   "would fail an apply.");
     }
-    const auto is_import = [](const Diagnostic& one) {
-      return one.address == grammar::import_block.name;
-    };
-    if (std::ranges::count_if(later.diagnostics, is_import) >
-        std::ranges::count_if(plan.diagnostics, is_import))
+    if (doubts_more_imports(later, plan))
       warn(plan,
            "terraform test cannot plan an import that depends on the mock of a resource. Give "
            "that mock override_during = plan.");
@@ -121,6 +125,10 @@ class TestComparison {
       return excused.contains(address);
     };
     const Plan real = planned_again(MockTable::Hiding::computed);
+    if (doubts_more_imports(real, plan))
+      warn(plan,
+           "An import is known only because a mock stands for new resources. Terraform may refuse "
+           "to plan it before those exist.");
     for (const Diagnostic& problem : real.diagnostics) {
       const bool is_certain =
           problem.severity == Severity::error &&

@@ -31,10 +31,10 @@ class BlockContents : private RootFolders, protected InstanceTree {
     Scope(BlockContents& tree, const Site& at) : InstanceScope(tree, at), contents_(tree) {}
 
     ReferencedValue value_of(const SyntaxNode& reference) override {
-      if (contents_.is_open() || !is_workspace(reference))
+      if (!is_workspace(reference) || contents_.workspace().empty())
         return InstanceScope::value_of(reference);
       contents_.reads_workspace_ = true;
-      return {EvaluatedValue::string(grammar::default_workspace), 1};
+      return {EvaluatedValue::string(contents_.workspace()), 1};
     }
     ReferencedFile file_at(std::string_view path) override {
       if (contents_.version_.fetch) contents_.version_.fetch(path);
@@ -55,9 +55,9 @@ class BlockContents : private RootFolders, protected InstanceTree {
         version_(root_version) {}
 
   [[nodiscard]] const RootVersion& version() const noexcept { return version_; }
-  /// Returns whether the variables and the workspace may be others than the files give.
-  [[nodiscard]] virtual bool is_open() const noexcept = 0;
-  /// Returns whether a description so far has assumed the default workspace.
+  /// Returns the workspace that is assumed, or nothing if it may be any.
+  [[nodiscard]] virtual std::string_view workspace() const noexcept = 0;
+  /// Returns whether a description so far has needed that workspace.
   [[nodiscard]] bool reads_workspace() const noexcept { return reads_workspace_; }
 
   /// Returns whether `block` calls a module that can be read, in all its instances.

@@ -25,6 +25,8 @@ struct Deployment {
   VariableSources values{};
   /// Text that tells the open value of a variable from that in another version.
   std::map<std::string, std::string, std::less<>> tags{};
+  /// Empty if it is open.
+  std::string_view workspace{};
 };
 
 /// Describes values for a `Deployment`, so that equal descriptions prove equal values. Each has the
@@ -36,7 +38,11 @@ class OpenContents : protected BlockContents {
   OpenContents(const RootVersion& root_version, const Deployment* deployment)
       : BlockContents(root_version), deployment_(deployment) {}
 
-  [[nodiscard]] bool is_open() const noexcept final { return deployment_ != nullptr; }
+  /// Returns whether the variables and the workspace may be others than the files give.
+  [[nodiscard]] bool is_open() const noexcept { return deployment_ != nullptr; }
+  [[nodiscard]] std::string_view workspace() const noexcept final {
+    return is_open() ? deployment_->workspace : grammar::default_workspace;
+  }
   /// Returns the root variables that have been read.
   [[nodiscard]] const std::set<std::string>& variables() const noexcept { return variables_; }
 
