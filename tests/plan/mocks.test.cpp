@@ -106,8 +106,9 @@ BOOST_AUTO_TEST_CASE(of_functions_may_depend_on_the_arguments) {
 
 BOOST_AUTO_TEST_CASE(fail_the_plan_if_they_do_not_fit) {
   const std::pair<Mocks, std::string_view> cases[] = {
-      {zones().resource("a_vm.wep", {}), "matches no resource. Did you mean \"a_vm.web\"?"},
-      {zones().resource("a_vm.web[2]", {}), "matches no resource. Did you mean \"a_vm.web\"?"},
+      {zones().resource("a_vm.wep", {}), "matches no resource. The block exists, but no instance"},
+      {zones().resource("a_vm.web[2]", {}),
+       "matches no resource. The block exists, but no instance"},
       {zones().data("a_zones.all", {}), "Did you mean \"data.a_zones.all\"?"},
       {zones().module("module.other", {}), "matches no module call."},
       {zones().function("provider::a::twise", 1), "Did you mean \"provider::a::twice\"?"},
@@ -274,6 +275,27 @@ BOOST_AUTO_TEST_CASE(a_workspace_needs_a_name_that_terraform_takes) {
     BOOST_TEST(says(plan_of("locals { a = 1 }", {.workspace = name}).diagnostics.text(),
                     {"error: Invalid workspace name"}));
   BOOST_TEST(plan_of("locals { a = 1 }", {.workspace = "eu-1_a.b"}).ok);
+}
+
+BOOST_AUTO_TEST_CASE(of_functions_do_not_hide_late_arguments_and_must_fit_a_call) {
+  const auto said = [](const std::string& argument, const Mocks& mocks, const Schemas* schemas) {
+    return plan_of(
+               "terraform {\nrequired_providers { a = { source = \"hashicorp/a\" } }\n}\nresource "
+               "terraform_data u {}\n"
+               "resource terraform_data n { count = provider::a::twice(" +
+                   argument + ") }",
+               {.schemas = schemas, .mocks = mocks})
+        .diagnostics.text();
+  };
+  const std::string_view name = "provider::a::twice";
+  const Mocks one = Mocks().function(name, 1);
+  BOOST_TEST(said("1", one, plan_schemas()) == "");
+  BOOST_TEST(says(said("1", one, nullptr), {"There is no schema for provider::a::twice"}));
+  for (const char* late : {"terraform_data.u.id", "length(timestamp())"})
+    BOOST_TEST(says(said(late, one, plan_schemas()), {"terraform_data.n are known only because"}));
+  for (const List<>& wrong : {List<>{1, 2}, List<>{Object{{"a", 1}}}})
+    BOOST_TEST(says(said("1", Mocks().function(name, wrong, 1), plan_schemas()),
+                    {"No call has arguments"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

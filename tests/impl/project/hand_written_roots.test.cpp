@@ -440,6 +440,40 @@ BOOST_AUTO_TEST_CASE(a_new_block_whose_instances_can_change_is_not_current_until
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_root_with_a_state_is_reported_once_when_another_starts_to_call_it) {
+  const Root caller = Root("prod").add(Module("a").source("../a"));
+  for (const bool is_generated : {true, false}) {
+    const Folder out;
+    if (!is_generated) out.write({{"a/main.tf", "resource terraform_data x {}"}});
+    Project()
+        .add(Root(is_generated ? "a" : "b").add(Resource("terraform_data", "x")))
+        .save(out.path(), {.moves = MoveHistory{}});
+    out.write({{"a/terraform.tfstate", "{}"}});
+    Project next = Project().add(caller);
+    if (is_generated) next.add(module_with("a", "x"));
+    BOOST_TEST(says(next.save(out.path(), {.moves = MoveHistory{}}).text(),
+                    {"the root a is now called as a module"}));
+    BOOST_TEST(next.save(out.path(), {.moves = MoveHistory{}}).warnings.empty());
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_root_is_followed_to_a_new_folder_and_a_new_state) {
+  const Folder out;
+  const auto said = [&] {
+    return Project().add(Root("app")).save(out.path(), {.moves = MoveHistory{}}).text();
+  };
+  out.write({{"old/main.tf", calling("../m") + "\nterraform {\nbackend local {}\n}"},
+             {"old/p.tfbackend", "path = \"1\""},
+             {"m/main.tf", "resource a_b x {}"}});
+  said();
+  out.write({{"old/p.tfbackend", "path = \"2\""}});
+  BOOST_TEST(says(said(), {"root old may lose its state with p.tfbackend"}));
+  std::filesystem::rename(out.path() / "old", out.path() / "new");
+  out.write({{"m/main.tf", "resource a_b y {}"}});
+  BOOST_TEST(says(said(), {"root new may lose module.m.a_b.x"}));
+  BOOST_TEST(said().starts_with("0 written"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace hand_written_roots_tests

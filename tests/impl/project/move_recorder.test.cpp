@@ -712,6 +712,34 @@ BOOST_AUTO_TEST_CASE(keys_that_a_secret_gives_are_recorded_whatever_else_they_ar
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_value_that_no_variable_file_has_any_more_is_reported) {
+  const Root root = Root("a").add(Variable("n"), Resource("a_b", "c").count(var("n")));
+  for (const auto& [name, text] : tfpp_test::Files{
+           {"production.tfvars", "n = 1"}, {"prod.tfvars", ""}, {"same.tfvars", "n = 2"}}) {
+    const Folder out;
+    save(Root(root).file("prod.tfvars", "n = 2"), out);
+    BOOST_TEST(save(Root(root).file(name, text), out).moves.empty() == (name == "same.tfvars"),
+               name);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_state_under_any_name_is_neither_shown_nor_removed) {
+  const auto state = [](const std::string& secret) {
+    return "{\n\"version\": 4,\n\"serial\": 1,\n\"lineage\": \"l\",\n\"outputs\": \"" + secret +
+           "\"\n}\n";
+  };
+  const Folder out;
+  out.write({{"src/prod.state", state("old")}, {"src/prod.json", state("old")}});
+  BOOST_TEST(Project().copy("a", out.path() / "src").save(out.path() / "in").skipped.size() == 1U);
+  out.write({{"src/prod.json", state("hunter")}});
+  const std::string message =
+      Project().copy("a", out.path() / "src").is_current(out.path() / "in").message();
+  BOOST_TEST((says(message, {"prod.json"}) && message.find("hunter") == std::string::npos),
+             message);
+  BOOST_TEST(Project().file("b", "").save(out.path() / "in").removed.empty());
+  BOOST_TEST(std::filesystem::exists(out.path() / "in/a/prod.json"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace move_recorder_tests

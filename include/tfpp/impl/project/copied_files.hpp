@@ -33,11 +33,20 @@ inline std::string copied_text(const std::string& path) {
   return text;
 }
 
+/// Recognizes a state by the members that it starts with.
+inline bool is_state_text(std::string_view text) noexcept {
+  const std::string_view start = text.substr(0, 300);
+  return start.starts_with('{') && start.find("\"serial\"") != std::string_view::npos &&
+         start.find("\"lineage\"") != std::string_view::npos;
+}
+
 /// Returns whether the entry `name` at `path` is a state, a backup of one, or Terraform's directory
 /// of states. States hold secrets, and a copy would replace the saved root's own state.
 inline bool is_state(std::string_view name, const std::string& path) {
-  if (name.find(".tfstate") == std::string_view::npos || FileName(name).suffixes != nullptr)
+  if (name.find("state") == std::string_view::npos || FileName(name).suffixes != nullptr)
     return false;
+  if (name.find(".tfstate") == std::string_view::npos)
+    return system::type_of(path) == system::FileType::regular && is_state_text(copied_text(path));
   if (system::type_of(path) == system::FileType::directory)
     return name == grammar::local_workspaces.fallback;
   for (const std::string_view suffix : {".tfstate", ".backup", ".tfstate.lock.info"})

@@ -9,6 +9,7 @@
 #include <tfpp/impl/meaning/compare/secret_changes.hpp>
 #include <tfpp/impl/project/assembly.hpp>
 #include <tfpp/impl/project/connection_text.hpp>
+#include <tfpp/impl/project/copied_files.hpp>
 #include <tfpp/impl/project/real_path.hpp>
 #include <tfpp/impl/project/refactor/root_version.hpp>
 
@@ -120,6 +121,7 @@ inline bool sets_secret_in_environment(std::string_view line) {
 /// Describes how a file changes: by meaning if Terraform reads it, and otherwise by line.
 inline std::string file_difference(const std::string& path, const std::string& before,
                                    const std::string& after, const SecretNames& secrets) {
+  if (is_state_text(before) || is_state_text(after)) return std::string(lines_not_shown);
   if (const FileName name(path); name.suffixes != nullptr) {
     const Loaded old_file = load(before, {.name = path});
     const Loaded new_file = load(after, {.name = path});

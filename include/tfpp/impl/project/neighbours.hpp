@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tfpp/impl/project/folder_states.hpp>
+#include <tfpp/impl/project/hand_written_edits.hpp>
 #include <tfpp/impl/project/hand_written_roots.hpp>
-#include <tfpp/impl/project/other_edits.hpp>
 #include <tfpp/impl/project/root_state.hpp>
 #include <tfpp/impl/project/saved_folder.hpp>
 #include <tfpp/impl/project/shared_states.hpp>
@@ -77,7 +77,9 @@ class Neighbours {
   }
 
   /// Returns the changes in hand-written roots that only recording them settles.
-  [[nodiscard]] const std::set<std::string>& unrecorded() const noexcept { return unrecorded_; }
+  [[nodiscard]] const std::set<std::string>& unrecorded() const noexcept {
+    return edits_.unrecorded();
+  }
 
   /// Puts the hand-written roots into the manifest. Call it after everything has read that.
   void record() {
@@ -89,10 +91,7 @@ class Neighbours {
       for (const auto& [file, digest] : change().after().state_of(root).digests)
         recorded[root][file] = digest;
     }
-    std::erase_if(addresses_, [&](const auto& entry) {
-      return entry.second.empty() || !recorded.contains(entry.first);
-    });
-    saved_.manifest().hand_written_addresses = addresses_;
+    saved_.manifest().hand_written_addresses = edits_.record();
   }
 
   /// Returns both versions of the folder. Most saves need neither, so they are made on demand.
@@ -167,6 +166,7 @@ class Neighbours {
       warnings_.emplace_back(
           "the previous save ended before it could report; read the plans of the hand-written "
           "roots");
+    for (const std::string& root : after.hand_written()) change().before().files().load(root);
     HandWrittenRoots roots(change(), next_, saved_);
     for (const std::string& root : after.hand_written()) {
       if (const std::string harm = roots.harm_to(root); !harm.empty()) {
@@ -174,36 +174,13 @@ class Neighbours {
             joined({"the hand-written root ", root, " may lose ", harm,
                     ", because generated files change; it gets no moves, so read its plan"}));
       }
-      if (follows_edits_) warn_of_other_edits(root);
+      if (after.files().is_called(root) && !change().before().files().is_called(root) &&
+          !saved_.manifest().files.empty() && change().before().state_of(root).is_evident())
+        warnings_.push_back(joined({"the root ", root,
+                                    " is now called as a module, so its caller creates its objects "
+                                    "again; move them out of its state, or destroy them there"}));
+      if (follows_edits_) edits_.follow(change(), root, warnings_);
     }
-  }
-
-  /// Returns whether the objects of a block can change without an edit to `root`.
-  static bool may_change_by_itself(const Document& root, const std::string& block) {
-    const auto address = InstanceAddress::parse(block);
-    if (!address || address->steps.front().is_module()) return address.has_value();
-    const BlockView found = root.find(block);
-    return found.get("count") || found.get("for_each") || found.get(grammar::replacement_trigger);
-  }
-
-  void warn_of_other_edits(const std::string& root) {
-    const OtherEdits edits(change(), root, root, AddressRecord(addresses_[root]));
-    addresses_[root] = edits.digests();
-    const LoadedDirectory& module = change().after().files().load(root);
-    for (const auto& [address, text] : edits.additions())
-      if (!saved_.manifest().addresses.empty() && may_change_by_itself(*module, address))
-        unrecorded_.insert(text);
-    std::map<std::string, std::vector<std::string>> by_reason;
-    for (const auto& [edit, lacks_file] : edits.all()) {
-      // Whoever deletes or renames a block of the root itself knows of that.
-      const auto address = InstanceAddress::parse(edit.address);
-      if (address && !module->find(address->steps.front().name)) continue;
-      if (!lacks_file) unrecorded_.insert(joined({edit.address, " in ", root}));
-      by_reason[edit.reason].push_back(edit.address);
-    }
-    for (const auto& [reason, blocks] : by_reason)
-      warnings_.push_back(
-          joined({"the hand-written root ", root, " may lose ", listed(blocks), ": ", reason}));
   }
 
   /// Finds the roots that the project has brought, and that it drops or turns into modules.
@@ -244,10 +221,7 @@ class Neighbours {
   /// The other folders that may be roots.
   std::set<std::string> others_{};
   std::vector<std::string> departed_{};
-  /// What `record` puts into `Manifest::hand_written_addresses`.
-  std::map<std::string, AddressRecord::Digests> addresses_ =
-      saved_.manifest().hand_written_addresses;
-  std::set<std::string> unrecorded_{};
+  HandWrittenEdits edits_{saved_.manifest()};
   std::optional<ProjectChange> change_{};
   std::list<RootState> states_{};
   FolderStates all_states_{saved_.folder()};

@@ -91,8 +91,9 @@ class OtherEdits {
                      "from that checkout, read the plan"});
     }
     if (!file.empty()) {
-      return joined({"it depends on ", shown_file(file),
-                     ", which was changed outside a save with moves; read the plan"});
+      return joined(
+          {"it depends on ", shown_file(file),
+           ", and that file or its use was changed outside a save with moves; read the plan"});
     }
     return "the block, or a file or another root's output that it depends on, was changed outside "
            "a save with moves or while the root had errors; add a moved block if it has moved, and "

@@ -407,6 +407,29 @@ BOOST_AUTO_TEST_CASE(refuse_too_much_work_in_all_instances_together) {
   BOOST_TEST(says(plan.diagnostics.text(), {"terraform_data.a", "more than 50,000,000 steps"}));
 }
 
+BOOST_AUTO_TEST_CASE(a_plan_warns_of_plugins_that_terraform_cannot_find) {
+  const auto conflicts = [](const std::string& outer, const std::string& inner) {
+    const auto requiring = [](const std::string& version) {
+      return "terraform {\nrequired_providers { a = { version = \"" + version + "\" } }\n}\n";
+    };
+    const Plan plan =
+        tfpp_test::plan_of_files({{"main.tf", requiring(outer) + "module m { source = \"./m\" }"},
+                                  {"m/main.tf", requiring(inner)}},
+                                 {});
+    return plan.diagnostics.text().find("No version of a") != std::string::npos;
+  };
+  BOOST_TEST((conflicts("3.9.0", "3.8.0") && conflicts("~> 3.0", "< 3.0") &&
+              conflicts("> 1.0.0", "< 1.0.1")));
+  BOOST_TEST((!conflicts("~> 3.0", "> 3.8, != 3.8.1") && !conflicts("< 2", "!= 0.0.0")));
+  const auto provisioned = [](const std::string& type) {
+    return tfpp_test::plan_of("resource terraform_data a {\nprovisioner " + type +
+                              " { command = \"x\" }\n}")
+        .diagnostics;
+  };
+  BOOST_TEST(provisioned("local-exec").empty());
+  BOOST_TEST(tfpp_test::says(provisioned("local_exec").text(), {"needs a plugin", "local-exec"}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace offline_planner_tests

@@ -20,6 +20,10 @@ int compare_versions(const ParsedVersion& a, const ParsedVersion& b) noexcept;
 /// Prerelease suffixes are ignored.
 bool satisfies(std::string_view version, std::string_view constraint);
 
+/// Returns whether any version of a provider can satisfy a constraint. Takes quadratic time, and
+/// assumes so for more than 256 comparisons.
+bool is_satisfiable(std::string_view constraint);
+
 /// Terraform parses the constraints of providers more strictly than the others. Returns what it
 /// rejects in a constraint that is otherwise valid, or an empty string.
 std::string_view provider_constraint_error(std::string_view constraint);

@@ -44,6 +44,24 @@ TFPP_INLINE bool satisfies(std::string_view version, std::string_view constraint
   });
 }
 
+TFPP_INLINE bool is_satisfiable(std::string_view constraint) {
+  constexpr std::size_t most_comparisons = 256;
+  // The lowest version that fits is zero, a bound, or the one after a bound.
+  std::vector<ParsedVersion> candidates(1);
+  all_comparisons(constraint, [&](const VersionComparison& each) {
+    candidates.insert(candidates.end(), 2, parse_version(each.version));
+    ++candidates.back().numbers[2];
+    return true;
+  });
+  const auto fits = [&](const ParsedVersion& version) {
+    return all_comparisons(constraint, [&](const VersionComparison& each) {
+      return satisfies(version, each.op, parse_version(each.version), Constrained::provider);
+    });
+  };
+  return candidates.size() > 2 * most_comparisons + 1 ||
+         std::any_of(candidates.begin(), candidates.end(), fits);
+}
+
 inline std::string_view provider_comparison_error(const VersionComparison& comparison) noexcept {
   const ParsedVersion bound = parse_version(comparison.version);
   if (comparison.version.starts_with('v')) return "Remove the \"v\" before the version.";

@@ -92,11 +92,9 @@ class MockTable {
     return mock.origin != Mock::Origin::call && mock.kind == Mock::Kind::resource && !mock.is_timed;
   }
 
-  /// Returns whether it is a call of `Mocks::resource` or `Mocks::module`, whose values a real plan
-  /// may lack.
+  /// Returns whether it is a call of `Mocks` whose values a real plan may lack.
   static bool gives_computed(const Mock& mock) {
-    return mock.origin == Mock::Origin::call &&
-           (mock.kind == Mock::Kind::resource || mock.kind == Mock::Kind::module);
+    return mock.origin == Mock::Origin::call && mock.kind != Mock::Kind::data;
   }
 
   [[nodiscard]] bool empty() const noexcept { return entries_.empty(); }
@@ -177,6 +175,8 @@ class MockTable {
     if (found.empty() || !budget.spend(by_word_["::"].size())) return std::nullopt;
     sort_stably(found.begin(), found.end(), is_weaker);
     const EvaluatedValue given = EvaluatedValue::tuple(arguments());
+    for (Entry* entry : found) entry->note_call(given);
+    if (hiding_ == Hiding::computed && !given.is_wholly_known()) return std::nullopt;
     for (std::size_t i = found.size(); i-- != 0;) {
       Entry& entry = *found[i];
       if (!budget.spend(entry.arguments.weight() + entry.values.weight())) break;
@@ -244,6 +244,8 @@ class MockTable {
       const bool is_loaded = entry.is_block() && entry.mock.where.line() == 0;
       if (!entry.is_matched && !is_excused(entry))
         out.add(error(entry.mock, unmatched_text(entry.mock, out.size()), is_loaded));
+      if (!entry.fits_call.value_or(true))
+        out.add(error(entry.mock, "is invalid. No call has arguments of this number and kind."));
       if (entry.lacks_key)
         out.add(error(entry.mock,
                       "does not apply in Terraform, because it omits the key of a module.", true));
@@ -348,6 +350,16 @@ class MockTable {
           problem = "OpenTofu does not allow the key of a module in a target.";
     }
 
+    /// Notes whether the arguments of the mock have the shape of those of a call.
+    void note_call(const EvaluatedValue& given) {
+      const auto is_alike = [](const EvaluatedValue& a, const EvaluatedValue& b) {
+        return a.type().is_dynamic() || b.type().is_dynamic() ||
+               a.type().is_primitive() == b.type().is_primitive();
+      };
+      fits_call = fits_call.value_or(false) || arguments.is_null() ||
+                  std::ranges::equal(arguments.elements(), given.elements(), is_alike);
+    }
+
     /// Returns whether the attribute fits.
     bool note(std::size_t attribute, MockMisfit found) {
       Use& use = uses[attribute];
@@ -366,6 +378,8 @@ class MockTable {
     EvaluatedValue arguments;
     std::vector<Use> uses;
     bool is_matched = false;
+    /// Empty until a call of its function is seen.
+    std::optional<bool> fits_call{};
     bool lacks_key = false;
     bool lacks_provider = false;
     /// Whether a value that cannot apply is an error even in a block of a test.
@@ -485,7 +499,9 @@ class MockTable {
       if (earlier >= most_suggestions) break;
       if (kind != mock.kind) continue;
       similar.consider(name);
-      if (hint.empty() && (name == block || name.ends_with("." + block)))
+      if (name == block && block != mock.pattern)
+        hint = " The block exists, but no instance has these keys.";
+      if (hint.empty() && name.ends_with("." + block))
         hint = joined({" Did you mean \"", name, "\"?"});
     }
     return joined({"matches no ", nouns[static_cast<std::size_t>(mock.kind)], ".",

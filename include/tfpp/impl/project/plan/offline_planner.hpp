@@ -7,6 +7,7 @@
 #include <tfpp/impl/files/load/file_selection.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/project/plan/plan_conditions.hpp>
+#include <tfpp/impl/project/plan/plan_plugins.hpp>
 #include <tfpp/impl/project/plan/plan_tree.hpp>
 #include <tfpp/impl/project/plan/plan_writer.hpp>
 #include <tfpp/impl/project/plan/reader.hpp>
@@ -42,6 +43,7 @@ class OfflinePlanner {
     expand(plan_.root());
     complete(plan_.root());
     MoveFindings::report_all(plan_);
+    PlanPlugins::report_all(plan_);
     if (unread_files_.empty()) PlanImports::report_unmatched(plan_, unplanned_, mocked_);
     Plan plan;
     if (plan_.findings.refusal()) {

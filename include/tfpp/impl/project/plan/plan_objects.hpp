@@ -192,6 +192,17 @@ class PlanObject {
     outputs->shown = outputs->referenced = EvaluatedValue::object(std::move(members));
   }
 
+  [[nodiscard]] std::string why_it_waits() const {
+    if (PendingChanges::precede(plan_, block_))
+      return " is read during apply, because it waits for a new resource";
+    if (object_.waits == Causes::late)
+      return " is read during apply, because an argument is unknown until then";
+    Causes arguments;
+    for (const PlannedAttribute& one : object_.attributes) arguments.add(one.causes);
+    return " is read during apply unless the provider plans what it needs: " +
+           (arguments.notes.empty() ? "an argument" : arguments.notes.front()->text.substr(0, 200));
+  }
+
   /// Returns why an attribute is unknown, or why some are if `name` is empty.
   [[nodiscard]] Causes cause(std::string_view name) const {
     CauseNotes& notes = plan_.inputs.notes;
@@ -208,11 +219,7 @@ class PlanObject {
         find_attribute(object_.attributes, name) == nullptr)
       return notes.offline(what + " is not set, and the provider may have a default");
     if (object_.waits != 0)
-      return notes.cause(
-          name.empty() ? Causes::other : object_.waits,
-          what + " is read during apply, because " +
-              (PendingChanges::precede(plan_, block_) ? "it waits for a new resource"
-                                                      : "an argument is unknown until then"));
+      return notes.cause(name.empty() ? Causes::other : object_.waits, what + why_it_waits());
     if (block_.is_data()) {
       const bool is_partial = evaluated_member(object_.mock, name) != nullptr;
       return notes.unmocked_data(

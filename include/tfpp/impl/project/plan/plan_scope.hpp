@@ -105,12 +105,23 @@ class PlanScope final : public InstanceScope {
     std::optional<EvaluatedValue> mocked =
         plan_.inputs.mocks.result(name, computed.type(), arguments, budget());
     const EvaluatedValue& result = mocked ? *mocked : computed;
-    // tfpp computes the functions of the built-in provider itself.
     const std::string_view rest = name.substr(name.find("::") + 2);
-    if (!result.is_wholly_known() &&
-        !module().facts.module.schemas().is_built_in(rest.substr(0, rest.find("::")))) {
-      causes_.add(plan_.inputs.notes.offline(
-          joined({"the result of ", name, " is not mocked (use Mocks::function)"})));
+    const std::string_view provider = rest.substr(0, rest.find("::"));
+    // tfpp computes the functions of the built-in provider itself.
+    if (module().facts.module.schemas().is_built_in(provider)) return result;
+    if (functions_of(provider) == nullptr && plan_.findings.is_new(name)) {
+      plan_.findings.warn("Unknown provider function",
+                          joined({"There is no schema for ", name,
+                                  ", so its arguments and its mocks are not checked."}),
+                          site(), part_of(argument_));
+    }
+    if (result.is_wholly_known()) return result;
+    if (causes_.flags != 0 && !causes_.has(Causes::offline) &&
+        !EvaluatedValue::tuple(arguments()).is_wholly_known()) {
+      causes_.flags |= Causes::other;
+    } else {
+      causes_.add(plan_.inputs.notes.offline(joined(
+          {"the result of ", name, " is not mocked for its arguments (use Mocks::function)"})));
     }
     return result;
   }

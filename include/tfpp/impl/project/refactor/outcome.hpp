@@ -40,7 +40,8 @@ class MoveOutcome {
 
   static constexpr std::string_view unknown_reason =
       "its instances are unknown, because count or for_each cannot be computed, as when it reads "
-      "another object; if it depends on a variable, set it in terraform.tfvars";
+      "another object; read the plan, or give each variable that it depends on a value in "
+      "terraform.tfvars in both versions";
   static constexpr std::string_view unread_reason =
       "a module was not read, because it is not a local directory that loads without errors";
 

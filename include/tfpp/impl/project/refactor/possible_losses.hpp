@@ -183,6 +183,11 @@ class PossibleLosses {
         const std::string next = successor_of(path, olds, news);
         add_change(old_value, news.at(next));
         const bool was_set = old_values.sets(path, name);
+        const auto is_same = [&was = old_value](const auto& file) {
+          return file.second && file.second.json() == was.json();
+        };
+        // No file has the value any more, so a deployment must take it from elsewhere.
+        if (was_set && !news.at(next) && std::ranges::none_of(news, is_same)) add(old_value, {});
         if (next.empty() || was_set == new_values.sets(next, name)) continue;
         // A deployment may name several files. Then another one gives what this one does not.
         for (const auto& [other, value] : was_set ? news : olds) {
