@@ -106,7 +106,7 @@ BOOST_AUTO_TEST_CASE(of_functions_may_depend_on_the_arguments) {
 
 BOOST_AUTO_TEST_CASE(fail_the_plan_if_they_do_not_fit) {
   const std::pair<Mocks, std::string_view> cases[] = {
-      {zones().resource("a_vm.wep", {}), "matches no resource. The block exists, but no instance"},
+      {zones().resource("a_vm.wep", {}), "matches no resource. Did you mean \"a_vm.web\"?"},
       {zones().resource("a_vm.web[2]", {}),
        "matches no resource. The block exists, but no instance"},
       {zones().data("a_zones.all", {}), "Did you mean \"data.a_zones.all\"?"},

@@ -416,7 +416,8 @@ BOOST_AUTO_TEST_CASE(a_plan_warns_of_plugins_that_terraform_cannot_find) {
         tfpp_test::plan_of_files({{"main.tf", requiring(outer) + "module m { source = \"./m\" }"},
                                   {"m/main.tf", requiring(inner)}},
                                  {});
-    return plan.diagnostics.text().find("No version of a") != std::string::npos;
+    return !plan.diagnostics.empty() &&
+           tfpp_test::says(plan.diagnostics.text(), {"m/main.tf:1", "No version of a"});
   };
   BOOST_TEST((conflicts("3.9.0", "3.8.0") && conflicts("~> 3.0", "< 3.0") &&
               conflicts("> 1.0.0", "< 1.0.1")));
@@ -427,7 +428,8 @@ BOOST_AUTO_TEST_CASE(a_plan_warns_of_plugins_that_terraform_cannot_find) {
         .diagnostics;
   };
   BOOST_TEST(provisioned("local-exec").empty());
-  BOOST_TEST(tfpp_test::says(provisioned("local_exec").text(), {"needs a plugin", "local-exec"}));
+  BOOST_TEST(tfpp_test::says(provisioned("local_exec").text(),
+                             {"main.tf:2", "needs a plugin", "local-exec"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -21,7 +21,7 @@ int compare_versions(const ParsedVersion& a, const ParsedVersion& b) noexcept;
 bool satisfies(std::string_view version, std::string_view constraint);
 
 /// Returns whether any version of a provider can satisfy a constraint. Takes quadratic time, and
-/// assumes so for more than 256 comparisons.
+/// assumes so for more than 64 comparisons.
 bool is_satisfiable(std::string_view constraint);
 
 /// Terraform parses the constraints of providers more strictly than the others. Returns what it

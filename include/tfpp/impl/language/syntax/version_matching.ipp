@@ -45,7 +45,7 @@ TFPP_INLINE bool satisfies(std::string_view version, std::string_view constraint
 }
 
 TFPP_INLINE bool is_satisfiable(std::string_view constraint) {
-  constexpr std::size_t most_comparisons = 256;
+  constexpr std::size_t most_comparisons = 64;
   // The lowest version that fits is zero, a bound, or the one after a bound.
   std::vector<ParsedVersion> candidates(1);
   all_comparisons(constraint, [&](const VersionComparison& each) {

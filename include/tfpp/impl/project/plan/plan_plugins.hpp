@@ -10,7 +10,7 @@
 #include <set>
 #include <string>
 #include <string_view>
-#include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -28,46 +28,48 @@ class PlanPlugins {
 
  private:
   /// Each new one is compared with all others of its provider.
-  static constexpr std::size_t most_constraints = 64;
+  static constexpr std::size_t most_constraints = 32;
 
   explicit PlanPlugins(PlanContext& plan) : plan_(plan) {}
 
   void add(const CheckedModule& module) {
     const ProviderKeys keys(module);
-    for_each_version_constraint(module.merged(),
-                                [&](std::string_view name, const ValueReader& value) {
-                                  add_constraint(keys.key({name, {}}), name, value);
-                                });
+    for_each_version_constraint(
+        module.merged(), [&](std::string_view name, const ValueReader& value) {
+          add_constraint(module, keys.key({name, {}}), name, text_in(value));
+        });
     for (const BlockView& resource : module.merged().resources())
       for (const BlockView& provisioner : resource.blocks(grammar::provisioner_block.name))
-        check_provisioner(provisioner);
+        check_provisioner(module, resource, provisioner);
   }
 
-  void add_constraint(const std::string& key, std::string_view name, const ValueReader& value) {
+  void add_constraint(const CheckedModule& module, const std::string& key, std::string_view name,
+                      std::string_view constraint) {
     std::set<std::string_view>& known = constraints_[key];
-    if (known.size() == most_constraints || !known.insert(text_in(value)).second) return;
+    if (known.size() == most_constraints || !known.insert(constraint).second) return;
     std::string all;
     for (const std::string_view one : known) all.append(all.empty() ? "" : ", ") += one;
     if (is_satisfiable(all) || !plan_.findings.is_new("versions of " + key)) return;
-    warn("Conflicting provider versions",
-         joined({"No version of ", name, " satisfies ", quoted_text(all),
-                 ", so init fails. Make the constraints of the modules agree."}),
-         part_of(value));
+    ModuleInstance place{plan_.facts_of(module), {}};
+    const std::vector<BlockView>& settings = place.facts.written(grammar::terraform_block);
+    const BlockView block = settings.empty() ? module.merged().blocks().front() : settings.front();
+    plan_.findings.warn("Conflicting provider versions",
+                        joined({"No version of ", name, " satisfies ", quoted_text(all),
+                                ", so init fails. Make the constraints of the modules agree."}),
+                        place.site(block), part_of(block));
   }
 
-  void check_provisioner(const BlockView& provisioner) {
+  void check_provisioner(const CheckedModule& module, const BlockView& resource,
+                         const BlockView& provisioner) {
     const std::string_view type = provisioner.label(0);
     if (&grammar::provisioner_block_of(type) != &grammar::provisioner_block ||
         !plan_.findings.is_new(joined({"provisioner ", type})))
       return;
-    warn("Unknown provisioner",
-         joined({"Terraform needs a plugin for ", quoted_text(type),
-                 ". It has file, local-exec and remote-exec itself."}),
-         part_of(provisioner));
-  }
-
-  void warn(std::string_view summary, std::string detail, const DocumentPart& part) {
-    plan_.findings.warn(summary, std::move(detail), plan_.root().site({}), part);
+    ModuleInstance place{plan_.facts_of(module), {}};
+    plan_.findings.warn("Unknown provisioner",
+                        joined({"Terraform needs a plugin for ", quoted_text(type),
+                                ". It has file, local-exec and remote-exec itself."}),
+                        place.site(resource), part_of(provisioner));
   }
 
   PlanContext& plan_;
