@@ -298,6 +298,34 @@ BOOST_AUTO_TEST_CASE(of_functions_do_not_hide_late_arguments_and_must_fit_a_call
                     {"No call has arguments"}));
 }
 
+BOOST_AUTO_TEST_CASE(of_a_module_that_cannot_be_read_warn_if_they_stand_for_all_of_it) {
+  const auto said = [](const std::string& value) {
+    return plan_of("module v { source = \"acme/v/aws\" }\noutput o { value = " + value + " }",
+                   {.mocks = Mocks().module("module.v", {{"id", "x"}})})
+        .diagnostics.text();
+  };
+  BOOST_TEST(said("[module.v.id, module.v.other]") == "");
+  for (const char* whole : {"jsonencode(module.v)", "merge({ other = 1 }, module.v).other"})
+    BOOST_TEST(says(said(whole), {"used as a whole", "Mock every output"}));
+}
+
+BOOST_AUTO_TEST_CASE(of_a_test_with_a_wrong_key_warn_and_with_a_wrong_kind_fail) {
+  const auto with_target = [](const std::string& target) {
+    const Loaded test =
+        load("override_resource {\ntarget = " + target + "\n}", {.name = "a.tftest.hcl"});
+    return plan_of(
+        "resource terraform_data a { count = 1 }\ndata terraform_remote_state s { backend = "
+        "\"local\" }",
+        {.mocks = Mocks().add(*test)});
+  };
+  BOOST_TEST(with_target("terraform_data.a[0]").diagnostics.empty());
+  BOOST_TEST((
+      with_target("terraform_data.a[1]").ok &&
+      says(with_target("terraform_data.a[1]").diagnostics.text(), {"no instance has these keys"})));
+  BOOST_TEST(says(with_target("data.terraform_remote_state.s").diagnostics.text(),
+                  {"error", "Use override_data"}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace plan_mocks_tests

@@ -420,7 +420,32 @@ BOOST_AUTO_TEST_CASE(blocks_that_come_and_go_in_a_root_by_hand_need_no_save) {
   project.save(out.path(), {.moves = MoveHistory{}});
   out.write({{"old/main.tf", "resource a_b new {}\nresource a_b two { v = 2 }"}});
   BOOST_TEST(project.is_current(out.path(), {.moves = MoveHistory{}}));
+  BOOST_TEST(says(project.save(out.path(), {.moves = MoveHistory{}}).text(),
+                  {"root old may lose a_b.one:"}));
+  out.write(
+      {{"old/main.tf",
+        "resource a_b last {}\nresource a_b two {}\nmoved {\nfrom = a_b.new\nto = a_b.last\n}"}});
   BOOST_TEST(project.save(out.path(), {.moves = MoveHistory{}}).warnings.empty());
+}
+
+BOOST_AUTO_TEST_CASE(only_the_keys_that_a_reader_makes_of_a_sensitive_output_are_recorded) {
+  const ProjectOptions options{.moves = MoveHistory{}};
+  const Root net = Root("net").file(
+      "main.tf", "variable s { sensitive = true }\noutput z {\nvalue = var.s\nsensitive = true\n}");
+  for (const std::string file : {"net/terraform.tfvars", "net/prod.tfvars"}) {
+    Root app("app");
+    app.add(Resource("a_b", "c").for_each(fn::toset(app.read(net).attr("z").attr("users"))));
+    const Project project = Project().add(net, app);
+    const Folder out;
+    out.write({{file, R"(s = { users = ["ann"], password = "old" })"}});
+    project.save(out.path(), options);
+    std::filesystem::remove(out.path() / file);
+    BOOST_TEST(project.is_current(out.path(), options));
+    out.write({{file, R"(s = { users = ["ann"], password = "new" })"}});
+    BOOST_TEST(project.is_current(out.path(), options));
+    out.write({{file, R"(s = { users = ["bob"], password = "new" })"}});
+    BOOST_TEST(says(project.save(out.path(), options).text(), {"a_b.c", "depends on ../" + file}));
+  }
 }
 
 BOOST_AUTO_TEST_CASE(a_new_block_whose_instances_can_change_is_not_current_until_it_is_recorded) {

@@ -29,6 +29,9 @@ class AddressDigests {
   using Digests = std::map<std::string, std::string>;
   /// Starts with a line break, because an instance key may hold any other text.
   static constexpr std::string_view file_key = "\n-var-file=";
+  /// What the keys of a `moved` and a `removed` block start with.
+  static constexpr std::string_view move_key = "the move from ";
+  static constexpr std::string_view forget_key = "the removed block for ";
   /// Stands between the paths of two files that are used together.
   static constexpr std::string_view companion_key = " (with ";
   /// The entry under a file's key alone.
@@ -40,7 +43,10 @@ class AddressDigests {
     if (!*version.directory) return;
     if (version.remote_record)
       version.remote_output = [&](std::string_view state, std::string_view name) {
-        return read(version.remote_record(state, name));
+        OutputRecord record = version.remote_record(state, name);
+        for (const auto& [file, value] : record.secrets)
+          remote_secrets_[file][{std::string(state), std::string(name)}] = value;
+        return read(std::move(record.digests));
       };
     for (const BlockView& variable : (*version.directory)->variables()) {
       const std::string name(variable.label(0));
@@ -58,7 +64,10 @@ class AddressDigests {
     deciding_ = inventory.variables();
     std::erase_if(secrets_, [&](const std::string& name) { return !deciding_.contains(name); });
     digests_ = usual;
-    for (const auto& [block, effect] : effect_of_secrets(version, {}))
+    for (const auto& [block, effect] : effect_of(version, {}))
+      digests_[block] = fingerprint(digests_[block] + effect);
+    note_secret_value(version, "", {});
+    for (const auto& [block, effect] : effect_of_remote_secrets(version))
       digests_[block] = fingerprint(digests_[block] + effect);
     // A checkout may lack any file that version control ignores, so each is recorded by itself.
     if (!deciding_.empty()) add_variable_files(version, usual);
@@ -70,13 +79,20 @@ class AddressDigests {
         const auto same = usual.find(entry.first);
         return same == usual.end() || same->second == entry.second;
       });
+      for (const auto& [block, effect] : effect_of_remote_secrets(version))
+        effects[block] += effect;
       add_file(path, effects);
     }
   }
 
   [[nodiscard]] const Digests& all() const noexcept { return digests_; }
+  /// See `OutputRecord::secrets`.
+  [[nodiscard]] const std::map<std::string, EvaluatedValue>& secret_values() const noexcept {
+    return secret_values_;
+  }
 
  private:
+  using Outputs = decltype(Deployment::outputs);
   static constexpr std::size_t most_paired = 16;
 
   /// Describes a secret without its strings and numbers, which could be guessed from a digest.
@@ -111,10 +127,10 @@ class AddressDigests {
       digest = fingerprint(digest);
     }
     for (const MoveStatement& move : inventory.declarations().moves)
-      found["the move from " + MoveStatement::text_of_end(move.from)] =
+      found[joined({move_key, MoveStatement::text_of_end(move.from)})] =
           fingerprint(MoveStatement::text_of_end(move.to));
     for (const InstanceAddress& kept : inventory.declarations().forgets)
-      found["the removed block for " + kept.without_keys().text()] = "forgets";
+      found[joined({forget_key, kept.without_keys().text()})] = "forgets";
     return found;
   }
 
@@ -129,23 +145,43 @@ class AddressDigests {
     return out;
   }
 
-  /// Returns the addresses that the secrets lead to with `values`. Every plan shows those.
-  [[nodiscard]] Digests effect_of_secrets(const RootVersion& version,
-                                          const VariableSources& values) const {
-    if (secrets_.empty()) return {};
+  /// Returns the addresses that only the secrets lead to with `values`. Every plan shows those.
+  /// @param outputs Secrets of other roots.
+  [[nodiscard]] Digests effect_of(const RootVersion& version, const VariableSources& values,
+                                  const Outputs& outputs = {}) const {
+    if (secrets_.empty() && outputs.empty()) return {};
     Digests out;
     for (const std::string_view workspace :
          {grammar::default_workspace, std::string_view("other")}) {
-      Deployment known{.values = values, .workspace = workspace};
+      Deployment known{.values = values, .workspace = workspace, .outputs = outputs};
       for (const auto& [name, value] : defaults_) known.values.emplace(name, value);
       const Digests with = addresses_in(version, known);
       for (const std::string& name : secrets_) known.values.erase(name);
+      known.outputs.clear();
       Digests without = addresses_in(version, known);
       for (const auto& [block, addresses] : with)
         if (digests_.contains(block) && without[block] != addresses)
           out[block] += joined({workspace, addresses});
     }
     return out;
+  }
+
+  [[nodiscard]] Digests effect_of_remote_secrets(const RootVersion& version) const {
+    const auto found = remote_secrets_.find(remote_file_);
+    return found == remote_secrets_.end() ? Digests()
+                                          : effect_of(version, {}, Outputs(found->second));
+  }
+
+  /// A reader sees no marks, so it may make keys of a sensitive output.
+  void note_secret_value(const RootVersion& version, const std::string& path,
+                         const VariableSources& values) {
+    if (!output_ || secrets_.empty()) return;
+    Deployment known{.values = values, .workspace = grammar::default_workspace};
+    for (const auto& [name, value] : defaults_) known.values.emplace(name, value);
+    Inventory inventory(version, &known);
+    if (!inventory.has_secret_output(*output_)) return;
+    const EvaluatedValue value = inventory.output_value(*output_);
+    if (value.is_wholly_known()) secret_values_[path] = value;
   }
 
   /// Any other file may replace some values of a file, so each counts with all others open.
@@ -160,8 +196,9 @@ class AddressDigests {
       Digests effects;
       const auto is_secret = [&](const auto& entry) { return secrets_.contains(entry.first); };
       if (std::ranges::any_of(values, is_secret)) {
-        effects = effect_of_secrets(version, values);
+        effects = effect_of(version, values);
         add_companions(version, path, files);
+        note_secret_value(version, path, values);
       }
       for (const auto& [name, value] : values) {
         if (!deciding_.contains(name)) continue;
@@ -197,7 +234,7 @@ class AddressDigests {
       if (other == path || std::ranges::none_of(values, adds_value)) continue;
       VariableSources both = values;
       both.insert(own.begin(), own.end());
-      add_file(joined({path, companion_key, other, ")"}), effect_of_secrets(version, both));
+      add_file(joined({path, companion_key, other, ")"}), effect_of(version, both));
     }
   }
 
@@ -211,6 +248,8 @@ class AddressDigests {
   /// The variable files of the roots that it reads, and the one that counts at the moment.
   std::set<std::string> remote_files_{};
   std::string remote_file_{};
+  std::map<std::string, Outputs> remote_secrets_{};
+  std::map<std::string, EvaluatedValue> secret_values_{};
   Digests digests_{};
   Deployment open_{};
   /// By type, for the variables that need a value. Keys that a secret gives may contain those too.

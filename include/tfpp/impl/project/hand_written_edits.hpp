@@ -56,6 +56,14 @@ class HandWrittenEdits {
     return found.get("count") || found.get("for_each") || found.get(grammar::replacement_trigger);
   }
 
+  /// Returns whether a `moved` or `removed` block names a block, or the call that leads to it.
+  static bool accounts_for(const AddressRecord::Digests& digests, const std::string& block) {
+    const std::string first =
+        InstanceAddress::parse(block).value_or(InstanceAddress{{{block}}}).steps.front().name;
+    return digests.contains(joined({AddressDigests::move_key, first})) ||
+           digests.contains(joined({AddressDigests::forget_key, first}));
+  }
+
   /// A new root takes the record of one that is gone, if it has one of its blocks.
   AddressRecord take_record(ProjectVersion& after, const std::string& root) {
     const auto is_former = [&](const auto& other) {
@@ -99,9 +107,10 @@ class HandWrittenEdits {
         unrecorded_.insert(text);
     std::map<std::string, std::vector<std::string>> by_reason;
     for (const auto& [edit, lacks_file] : edits.all()) {
-      // Whoever deletes or renames a block of the root itself knows of that.
-      if (InstanceAddress::parse(edit.address) && !declares(module, edit.address)) continue;
-      if (!lacks_file) unrecorded_.insert(joined({edit.address, " in ", root}));
+      // Whoever deletes or renames a block of the root itself need not save for that.
+      const bool is_own = InstanceAddress::parse(edit.address) && !declares(module, edit.address);
+      if (is_own && accounts_for(edits.digests(), edit.address)) continue;
+      if (!is_own && !lacks_file) unrecorded_.insert(joined({edit.address, " in ", root}));
       by_reason[edit.reason].push_back(edit.address);
     }
     for (const auto& [reason, blocks] : by_reason)

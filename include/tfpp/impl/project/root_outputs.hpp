@@ -38,20 +38,21 @@ class RootOutputs {
   }
 
   /// See `RootVersion::remote_record`.
-  std::map<std::string, std::string> recorded(const std::string& reader, std::string_view state,
-                                              std::string_view name) {
-    std::map<std::string, std::string> out;
+  OutputRecord recorded(const std::string& reader, std::string_view state, std::string_view name) {
+    OutputRecord out;
+    const auto path_of = [&](const std::string& root, const std::string& file) {
+      return file.empty() ? file
+                          : relative_path(reader, file.starts_with('/') ? shown_file(file)
+                                                                        : path_in(root, file));
+    };
     for (const Name& one : reached(reader, state, name)) {
       for (const auto& [key, digest] : output(one).record) {
-        if (key.empty()) {
-          out[key] += digest;
-          continue;
-        }
-        const std::string file = key.substr(AddressDigests::file_key.size());
-        const std::string path =
-            file.starts_with('/') ? shown_file(file) : path_in(one.first, file);
-        out[relative_path(reader, path)] += digest == AddressDigests::no_effect ? "" : digest;
+        const std::string file = key.empty() ? key : key.substr(AddressDigests::file_key.size());
+        out.digests[path_of(one.first, file)] += digest == AddressDigests::no_effect ? "" : digest;
       }
+      if (one.second != name) continue;
+      for (const auto& [file, value] : output(one).secrets)
+        out.secrets.emplace(path_of(one.first, file), value);
     }
     return out;
   }
@@ -63,6 +64,7 @@ class RootOutputs {
   struct Output {
     std::string description{};
     AddressDigests::Digests record{};
+    std::map<std::string, EvaluatedValue> secrets{};
     std::set<Name> reads{};
   };
 
@@ -115,7 +117,9 @@ class RootOutputs {
       const std::string place =
           fingerprint(RootState(*module, version.target, path).place(version).key);
       out.description = place + described_output(version, name);
-      out.record = AddressDigests(version, name).all();
+      const AddressDigests digests(version, name);
+      out.record = digests.all();
+      out.secrets = digests.secret_values();
       out.record[""] += place;
     }
     return outputs_.emplace(which, std::move(out)).first->second;

@@ -429,7 +429,7 @@ BOOST_AUTO_TEST_CASE(a_plan_warns_of_plugins_that_terraform_cannot_find) {
   };
   BOOST_TEST(provisioned("local-exec").empty());
   BOOST_TEST(tfpp_test::says(provisioned("local_exec").text(),
-                             {"main.tf:2", "needs a plugin", "local-exec"}));
+                             {"main.tf:1", "needs a plugin", "local-exec"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

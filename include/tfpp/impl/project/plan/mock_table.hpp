@@ -242,8 +242,10 @@ class MockTable {
       if (!has_seen_all) continue;
       // Terraform goes on after these, and the user may not own the file.
       const bool is_loaded = entry.is_block() && entry.mock.where.line() == 0;
+      // One test file serves runs with different instances.
+      const bool is_tolerated = is_loaded || (entry.is_block() && is_declared(entry));
       if (!entry.is_matched && !is_excused(entry))
-        out.add(error(entry.mock, unmatched_text(entry.mock, out.size()), is_loaded));
+        out.add(error(entry.mock, unmatched_text(entry.mock, out.size()), is_tolerated));
       if (!entry.fits_call.value_or(true))
         out.add(error(entry.mock, "is invalid. No call has arguments of this number and kind."));
       if (entry.lacks_key)
@@ -285,6 +287,10 @@ class MockTable {
       const bool is_object = values.has_content() && grammar::has_keys(values.kind());
       if (problem.empty() && given.kind != Mock::Kind::function && !is_object)
         problem = "Its values must be an object.";
+      const std::vector<AddressPattern::Part> object = pattern.object();
+      if (given.kind == Mock::Kind::resource && is_block() && object.size() > 2 &&
+          object.front().name == grammar::data_block.name)
+        problem = "Its target is a data source. Use override_data.";
     }
 
     static bool calls_function(const ValueReader& value) {
@@ -451,19 +457,21 @@ class MockTable {
     return !entry.lacks_key;
   }
 
-  /// One test file serves runs with different instances and providers.
+  [[nodiscard]] bool is_declared(const Entry& entry) const {
+    return names_.contains({entry.mock.kind, block_address_of(entry.mock.pattern)});
+  }
+
+  /// One test file serves runs with different providers.
   [[nodiscard]] bool is_excused(const Entry& entry) const {
     std::optional<InstanceAddress> address = InstanceAddress::parse(entry.mock.pattern);
-    const bool is_declared =
-        names_.contains({entry.mock.kind, block_address_of(entry.mock.pattern)});
-    if (is_declared && entry.is_block()) return true;
-    if (entry.mock.pattern.find('[') == std::string::npos) return false;
+    if (entry.mock.pattern.find('[') == std::string::npos)
+      return entry.is_block() && is_declared(entry);
     if (!address || entry.pattern.has_wildcards())
       return std::ranges::any_of(
           excused_, [&](const std::string& one) { return entry.pattern.may_select_in(one); });
     for (InstanceAddress::Step& step : address->steps)
       if (step.key.empty()) step.key = any_key;
-    return is_declared && without_instances_.has_around(*address);
+    return is_declared(entry) && without_instances_.has_around(*address);
   }
 
   /// The arguments of a call have been converted to the types of the parameters.

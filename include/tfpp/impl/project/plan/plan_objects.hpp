@@ -268,6 +268,12 @@ class PlanObject {
 
   /// @pre The module cannot be read.
   [[nodiscard]] Traced outputs() const {
+    if (object_.mock.is_known() && plan_.findings.is_new("whole " + block_.site().address())) {
+      plan_.findings.warn("Mocked module is used as a whole",
+                          "It cannot be read, so the plan takes the mocked outputs for all that it "
+                          "has. Mock every output, or install the module.",
+                          block_.site(), part_of(block_.block));
+    }
     return object_.mock.is_known() ? Traced{object_.mock, {Causes::partial}}
                                    : unmocked(site().address());
   }

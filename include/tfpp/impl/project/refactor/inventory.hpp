@@ -74,6 +74,13 @@ class Inventory final : private OpenContents {
   [[nodiscard]] bool has_secret_output(std::string_view name) {
     return has_mark(outputs_of(root(), name).deep_marks(), EvaluatedMarks::sensitive);
   }
+  /// Returns an output as another root reads it, or an unknown value if any part is open.
+  EvaluatedValue output_value(std::string_view name) {
+    const BlockView block = root().facts.module.find(grammar::output_block.name, {name});
+    const EvaluatedValue value = block ? output(root(), block).value : EvaluatedValue();
+    return has_mark(value.deep_marks(), ValueSymbol::mark) ? EvaluatedValue()
+                                                           : value.deeply_unmarked();
+  }
   /// Describes an expression in the root module.
   std::string root_text(const ValueReader& value) {
     Scope scope(*this, root().site({}));

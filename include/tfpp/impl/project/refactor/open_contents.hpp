@@ -27,6 +27,8 @@ struct Deployment {
   std::map<std::string, std::string, std::less<>> tags{};
   /// Empty if it is open.
   std::string_view workspace{};
+  /// The outputs of other roots that are not open, by the names for `RootVersion::remote_output`.
+  std::map<std::pair<std::string, std::string>, EvaluatedValue> outputs{};
 };
 
 /// Describes values for a `Deployment`, so that equal descriptions prove equal values. Each has the
@@ -198,9 +200,16 @@ class OpenContents : protected BlockContents {
     if (is_state(block)) {
       const bool may_be_generated =
           block.module.call == nullptr && block.block.label(0) == grammar::remote_state_type;
-      more += version().remote_output
-                  ? version().remote_output(may_be_generated ? block.block.label(1) : "", name)
-                  : std::string{ValueSymbol::unseen};
+      const std::string state(may_be_generated ? block.block.label(1) : "");
+      if (const auto given = deployment_->outputs.find({state, std::string(name)});
+          given != deployment_->outputs.end() && block.list.is_known) {
+        return block.list.collect([&](std::size_t) {
+          return EvaluatedValue::object(
+              {{"outputs", EvaluatedValue::object({{std::string(name), given->second}})}});
+        });
+      }
+      more += version().remote_output ? version().remote_output(state, name)
+                                      : std::string{ValueSymbol::unseen};
     }
     const auto one = [&](std::size_t i) {
       Scope scope(*this, block.site(i));

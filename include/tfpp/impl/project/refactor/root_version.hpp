@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/evaluate/value.hpp>
 #include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/glob.hpp>
@@ -43,6 +44,14 @@ inline bool declares_objects(const Document& module) {
   return !module.resources().empty() || !module.modules().empty();
 }
 
+/// What a manifest may record of an output. The keys are the paths of variable files, and the empty
+/// one stands for none.
+struct OutputRecord {
+  std::map<std::string, std::string> digests{};
+  /// Its values if they are secret. Only the addresses that follow from them may be recorded.
+  std::map<std::string, EvaluatedValue> secrets{};
+};
+
 /// One version of a root module, and what it can read.
 struct RootVersion {
   /// Loaded without errors. It must outlive everything that is made from this object.
@@ -65,10 +74,8 @@ struct RootVersion {
   /// If set, it describes an output that the `terraform_remote_state` block of a name reads. An
   /// empty first name stands for any other reader, and an empty second one for all outputs.
   std::function<std::string(std::string_view, std::string_view)> remote_output{};
-  /// Likewise for a manifest: without secrets, and with each variable file by itself. The keys are
-  /// paths from this root, and the empty one stands for no file.
-  std::function<std::map<std::string, std::string>(std::string_view, std::string_view)>
-      remote_record{};
+  /// Likewise for a manifest, with paths from this root.
+  std::function<OutputRecord(std::string_view, std::string_view)> remote_record{};
 
   /// Takes the values of `other` for the variables that have none here.
   /// @param over_defaults Whether that includes the variables that have a default.
