@@ -139,8 +139,8 @@ BOOST_AUTO_TEST_CASE(a_secret_that_is_commented_out_stays_one) {
     const std::string old = with_secret(pattern, "hunter1");
     const std::size_t start = old.rfind('\n', old.find(mark)) + 1;
     const std::string line = old.substr(start, old.find('\n', start) + 1 - start);
-    for (const std::string& next :
-         {std::string(text).insert(start, "# " + line), "/*" + old + "*/\n" + text}) {
+    for (const std::string& next : {std::string(text).insert(start, "# " + line),
+                                    std::string("/*").append(old).append("*/\n").append(text)}) {
       const std::string all = messages_about(module_with(name, old), module_with(name, next));
       BOOST_TEST((has(all, "out of date") && !has(all, mark)), next << '\n' << all);
     }
