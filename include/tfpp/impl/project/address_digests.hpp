@@ -95,6 +95,12 @@ class AddressDigests {
   using Outputs = decltype(Deployment::outputs);
   static constexpr std::size_t most_paired = 16;
 
+  /// Returns a value of each type, for the variables that need one. Keys that a secret gives may
+  /// contain those too.
+  static JsonValue stand_ins() {
+    return JsonValue(Object{{"string", "any"}, {"any", "any"}, {"bool", true}, {"number", 1}});
+  }
+
   /// Describes a secret without its strings and numbers, which could be guessed from a digest.
   static std::string shape_of(const ValueReader& value) {
     if (!value || value.is_null() || value.kind() == ValueKind::boolean)
@@ -252,8 +258,7 @@ class AddressDigests {
   std::map<std::string, EvaluatedValue> secret_values_{};
   Digests digests_{};
   Deployment open_{};
-  /// By type, for the variables that need a value. Keys that a secret gives may contain those too.
-  JsonValue stand_ins_{Object{{"string", "any"}, {"any", "any"}, {"bool", true}, {"number", 1}}};
+  JsonValue stand_ins_ = stand_ins();
   VariableSources defaults_{};
   std::set<std::string> secrets_{};
   std::set<std::string> deciding_{};
