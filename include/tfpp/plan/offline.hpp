@@ -21,7 +21,7 @@ struct OfflineOptions {
   std::optional<Target> target{};
   /// Values for data sources, computed attributes, module outputs and provider functions.
   Mocks mocks{};
-  /// The value of `terraform.workspace`.
+  /// The value of `terraform.workspace`. A name that Terraform refuses fails the plan.
   std::string workspace = "default";
   /// For a document, the directory in which it is saved: that of its local and installed modules,
   /// and of the files that it reads. Other configuration files there are not read.

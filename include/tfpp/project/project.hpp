@@ -86,7 +86,7 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
   [[nodiscard]] std::map<std::string, Document, std::less<>> documents() const;
 
   /// Makes `folder` contain the project. Writes the files that differ, and removes those that an
-  /// earlier save wrote and this one does not. Other files, such as states, are left alone.
+  /// earlier save wrote and this one does not. Other files are left alone, and no state is removed.
   ///
   ///     std::cout << project.save("out");   // 2 written, 3 unchanged, 1 removed
   ///
@@ -103,7 +103,8 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
 
   /// Passes if `save` would change nothing. Otherwise the message says how each file differs. With
   /// `moves`, it also fails until a save has recorded the objects that were changed or added by
-  /// hand. What `save` would only report, such as a state that two roots may share, is in the
+  /// hand. After a save with moves, it does so for hand-written roots even without that option.
+  /// What `save` would only report, such as a state that two roots may share, is in the
   /// message and does not fail it. To fail on that, test the report of a dry run.
   ///
   ///     if (const auto current = project.is_current("out"); !current) std::cerr << current;

@@ -49,7 +49,7 @@ struct Manifest {
   /// By root and address: the version that deleted an object, which older states still have.
   std::map<std::string, std::map<std::string, unsigned>> deleted{};
   /// By root and file for `-backend-config`: a digest of its state's location, as the last save
-  /// with moves saw it. Later saves without moves add theirs, one in a line.
+  /// with moves saw it. Later saves without moves add theirs, one per line.
   std::map<std::string, std::map<std::string, std::string>> states{};
   /// Likewise for the hand-written roots that any save has seen. One that is gone stays until a
   /// generated root takes its place.
