@@ -386,6 +386,7 @@ tfpp_add_test(project RANDOM
   impl/project/folder_update.test.cpp
   impl/project/hand_written_roots.test.cpp
   impl/project/move_recorder.test.cpp
+  impl/project/secret_effects.test.cpp
   impl/project/root_state.test.cpp
   laws/states.test.cpp
   impl/project/plan/offline_planner.test.cpp

@@ -499,6 +499,16 @@ BOOST_AUTO_TEST_CASE(a_root_is_followed_to_a_new_folder_and_a_new_state) {
   BOOST_TEST(said().starts_with("0 written"));
 }
 
+BOOST_AUTO_TEST_CASE(a_root_that_is_deleted_is_reported_once) {
+  const Project project = Project().add(Root("app"));
+  const Folder out;
+  out.write({{"in/old/main.tf", "resource a_b c {}"}});
+  project.save(out.path() / "in", {.moves = MoveHistory{}});
+  std::filesystem::remove_all(out.path() / "in/old");
+  BOOST_TEST(says(warnings_of(project, out), {"root old is gone", "left behind"}));
+  BOOST_TEST(warnings_of(project, out) == "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace hand_written_roots_tests

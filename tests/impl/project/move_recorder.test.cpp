@@ -730,13 +730,15 @@ BOOST_AUTO_TEST_CASE(a_state_under_any_name_is_neither_shown_nor_removed) {
   };
   const Folder out;
   out.write({{"src/prod.state", state("old")}, {"src/prod.json", state("old")}});
-  BOOST_TEST(Project().copy("a", out.path() / "src").save(out.path() / "in").skipped.size() == 1U);
+  BOOST_TEST(Project().copy("a", out.path() / "src").save(out.path() / "in").skipped.size() == 2U);
+  const auto named = [&] { return Project().copy("a/prod.json", out.path() / "src/prod.json"); };
+  named().save(out.path() / "in");
   out.write({{"src/prod.json", state("hunter")}});
-  const std::string message =
-      Project().copy("a", out.path() / "src").is_current(out.path() / "in").message();
+  const std::string message = named().is_current(out.path() / "in").message();
   BOOST_TEST((says(message, {"prod.json"}) && message.find("hunter") == std::string::npos),
              message);
-  BOOST_TEST(Project().file("b", "").save(out.path() / "in").removed.empty());
+  BOOST_TEST(
+      says(Project().file("b", "").save(out.path() / "in").text(), {"a/prod.json", "stays"}));
   BOOST_TEST(std::filesystem::exists(out.path() / "in/a/prod.json"));
 }
 

@@ -2,9 +2,8 @@
 #pragma once
 
 #include <tfpp/impl/base/fingerprint.hpp>
-#include <tfpp/impl/project/refactor/inventory.hpp>
 #include <tfpp/impl/project/refactor/variable_files.hpp>
-#include <tfpp/load/json_value.hpp>
+#include <tfpp/impl/project/secret_effects.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -44,45 +43,35 @@ class AddressDigests {
     if (version.remote_record)
       version.remote_output = [&](std::string_view state, std::string_view name) {
         OutputRecord record = version.remote_record(state, name);
-        for (const auto& [file, value] : record.secrets)
-          remote_secrets_[file][{std::string(state), std::string(name)}] = value;
+        const Outputs::key_type which(state, name);
+        for (const auto& [file, value] : record.secrets) remote_secrets_[file][which] = value;
+        if (record.is_partial) partial_outputs_.insert(which);
         return read(std::move(record.digests));
       };
-    for (const BlockView& variable : (*version.directory)->variables()) {
-      const std::string name(variable.label(0));
-      const ValueReader usual = defaults_[name] = variable.get("default");
-      if (is_secret_variable(variable)) {
-        secrets_.insert(name);
-      } else if (!usual) {
-        const std::string_view type = text_in(variable.get("type"));
-        defaults_[name] = stand_ins_[type.empty() ? "string" : type];
-      }
-      open_.tags[name] = secrets_.contains(name) ? shape_of(usual) : usual ? usual.json() : "";
-    }
-    Inventory inventory(version, &open_);
-    const Digests usual = digests_of(inventory);
+    SecretEffects secrets(version, output_);
+    Inventory inventory(version, &secrets.open());
+    const Digests usual = digests_ = digests_of(inventory);
     deciding_ = inventory.variables();
-    std::erase_if(secrets_, [&](const std::string& name) { return !deciding_.contains(name); });
-    digests_ = usual;
-    for (const auto& [block, effect] : effect_of(version, {}))
-      digests_[block] = fingerprint(digests_[block] + effect);
-    note_secret_value(version, "", {});
-    for (const auto& [block, effect] : effect_of_remote_secrets(version))
-      digests_[block] = fingerprint(digests_[block] + effect);
+    secrets.start_from(inventory);
+    add_effects(secrets.of_defaults());
+    note_secret_value("", secrets.secret_output({}));
+    add_effects(secrets.of_outputs(Outputs(remote_secrets_[""]), std::set(partial_outputs_)));
     // A checkout may lack any file that version control ignores, so each is recorded by itself.
-    if (!deciding_.empty()) add_variable_files(version, usual);
+    if (!deciding_.empty()) add_variable_files(version, secrets, usual);
     for (const std::string& path : std::set(remote_files_)) {
       remote_file_ = path;
-      Inventory other(version, &open_);
+      Inventory other(version, &secrets.open());
       Digests effects = digests_of(other);
       std::erase_if(effects, [&](const auto& entry) {
         const auto same = usual.find(entry.first);
         return same == usual.end() || same->second == entry.second;
       });
-      for (const auto& [block, effect] : effect_of_remote_secrets(version))
+      secrets.start_from(other);
+      for (const auto& [block, effect] : secrets.of_outputs(Outputs(remote_secrets_[path]), {}))
         effects[block] += effect;
       add_file(path, effects);
     }
+    doubts_ = secrets.doubts();
   }
 
   [[nodiscard]] const Digests& all() const noexcept { return digests_; }
@@ -90,30 +79,12 @@ class AddressDigests {
   [[nodiscard]] const std::map<std::string, EvaluatedValue>& secret_values() const noexcept {
     return secret_values_;
   }
+  /// Returns the blocks whose digests may stay the same although a secret changes them.
+  [[nodiscard]] const SecretEffects::Doubts& doubts() const noexcept { return doubts_; }
 
  private:
-  using Outputs = decltype(Deployment::outputs);
+  using Outputs = SecretEffects::Outputs;
   static constexpr std::size_t most_paired = 16;
-
-  /// Returns a value of each type, for the variables that need one. Keys that a secret gives may
-  /// contain those too.
-  static JsonValue stand_ins() {
-    return JsonValue(Object{{"string", "any"}, {"any", "any"}, {"bool", true}, {"number", 1}});
-  }
-
-  /// Describes a secret without its strings and numbers, which could be guessed from a digest.
-  static std::string shape_of(const ValueReader& value) {
-    if (!value || value.is_null() || value.kind() == ValueKind::boolean)
-      return value ? value.json() : "";
-    if (!value.is_list() && !value.is_object()) return value.json() == "\"\"" ? "empty" : "some";
-    std::multiset<std::string> parts;
-    for (const ValueReader element : value) parts.insert(shape_of(element));
-    for (const ObjectMember& member : value.members())
-      parts.insert(joined({member.name, "=", shape_of(member.value)}));
-    std::string out;
-    for (const std::string& part : parts) out += joined({"(", part, ")"});
-    return fingerprint(out);
-  }
 
   /// Returns what another root gives with `remote_file_`, and notes the files that it has.
   std::string read(Digests by_file) {
@@ -140,58 +111,18 @@ class AddressDigests {
     return found;
   }
 
-  /// Returns the addresses of the objects of each block.
-  [[nodiscard]] Digests addresses_in(const RootVersion& version,
-                                     const Deployment& deployment) const {
-    Inventory inventory(version, &deployment);
-    if (output_) return inventory.has_secret_output(*output_) ? Digests() : digests_of(inventory);
-    Digests out;
-    for (const InventoryItem& item : inventory.items())
-      out[item.place.without_keys().text()] += item.address;
-    return out;
+  void add_effects(const Digests& effects) {
+    for (const auto& [block, effect] : effects)
+      digests_[block] = fingerprint(digests_[block] + effect);
   }
 
-  /// Returns the addresses that only the secrets lead to with `values`. Every plan shows those.
-  /// @param outputs Secrets of other roots.
-  [[nodiscard]] Digests effect_of(const RootVersion& version, const VariableSources& values,
-                                  const Outputs& outputs = {}) const {
-    if (secrets_.empty() && outputs.empty()) return {};
-    Digests out;
-    for (const std::string_view workspace :
-         {grammar::default_workspace, std::string_view("other")}) {
-      Deployment known{.values = values, .workspace = workspace, .outputs = outputs};
-      for (const auto& [name, value] : defaults_) known.values.emplace(name, value);
-      const Digests with = addresses_in(version, known);
-      for (const std::string& name : secrets_) known.values.erase(name);
-      known.outputs.clear();
-      Digests without = addresses_in(version, known);
-      for (const auto& [block, addresses] : with)
-        if (digests_.contains(block) && without[block] != addresses)
-          out[block] += joined({workspace, addresses});
-    }
-    return out;
-  }
-
-  [[nodiscard]] Digests effect_of_remote_secrets(const RootVersion& version) const {
-    const auto found = remote_secrets_.find(remote_file_);
-    return found == remote_secrets_.end() ? Digests()
-                                          : effect_of(version, {}, Outputs(found->second));
-  }
-
-  /// A reader sees no marks, so it may make keys of a sensitive output.
-  void note_secret_value(const RootVersion& version, const std::string& path,
-                         const VariableSources& values) {
-    if (!output_ || secrets_.empty()) return;
-    Deployment known{.values = values, .workspace = grammar::default_workspace};
-    for (const auto& [name, value] : defaults_) known.values.emplace(name, value);
-    Inventory inventory(version, &known);
-    if (!inventory.has_secret_output(*output_)) return;
-    const EvaluatedValue value = inventory.output_value(*output_);
+  void note_secret_value(const std::string& path, const EvaluatedValue& value) {
     if (value.is_wholly_known()) secret_values_[path] = value;
   }
 
   /// Any other file may replace some values of a file, so each counts with all others open.
-  void add_variable_files(const RootVersion& version, const Digests& usual) {
+  void add_variable_files(const RootVersion& version, SecretEffects& secrets,
+                          const Digests& usual) {
     std::map<std::string, VariableSources> files = OfferedValues(version).by_file();
     files.erase("");
     for (const LoadedFile& file : version.directory->files()) {
@@ -200,17 +131,17 @@ class AddressDigests {
     }
     for (const auto& [path, values] : files) {
       Digests effects;
-      const auto is_secret = [&](const auto& entry) { return secrets_.contains(entry.first); };
+      const auto is_secret = [&](const auto& entry) { return secrets.is_secret(entry.first); };
       if (std::ranges::any_of(values, is_secret)) {
-        effects = effect_of(version, values);
-        add_companions(version, path, files);
-        note_secret_value(version, path, values);
+        effects = secrets.of_file(values);
+        add_companions(secrets, path, files);
+        note_secret_value(path, secrets.secret_output(values));
       }
       for (const auto& [name, value] : values) {
         if (!deciding_.contains(name)) continue;
-        Deployment one = open_;
-        if (secrets_.contains(name)) {
-          one.tags[name] = "given " + shape_of(value);
+        Deployment one = secrets.open();
+        if (secrets.is_secret(name)) {
+          one.tags[name] = "given " + SecretEffects::shape_of(value);
         } else {
           one.values[name] = value;
         }
@@ -225,7 +156,7 @@ class AddressDigests {
 
   /// Other values may select from a secret, so its file also counts with each other one. Of many
   /// files, only an automatic one and one with the same first name are likely to be used with it.
-  void add_companions(const RootVersion& version, const std::string& path,
+  void add_companions(const SecretEffects& secrets, const std::string& path,
                       const std::map<std::string, VariableSources>& files) {
     const VariableSources& own = files.at(path);
     const std::string start = path.substr(0, path.find_first_of(".-_", path.rfind('/') + 1));
@@ -235,12 +166,12 @@ class AddressDigests {
         continue;
       const auto adds_value = [&](const auto& entry) {
         return deciding_.contains(entry.first) &&
-               (!secrets_.contains(entry.first) || !own.contains(entry.first));
+               (!secrets.is_secret(entry.first) || !own.contains(entry.first));
       };
       if (other == path || std::ranges::none_of(values, adds_value)) continue;
       VariableSources both = values;
       both.insert(own.begin(), own.end());
-      add_file(joined({path, companion_key, other, ")"}), effect_of(version, both));
+      add_file(joined({path, companion_key, other, ")"}), secrets.likely(both));
     }
   }
 
@@ -255,12 +186,10 @@ class AddressDigests {
   std::set<std::string> remote_files_{};
   std::string remote_file_{};
   std::map<std::string, Outputs> remote_secrets_{};
+  std::set<Outputs::key_type> partial_outputs_{};
   std::map<std::string, EvaluatedValue> secret_values_{};
   Digests digests_{};
-  Deployment open_{};
-  JsonValue stand_ins_ = stand_ins();
-  VariableSources defaults_{};
-  std::set<std::string> secrets_{};
+  SecretEffects::Doubts doubts_{};
   std::set<std::string> deciding_{};
 };
 

@@ -2,13 +2,17 @@
 #pragma once
 
 #include <tfpp/impl/project/address_digests.hpp>
+#include <tfpp/impl/project/paths.hpp>
 
+#include <algorithm>
 #include <cstddef>
+#include <iterator>
 #include <map>
 #include <set>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 /// What a save remembers of a root, so that the next one notices edits by hand.
 namespace tfpp {
@@ -21,7 +25,7 @@ class AddressRecord {
   using Digests = AddressDigests::Digests;
 
   explicit AddressRecord(Digests digests) : digests_(std::move(digests)) {}
-  explicit AddressRecord(const RootVersion& version) : digests_(AddressDigests(version).all()) {}
+  explicit AddressRecord(const RootVersion& version) : AddressRecord(AddressDigests(version)) {}
 
   [[nodiscard]] const Digests& digests() const noexcept { return digests_; }
 
@@ -68,6 +72,29 @@ class AddressRecord {
     return out;
   }
 
+  /// Warns of the blocks that a secret may change unnoticed, if `earlier` does not have them as
+  /// they are. Nothing shows when the secret changes, so this is the only time to say it.
+  void warn_of_doubts(const AddressRecord& earlier, const std::string& root,
+                      std::vector<std::string>& warnings) const {
+    if (doubts_.empty()) return;
+    std::set<std::string> news;
+    for (const auto& [key, digest] : digests_) {
+      const auto same = earlier.digests_.find(key);
+      if (same == earlier.digests_.end() || same->second != digest)
+        news.insert(key.substr(0, key.find(file_key)));
+    }
+    for (const auto& [secret, all] : doubts_) {
+      std::vector<std::string> blocks;
+      std::ranges::set_intersection(all, news, std::back_inserter(blocks));
+      if (blocks.empty()) continue;
+      warnings.push_back(
+          joined({"no later save can tell what an edit by hand does to ", listed(blocks),
+                  " in the root ", root, " through ", secret,
+                  ", because sensitive values are not recorded; read the plan after such an edit, "
+                  "or let values that are not sensitive decide the instances"}));
+    }
+  }
+
   /// Returns the digests, and those of `earlier` for each file for `-var-file` that is missing
   /// here. It may be missing only from this checkout.
   [[nodiscard]] Digests with_missing_files_of(const AddressRecord& earlier) const {
@@ -101,6 +128,9 @@ class AddressRecord {
   static constexpr std::string_view file_key = AddressDigests::file_key;
   static constexpr std::string_view missing = "missing";
 
+  explicit AddressRecord(const AddressDigests& made)
+      : digests_(made.all()), doubts_(made.doubts()) {}
+
   /// Only the path of another root's file starts like the source of a local module.
   static bool is_automatic(std::string_view path) {
     return FileName(path.substr(ModuleFolders::is_local(path) ? path.rfind('/') + 1 : 0))
@@ -114,6 +144,7 @@ class AddressRecord {
   }
 
   Digests digests_{};
+  SecretEffects::Doubts doubts_{};
 };
 
 }  // namespace detail

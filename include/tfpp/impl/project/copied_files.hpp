@@ -43,8 +43,7 @@ inline bool is_state_text(std::string_view text) noexcept {
 /// Returns whether the entry `name` at `path` is a state, a backup of one, or Terraform's directory
 /// of states. States hold secrets, and a copy would replace the saved root's own state.
 inline bool is_state(std::string_view name, const std::string& path) {
-  if (name.find("state") == std::string_view::npos || FileName(name).suffixes != nullptr)
-    return false;
+  if (FileName(name).suffixes != nullptr) return false;
   if (name.find(".tfstate") == std::string_view::npos)
     return system::type_of(path) == system::FileType::regular && is_state_text(copied_text(path));
   if (system::type_of(path) == system::FileType::directory)

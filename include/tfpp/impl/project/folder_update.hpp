@@ -112,8 +112,13 @@ class FolderUpdate {
   /// @param content The new content, or null for a file that the project no longer has.
   void compare(const std::string& path, const FileContent* content) {
     std::optional<std::string> existing = read_existing(prefix_ + path);
-    // A state that was copied may be in use.
-    if (content == nullptr && (!existing || is_state_text(*existing))) return;
+    if (content == nullptr && !existing) return;
+    if (content == nullptr && is_state_text(*existing)) {
+      report_.warnings.push_back(
+          path +
+          " is no longer in the project, but stays, because it is a state and may be in use");
+      return;
+    }
     const auto is_wanted = [&] { return content != nullptr && existing == content->text; };
     const bool is_edited =
         existing && !is_wanted() && !manifest_.restore_generated(path, *existing);

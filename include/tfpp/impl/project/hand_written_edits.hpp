@@ -29,6 +29,9 @@ class HandWrittenEdits {
     follow_addresses(change, root, warnings);
   }
 
+  /// Drops the record of a root, and returns whether it had any object.
+  bool forget(const std::string& root) { return addresses_.erase(root) != 0; }
+
   /// Returns the changes that only recording them settles.
   [[nodiscard]] const std::set<std::string>& unrecorded() const noexcept { return unrecorded_; }
 
@@ -100,7 +103,7 @@ class HandWrittenEdits {
   void follow_addresses(ProjectChange& change, const std::string& root,
                         std::vector<std::string>& warnings) {
     const Document& module = *change.after().files().load(root);
-    const OtherEdits edits(change, root, root, take_record(change.after(), root));
+    const OtherEdits edits(change, root, root, take_record(change.after(), root), warnings);
     addresses_[root] = edits.digests();
     for (const auto& [address, text] : edits.additions())
       if (!manifest_.addresses.empty() && may_change_by_itself(module, address))

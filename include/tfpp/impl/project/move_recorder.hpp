@@ -89,6 +89,9 @@ class MoveRecorder {
   /// Returns whether `run` has needed a file that no save writes.
   [[nodiscard]] bool has_own_files() noexcept { return after_.files().has_own_files(); }
 
+  /// Returns what `run` has to say besides the moves.
+  [[nodiscard]] const std::vector<std::string>& warnings() const noexcept { return warnings_; }
+
   /// Returns the changes that `run` has found, and that only recording them settles.
   [[nodiscard]] const std::set<std::string>& unrecorded() const noexcept { return unrecorded_; }
 
@@ -99,7 +102,10 @@ class MoveRecorder {
   void record_passage() {
     for (const auto& [root, state] : after_.roots()) {
       auto& addresses = manifest_.addresses[root];
-      addresses = AddressRecord(addresses).passed_through(AddressRecord(after_.root(root)));
+      const AddressRecord earlier(addresses);
+      const AddressRecord now(after_.root(root));
+      addresses = earlier.passed_through(now);
+      now.warn_of_doubts(earlier, root, warnings_);
       if (manifest_.states.empty() || !after_.files().load(root)) continue;
       for (const auto& [file, digest] : state.digests)
         StateSuccession::add_digest(manifest_.states[root][file], digest);
@@ -138,7 +144,7 @@ class MoveRecorder {
     for (const std::string& root : assembly_.order()) {
       const std::string& former = states_.former_path_of(root);
       inherited.insert(former);
-      const OtherEdits edits(change_, former, root, AddressRecord(saved[former]));
+      const OtherEdits edits(change_, former, root, AddressRecord(saved[former]), warnings_);
       manifest_.addresses[root] = edits.digests();
       for (const auto& [block, text] : edits.additions())
         if (has_record) unrecorded_.insert(text);
@@ -380,6 +386,7 @@ class MoveRecorder {
   StateSuccession states_;
   std::map<std::string, MoveSuggestions> found_{};
   std::set<std::string> unrecorded_{};
+  std::vector<std::string> warnings_{};
 };
 
 }  // namespace detail

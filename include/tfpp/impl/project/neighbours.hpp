@@ -114,7 +114,6 @@ class Neighbours {
     std::set<std::string> sources;
     for (const auto& [path, content] : next_) sources.insert(content.source);
     std::set<std::string> found;
-    std::set<std::string> others;
     for (const std::string& path : files_below(saved_.folder())) {
       const bool is_configuration = FileName(path).is_configuration();
       if ((!is_configuration && !is_backend_file(path)) || saved_.manifest().files.contains(path))
@@ -124,10 +123,10 @@ class Neighbours {
       int error = 0;
       const std::string text = read_file(file, error);
       if (error != 0) warn_of_unread(path);
-      if (is_configuration) (error == 0 ? found : others).insert(folder_of(path));
+      if (is_configuration) (error == 0 ? found : unread_).insert(folder_of(path));
       if (!is_configuration) all_states_.add_file(path, text);
     }
-    std::erase_if(found, [&](const std::string& folder) { return others.contains(folder); });
+    std::erase_if(found, [&](const std::string& folder) { return unread_.contains(folder); });
     return found;
   }
 
@@ -183,10 +182,18 @@ class Neighbours {
     }
   }
 
-  /// Finds the roots that the project has brought, and that it drops or turns into modules.
+  /// Finds the roots that are deleted, or that the project has brought and now drops or calls.
   void warn_of_departures() {
     for (const auto& [root, states] : saved_.manifest().hand_written) {
-      if (all_states_.has_root(root) || !saved_.has_generated_in(root)) continue;
+      if (all_states_.has_root(root)) continue;
+      if (!saved_.has_generated_in(root)) {
+        // Its state stays in the manifest, because a generated root may take its place later.
+        if (!others_.contains(root) && !unread_.contains(root) && edits_.forget(root))
+          warnings_.push_back(joined({"the hand-written root ", root,
+                                      " is gone, so its state may be left behind; destroy its "
+                                      "objects with the previous version, or move them"}));
+        continue;
+      }
       departed_.push_back(root);
       warnings_.push_back(
           joined({"the hand-written root ", root,
@@ -220,6 +227,8 @@ class Neighbours {
   std::set<std::string> generated_;
   /// The other folders that may be roots.
   std::set<std::string> others_{};
+  /// The folders with a configuration file that cannot be read.
+  std::set<std::string> unread_{};
   std::vector<std::string> departed_{};
   HandWrittenEdits edits_{saved_.manifest()};
   std::optional<ProjectChange> change_{};

@@ -28,11 +28,13 @@ class OtherEdits {
   };
 
   /// @param former The path of `root` before the save.
+  /// @param warnings Gets the edits that no later save would notice.
   OtherEdits(ProjectChange& change, const std::string& former, const std::string& root,
-             const AddressRecord& recorded) {
+             const AddressRecord& recorded, std::vector<std::string>& warnings) {
     const RootVersion next = change.after().root(root);
     const AddressRecord now = *next.directory ? AddressRecord(next) : recorded;
     digests_ = now.with_missing_files_of(recorded);
+    now.warn_of_doubts(recorded, root, warnings);
     for (const auto& [block, file] : recorded.added_in(now))
       additions_[block] =
           joined({block, " in ", root, file.empty() ? "" : " with ", shown_file(file)});

@@ -235,6 +235,7 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
       !saved.draft_moves().empty()) {
     MoveRecorder recorder(assembly, files, saved, neighbours.change(), options);
     moves = recorder.run();
+    warnings.insert(warnings.end(), recorder.warnings().begin(), recorder.warnings().end());
     needs_digests = needs_digests || recorder.has_own_files();
     unrecorded.insert(recorder.unrecorded().begin(), recorder.unrecorded().end());
     files = assembly.render(options.write, options.source_map);
@@ -246,7 +247,7 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   std::sort(report.unchanged.begin(), report.unchanged.end());
   report.moves = std::move(moves);
   report.skipped = skipped_states_of(*this);
-  report.warnings = std::move(warnings);
+  report.warnings.insert(report.warnings.begin(), warnings.begin(), warnings.end());
   if (options.dry_run && !unrecorded.empty() && !report.has_changes()) {
     report.written.emplace_back(manifest_file);
     report.diff = joined({"record what has changed since the last save with moves: ",

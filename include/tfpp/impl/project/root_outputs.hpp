@@ -45,11 +45,18 @@ class RootOutputs {
                           : relative_path(reader, file.starts_with('/') ? shown_file(file)
                                                                         : path_in(root, file));
     };
-    for (const Name& one : reached(reader, state, name)) {
+    const std::set<Name> all = reached(reader, state, name);
+    const bool is_passed_on =
+        std::ranges::any_of(all, [&](const Name& one) { return !output(one).reads.empty(); });
+    for (const Name& one : all) {
       for (const auto& [key, digest] : output(one).record) {
         const std::string file = key.empty() ? key : key.substr(AddressDigests::file_key.size());
         out.digests[path_of(one.first, file)] += digest == AddressDigests::no_effect ? "" : digest;
       }
+      // A secret value is certain only if it is the one candidate, and no root passes it on.
+
+      out.is_partial = out.is_partial || output(one).is_partial ||
+                       (!output(one).secrets.empty() && (is_passed_on || !out.secrets.empty()));
       if (one.second != name) continue;
       for (const auto& [file, value] : output(one).secrets)
         out.secrets.emplace(path_of(one.first, file), value);
@@ -65,6 +72,7 @@ class RootOutputs {
     std::string description{};
     AddressDigests::Digests record{};
     std::map<std::string, EvaluatedValue> secrets{};
+    bool is_partial = false;
     std::set<Name> reads{};
   };
 
@@ -120,6 +128,7 @@ class RootOutputs {
       const AddressDigests digests(version, name);
       out.record = digests.all();
       out.secrets = digests.secret_values();
+      out.is_partial = !digests.doubts().empty();
       out.record[""] += place;
     }
     return outputs_.emplace(which, std::move(out)).first->second;

@@ -28,6 +28,7 @@ struct Deployment {
   /// Empty if it is open.
   std::string_view workspace{};
   /// The outputs of other roots that are not open, by the names for `RootVersion::remote_output`.
+  /// One that is unknown stays open, but differs from that in any other deployment.
   std::map<std::pair<std::string, std::string>, EvaluatedValue> outputs{};
 };
 
@@ -201,8 +202,9 @@ class OpenContents : protected BlockContents {
       const bool may_be_generated =
           block.module.call == nullptr && block.block.label(0) == grammar::remote_state_type;
       const std::string state(may_be_generated ? block.block.label(1) : "");
-      if (const auto given = deployment_->outputs.find({state, std::string(name)});
-          given != deployment_->outputs.end() && block.list.is_known) {
+      const auto given = deployment_->outputs.find({state, std::string(name)});
+      if (given != deployment_->outputs.end()) more += "given";
+      if (given != deployment_->outputs.end() && given->second.is_known() && block.list.is_known) {
         return block.list.collect([&](std::size_t) {
           return EvaluatedValue::object(
               {{"outputs", EvaluatedValue::object({{std::string(name), given->second}})}});

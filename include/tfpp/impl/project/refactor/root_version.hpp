@@ -50,6 +50,8 @@ struct OutputRecord {
   std::map<std::string, std::string> digests{};
   /// Its values if they are secret. Only the addresses that follow from them may be recorded.
   std::map<std::string, EvaluatedValue> secrets{};
+  /// Whether a secret may change it while both of these stay the same.
+  bool is_partial = false;
 };
 
 /// One version of a root module, and what it can read.
