@@ -171,9 +171,10 @@ class SecretEffects {
       return out;
     }
     for (const InventoryItem& item : inventory.items()) {
-      if (!item.is_object()) continue;
+      if (!item.has_state) continue;
       Outline& outline = out[item.place.without_keys().text()];
       outline.shown += item.address;
+      if (!item.is_object()) continue;
       outline.open.insert(item.unknowns.begin(), item.unknowns.end());
       if (item.trigger) outline.open.insert(*item.trigger);
     }
