@@ -4,6 +4,9 @@
 #include <tfpp/built_in.hpp>
 #include <tfpp/schema.hpp>
 
+#include <set>
+#include <string_view>
+
 namespace built_in_tests {
 
 using namespace tfpp_test::typed;
@@ -42,6 +45,18 @@ BOOST_AUTO_TEST_CASE(every_sensitive_backend_setting_counts_as_a_credential) {
     for (const SchemaItem setting : item.type().attributes())
       BOOST_TEST(grammar::is_credential(item.name(), setting.name(), "x") == setting.is_sensitive(),
                  item.name() << ' ' << setting.name());
+  }
+}
+
+BOOST_AUTO_TEST_CASE(the_grammar_has_the_settings_of_the_typed_backends) {
+  const Schemas described = *load_schemas(TFPP_TEST_CASES "/../../tools/generate/backends.json");
+  for (const SchemaItem item : described.providers().at(0).all(SchemaKind::state_store)) {
+    std::set<std::string_view> typed;
+    for (const SchemaItem setting : item.items()) typed.insert(setting.name());
+    std::set<std::string_view> known;
+    for (std::string_view rest = grammar::settings_of_backend(item.name()); !rest.empty();)
+      known.insert(grammar::take_word(rest));
+    BOOST_TEST(known == typed, boost::test_tools::per_element());
   }
 }
 

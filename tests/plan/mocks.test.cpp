@@ -306,7 +306,18 @@ BOOST_AUTO_TEST_CASE(of_a_module_that_cannot_be_read_warn_if_they_stand_for_all_
   };
   BOOST_TEST(said("[module.v.id, module.v.other]") == "");
   for (const char* whole : {"jsonencode(module.v)", "merge({ other = 1 }, module.v).other"})
-    BOOST_TEST(says(said(whole), {"used as a whole", "Mock every output"}));
+    BOOST_TEST(says(said(whole), {"used as a whole", "each output by its name"}));
+}
+
+BOOST_AUTO_TEST_CASE(of_a_provider_that_nothing_uses_warn) {
+  const auto said = [](const std::string& text, const char* name) {
+    return plan_of(text, {.mocks = Mocks().add(MockProvider(name))}).diagnostics.text();
+  };
+  const std::string used = "provider random {}\n";
+  BOOST_TEST(said(used, "random") == "");
+  BOOST_TEST(said("terraform {\nrequired_providers { tls = {} }\n}", "tls") == "");
+  BOOST_TEST(says(said(used, "randm"), {"\"randm\" has no effect", "mean \"random\""}));
+  BOOST_TEST(!says(said(used + "module m { source = \"a/b/c\" }", "tls"), {"no effect"}));
 }
 
 BOOST_AUTO_TEST_CASE(of_a_test_with_a_wrong_key_warn_and_with_a_wrong_kind_fail) {

@@ -45,7 +45,7 @@ BOOST_AUTO_TEST_CASE(apply_only_to_the_provider_that_the_run_passes) {
       "mock_provider a {\nalias = \"eu\"\n" + with_values("names = []") + "}\n";
   for (const std::string& unused :
        {aliased, "mock_provider b {\n" + with_values("names = []") + "}"}) {
-    BOOST_TEST(tested(unused).diagnostics.empty());
+    BOOST_TEST(tested(unused).diagnostics.empty() == (unused == aliased));
     BOOST_TEST(output_is(tested(unused), "names", List{}).undecided());
   }
   BOOST_TEST(output_is(tested(aliased + "run r { providers = { a = a.eu } }"), "names", List{}));

@@ -20,6 +20,11 @@ inline constexpr std::string_view remote_state_type = "terraform_remote_state";
 /// Internal. Its argument with the outputs that a state may lack.
 inline constexpr std::string_view remote_state_defaults = "defaults";
 
+/// Internal. Its argument with the settings of the backend.
+inline constexpr std::string_view remote_state_config = "config";
+/// Internal. Its attribute with the outputs.
+inline constexpr std::string_view remote_state_outputs = "outputs";
+
 /// Internal. Returns whether a data source has the outputs of another root, as one attribute.
 constexpr bool reads_root_outputs(std::string_view type) noexcept {
   return type == remote_state_type || type == "tfe_outputs";
@@ -49,6 +54,75 @@ inline constexpr BackendRow backend_rows[] = {
     {"remote", "organization workspaces", "token"},
     {"s3", "bucket key", "access_key secret_key sse_customer_key token web_identity_token"},
 };
+
+/// Internal. The settings that a backend has in any recent version.
+struct BackendNames {
+  std::string_view type{};
+  std::string_view settings{};
+};
+inline constexpr BackendNames backend_names[] = {
+    {"azurerm",
+     "access_key ado_pipeline_service_connection_id client_certificate "
+     "client_certificate_password client_certificate_path client_id client_id_file_path "
+     "client_secret client_secret_file_path container_name endpoint environment key "
+     "lookup_blob_endpoint metadata_host msi_endpoint oidc_request_token oidc_request_url "
+     "oidc_token oidc_token_file_path resource_group_name sas_token snapshot "
+     "storage_account_name subscription_id tenant_id timeout_seconds use_aks_workload_identity "
+     "use_azuread_auth use_cli use_msi use_oidc"},
+    {"consul",
+     "access_token address ca_file cert_file datacenter gzip http_auth key_file lock path "
+     "scheme"},
+    {"cos",
+     "accelerate acl assume_role bucket cam_role_name domain encrypt endpoint key prefix "
+     "profile region secret_id secret_key security_token shared_credentials_dir"},
+    {"gcs",
+     "access_token bucket credentials encryption_key impersonate_service_account "
+     "impersonate_service_account_delegates kms_encryption_key prefix storage_custom_endpoint "
+     "universe_domain"},
+    {"http",
+     "address client_ca_certificate_pem client_certificate_pem client_private_key_pem headers "
+     "lock_address lock_method password retry_max retry_wait_max retry_wait_min "
+     "skip_cert_verification unlock_address unlock_method update_method username"},
+    {"kubernetes",
+     "client_certificate client_key cluster_ca_certificate config_context "
+     "config_context_auth_info config_context_cluster config_path config_paths exec host "
+     "in_cluster_config insecure labels load_config_file namespace password proxy_url "
+     "secret_suffix token username"},
+    {"local", "path workspace_dir"},
+    {"oci",
+     "auth bucket config_file_profile fingerprint key kms_key_id namespace private_key "
+     "private_key_password private_key_path region sse_customer_algorithm sse_customer_key "
+     "sse_customer_key_sha256 tenancy_ocid user_ocid workspace_key_prefix"},
+    {"oss",
+     "access_key acl assume_role assume_role_policy assume_role_role_arn "
+     "assume_role_session_expiration assume_role_session_name bucket ecs_role_name encrypt "
+     "endpoint key prefix profile region secret_key security_token shared_credentials_file "
+     "sts_endpoint tablestore_endpoint tablestore_instance_name tablestore_table"},
+    {"pg",
+     "conn_str index_name schema_name skip_index_creation skip_schema_creation "
+     "skip_table_creation table_name"},
+    {"remote", "hostname organization token workspaces"},
+    {"s3",
+     "access_key acl allowed_account_ids assume_role assume_role_duration_seconds "
+     "assume_role_policy assume_role_policy_arns assume_role_tags "
+     "assume_role_transitive_tag_keys assume_role_with_web_identity bucket custom_ca_bundle "
+     "dynamodb_endpoint dynamodb_table ec2_metadata_service_endpoint "
+     "ec2_metadata_service_endpoint_mode encrypt endpoint endpoints external_id "
+     "forbidden_account_ids force_path_style http_proxy https_proxy iam_endpoint insecure key "
+     "kms_key_id lock_tags max_retries no_proxy profile region retry_mode role_arn secret_key "
+     "session_name shared_config_files shared_credentials_file shared_credentials_files "
+     "skip_credentials_validation skip_metadata_api_check skip_region_validation "
+     "skip_requesting_account_id skip_s3_checksum sse_customer_key state_tags sts_endpoint "
+     "sts_region token use_dualstack_endpoint use_fips_endpoint use_lockfile use_path_style "
+     "workspace_key_prefix"},
+};
+
+/// Internal. Returns the names of the settings of a backend, or nothing if they are not known.
+constexpr std::string_view settings_of_backend(std::string_view type) noexcept {
+  for (const BackendNames& row : backend_names)
+    if (row.type == type) return row.settings;
+  return {};
+}
 
 /// Internal. The settings of backends that may have a secret among their entries.
 inline constexpr std::string_view credential_holders = "exec headers";

@@ -407,6 +407,46 @@ BOOST_AUTO_TEST_CASE(refuse_too_much_work_in_all_instances_together) {
   BOOST_TEST(says(plan.diagnostics.text(), {"terraform_data.a", "more than 50,000,000 steps"}));
 }
 
+BOOST_AUTO_TEST_CASE(a_plan_warns_of_settings_that_a_backend_may_refuse) {
+  const auto reading = [](const std::string& backend, const std::string& config) {
+    return plan_of("data terraform_remote_state a {\ncount = 2\nbackend = \"" + backend + "\"\n" +
+                   config + "\n}")
+        .diagnostics;
+  };
+  BOOST_TEST(reading("local", R"(config = { path = "p" })").empty());
+  BOOST_TEST(reading("local", "").empty());
+  const Diagnostics misspelled = reading("local", R"(config = { pth = "p" })");
+  BOOST_TEST(misspelled.size() == 1U);
+  BOOST_TEST(says(misspelled.text(), {"no setting \"pth\"", "mean \"path\""}));
+  BOOST_TEST(says(reading("s3", R"(config = { bucket = "b" })").text(), {"needs the setting key"}));
+  BOOST_TEST(says(reading("s3", "").text(), {"needs the setting bucket"}));
+  const std::string hidden = reading("local", R"(config = sensitive({ hunter = 1 }))").text();
+  BOOST_TEST((says(hidden, {"no setting"}) && !says(hidden, {"hunter"})), hidden);
+  BOOST_TEST(says(plan_of("terraform {\nbackend s3 { buckt = \"b\" }\n}").diagnostics.text(),
+                  {"mean \"bucket\""}));
+  BOOST_TEST(plan_of("terraform {\nbackend s3 {}\n}").diagnostics.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_read_that_the_provider_may_allow_is_not_certain_to_be_unknown) {
+  const auto after = [](const std::string& argument) {
+    const Plan plan = plan_of(R"(
+      resource a_new db {}
+      resource terraform_data new {}
+      locals { type = )" + argument +
+                                  R"( }
+      data terraform_remote_state one { backend = local.type }
+      data terraform_remote_state two { backend = data.terraform_remote_state.one.outputs.x }
+      resource terraform_data last { input = data.terraform_remote_state.two.outputs.x })",
+                              {.schemas = plan_schemas()});
+    return creates(plan, "terraform_data.last", with("input", unknown()));
+  };
+  BOOST_TEST(after("terraform_data.new.id"));
+  const auto doubtful = after("a_new.db.id");
+  BOOST_TEST(doubtful.undecided());
+  BOOST_TEST(
+      says(doubtful.message(), {"two.outputs is read during apply unless", "needs: a_new.db.id"}));
+}
+
 BOOST_AUTO_TEST_CASE(a_plan_warns_of_plugins_that_terraform_cannot_find) {
   const auto conflicts = [](const std::string& outer, const std::string& inner) {
     const auto requiring = [](const std::string& version) {
@@ -422,6 +462,9 @@ BOOST_AUTO_TEST_CASE(a_plan_warns_of_plugins_that_terraform_cannot_find) {
   BOOST_TEST((conflicts("3.9.0", "3.8.0") && conflicts("~> 3.0", "< 3.0") &&
               conflicts("> 1.0.0", "< 1.0.1")));
   BOOST_TEST((!conflicts("~> 3.0", "> 3.8, != 3.8.1") && !conflicts("< 2", "!= 0.0.0")));
+  std::string many = "!= 1.0.0";
+  for (int patch = 1; patch < 200; ++patch) many.append(", != 1.0.") += std::to_string(patch);
+  BOOST_TEST((conflicts(many, ">= 1.0.0, < 1.0.200") && !conflicts(many, ">= 1.0.0, <= 1.0.200")));
   const auto provisioned = [](const std::string& type) {
     return tfpp_test::plan_of("resource terraform_data a {\nprovisioner " + type +
                               " { command = \"x\" }\n}")

@@ -47,6 +47,8 @@ struct Causes {
   static constexpr unsigned secret = 256U;
   /// It comes from a root that is applied before, so the origins of its parts no longer hold.
   static constexpr unsigned applied = 512U;
+  /// A data source that Terraform reads when it plans, if the provider plans its arguments.
+  static constexpr unsigned may_be_read = 1024U;
 
   static constexpr std::size_t most_notes = 4;
 

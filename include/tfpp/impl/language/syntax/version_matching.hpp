@@ -20,8 +20,7 @@ int compare_versions(const ParsedVersion& a, const ParsedVersion& b) noexcept;
 /// Prerelease suffixes are ignored.
 bool satisfies(std::string_view version, std::string_view constraint);
 
-/// Returns whether any version of a provider can satisfy a constraint. Takes quadratic time, and
-/// assumes so for more than 64 comparisons.
+/// Returns whether any version of a provider can satisfy a constraint. Takes O(n log n) time.
 bool is_satisfiable(std::string_view constraint);
 
 /// Terraform parses the constraints of providers more strictly than the others. Returns what it

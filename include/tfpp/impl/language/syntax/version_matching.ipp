@@ -45,21 +45,27 @@ TFPP_INLINE bool satisfies(std::string_view version, std::string_view constraint
 }
 
 TFPP_INLINE bool is_satisfiable(std::string_view constraint) {
-  constexpr std::size_t most_comparisons = 64;
-  // The lowest version that fits is zero, a bound, or the one after a bound.
-  std::vector<ParsedVersion> candidates(1);
+  // If any version fits, so does the lowest that no lower bound and no `!=` excludes.
+  ParsedVersion lowest;
+  std::vector<ParsedVersion> excluded;
   all_comparisons(constraint, [&](const VersionComparison& each) {
-    candidates.insert(candidates.end(), 2, parse_version(each.version));
-    ++candidates.back().numbers[2];
+    ParsedVersion bound = parse_version(each.version);
+    if (each.op == ">") ++bound.numbers[2];
+    if (each.op == "!=") {
+      excluded.push_back(bound);
+    } else if (!each.op.starts_with('<') && compare_versions(bound, lowest) > 0) {
+      lowest = bound;
+    }
     return true;
   });
-  const auto fits = [&](const ParsedVersion& version) {
-    return all_comparisons(constraint, [&](const VersionComparison& each) {
-      return satisfies(version, each.op, parse_version(each.version), Constrained::provider);
-    });
-  };
-  return candidates.size() > 2 * most_comparisons + 1 ||
-         std::any_of(candidates.begin(), candidates.end(), fits);
+  std::sort(excluded.begin(), excluded.end(), [](const ParsedVersion& a, const ParsedVersion& b) {
+    return compare_versions(a, b) < 0;
+  });
+  for (const ParsedVersion& version : excluded)
+    if (compare_versions(version, lowest) == 0) ++lowest.numbers[2];
+  return all_comparisons(constraint, [&](const VersionComparison& each) {
+    return satisfies(lowest, each.op, parse_version(each.version), Constrained::provider);
+  });
 }
 
 inline std::string_view provider_comparison_error(const VersionComparison& comparison) noexcept {

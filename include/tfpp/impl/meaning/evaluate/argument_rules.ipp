@@ -130,11 +130,13 @@ TFPP_INLINE std::optional<Finding> check_import_id(const EvaluatedValue& value, 
 
 TFPP_INLINE std::optional<Finding> check_remote_state(std::string_view name,
                                                       const EvaluatedValue& value) {
-  if (name != "config" && name != grammar::remote_state_defaults) return std::nullopt;
+  if (name != grammar::remote_state_config && name != grammar::remote_state_defaults)
+    return std::nullopt;
   if (value.type().is_dynamic() || grammar::has_keys(value.kind())) return std::nullopt;
   return Finding{
       rules::remote_state,
-      name == "config" ? "Invalid backend configuration" : "Invalid default values",
+      name == grammar::remote_state_config ? "Invalid backend configuration"
+                                           : "Invalid default values",
       joined({name, " must be an object, but it is ", with_article(value.type().name()), "."})};
 }
 

@@ -10,6 +10,7 @@
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
+#include <tfpp/impl/language/syntax/address/provider_name.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
 #include <tfpp/impl/project/plan/mock_values.hpp>
 #include <tfpp/plan/mocks.hpp>
@@ -18,6 +19,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -207,6 +209,11 @@ class MockTable {
     if (!subject.type.empty()) remember(subject.kind, subject.type);
   }
 
+  /// Notes a provider that the configuration names.
+  void declare_provider(std::string_view name) { used_providers_.emplace(name); }
+  /// Notes that a module which cannot be read may use any provider.
+  void excuse_providers() noexcept { has_unread_module_ = true; }
+
   /// Notes the provider functions that the text of a file calls.
   void declare_functions(std::string_view text) {
     constexpr std::string_view start = "provider::";
@@ -264,6 +271,7 @@ class MockTable {
               is_ignored));
       }
     }
+    if (has_seen_all && !has_unread_module_) warn_of_unused_providers(out);
     return out;
   }
 
@@ -391,6 +399,26 @@ class MockTable {
     /// Whether a value that cannot apply is an error even in a block of a test.
     bool is_strict = false;
   };
+
+  /// A misspelled mock provider leaves the real one in use.
+  void warn_of_unused_providers(Diagnostics& out) const {
+    std::set<std::string_view> passed;
+    for (const auto& entry : providers_) passed.insert(provider_name(entry.second).name);
+    for (const TestSettings::Entry& one : test_.configurations) {
+      const std::string_view name = provider_name(one.name).name;
+      if (!is_mocked_.at(one.name) || used_providers_.contains(name) || !passed.insert(name).second)
+        continue;
+      SimilarNames similar(name);
+      for (const std::string& used : used_providers_) similar.consider(used);
+      Diagnostic warning =
+          to_diagnostic({rules::invalid_mock,
+                         joined({"The mock provider ", quoted_text(name),
+                                 " has no effect, because no module uses a provider of that name.",
+                                 similar.suggestion()})});
+      warning.severity = Severity::warning;
+      out.add(std::move(warning));
+    }
+  }
 
   static bool is_weaker(const Entry* a, const Entry* b) { return a->rank < b->rank; }
 
@@ -540,6 +568,8 @@ class MockTable {
   std::unordered_map<std::string, std::string> providers_{};
   /// By the name of each configuration in the test.
   std::unordered_map<std::string, bool> is_mocked_{};
+  std::set<std::string, std::less<>> used_providers_{};
+  bool has_unread_module_ = false;
   AddressTree without_instances_{};
   std::vector<std::string> excused_{};
   /// What could be mocked, for suggestions.

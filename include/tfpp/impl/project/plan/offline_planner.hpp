@@ -6,6 +6,7 @@
 #include <tfpp/impl/check/rules/given_values.hpp>
 #include <tfpp/impl/files/load/file_selection.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
+#include <tfpp/impl/project/plan/plan_backends.hpp>
 #include <tfpp/impl/project/plan/plan_conditions.hpp>
 #include <tfpp/impl/project/plan/plan_plugins.hpp>
 #include <tfpp/impl/project/plan/plan_tree.hpp>
@@ -44,6 +45,7 @@ class OfflinePlanner {
     complete(plan_.root());
     MoveFindings::report_all(plan_);
     PlanPlugins::report_all(plan_);
+    PlanBackends(plan_).check_root();
     if (unread_files_.empty()) PlanImports::report_unmatched(plan_, unplanned_, mocked_);
     Plan plan;
     if (plan_.findings.refusal()) {
@@ -198,6 +200,7 @@ class OfflinePlanner {
       }
       conditions_.check(block, i);
       PlanObject(plan_, block, i).ensure();
+      if (block.is_data()) PlanBackends(plan_).check_reader(block.site(i), object);
       if (!is_resource) continue;
       if (object.origin == PlannedOrigin::imported) PlanMocks(plan_).check_import(block.site(i));
       plan_.spend((2 * block.module.prefix.size() + 2 * block.list.all[i].key.size()) / 16, site);

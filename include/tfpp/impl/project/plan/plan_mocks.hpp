@@ -153,8 +153,9 @@ class PlanMocks {
         if (value.is_null() && type.is(EvaluatedKind::object))
           return {joined({"terraform test refuses null for the object ", name, "."}), true};
       }
-      if (is_own && schema && schema.name() == grammar::remote_state_type && name == "outputs" &&
-          value.has_content() && !grammar::has_keys(value.kind()))
+      if (is_own && schema && schema.name() == grammar::remote_state_type &&
+          name == grammar::remote_state_outputs && value.has_content() &&
+          !grammar::has_keys(value.kind()))
         return {"The outputs of a state must be an object."};
       if (schema)
         return misfit(schema, name, value, shape.types(), is_own && shape.may_have_defaults(),
@@ -203,9 +204,24 @@ class PlanMocks {
             .allows_calls = module.evaluates(grammar::Reading::mock_data)};
   }
 
+  void declare_providers(const CheckedModule& module) {
+    if (plan_.inputs.test->configurations.empty()) return;
+    for_each_provider_block(module.merged(), [&](const BlockView& block) {
+      const bool is_own = &block.row() == &grammar::provider_block;
+      table_.declare_provider(is_own ? block.label(0)
+                                     : provider_name(root_provider(block, {})).name);
+    });
+    const ModuleProviders providers(module);
+    for (const TestSettings::Entry& one : plan_.inputs.test->configurations) {
+      const std::string name(provider_name(one.name).name);
+      if (providers.requires_name(name)) table_.declare_provider(name);
+    }
+  }
+
   void declare(const CheckedModule& module, const std::string& prefix) {
     ModuleFacts& facts = plan_.facts_of(module);
     if (seen_.insert(&module).second) {
+      declare_providers(module);
       for (const CheckedFile& file : module.files())
         if (table_.has(Mock::Kind::function))
           table_.declare_functions(DocumentAccess::source(*file.document).text);
@@ -258,6 +274,7 @@ class PlanMocks {
                                   " here. List it in the root module's required_providers."}),
                           site, part_of(site.block));
     }
+    if (is_call && called == nullptr) table_.excuse_providers();
     if (called == nullptr || open_.contains(called) || calls_.size() == InstanceTree::deepest_call)
       return;
     calls_.emplace_back(site.block, called);

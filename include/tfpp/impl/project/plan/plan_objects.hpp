@@ -166,9 +166,10 @@ class PlanObject {
     if (block_.is_data()) {
       const auto state = plan_.remote_states.find(block_.block.label(1));
       if (block_.module.call != nullptr || state == plan_.remote_states.end() ||
-          find_attribute(given, "outputs") != nullptr)
+          find_attribute(given, grammar::remote_state_outputs) != nullptr)
         return {};
-      return {{"outputs", state->second.value, state->second.value, state->second.causes}};
+      return {{grammar::remote_state_outputs, state->second.value, state->second.value,
+               state->second.causes}};
     }
     if (find_attribute(given, "output") != nullptr) return {};
     // The output of `terraform_data` is unknown until apply, but has the type of the input.
@@ -182,7 +183,8 @@ class PlanObject {
   /// A state's outputs go over the `defaults` of its reader.
   static void add_default_outputs(PlannedBody::Attributes& given) {
     const PlannedAttribute* const defaults = find_attribute(given, grammar::remote_state_defaults);
-    const auto outputs = std::ranges::find(given, "outputs", &PlannedAttribute::name);
+    const auto outputs =
+        std::ranges::find(given, grammar::remote_state_outputs, &PlannedAttribute::name);
     if (defaults == nullptr || outputs == given.end() || !outputs->referenced.has_content()) return;
     std::vector<EvaluatedValue::Member> members;
     for (const EvaluatedValue* all : {&defaults->referenced, &std::as_const(outputs->referenced)}) {
@@ -199,8 +201,14 @@ class PlanObject {
       return " is read during apply, because an argument is unknown until then";
     Causes arguments;
     for (const PlannedAttribute& one : object_.attributes) arguments.add(one.causes);
-    return " is read during apply unless the provider plans what it needs: " +
-           (arguments.notes.empty() ? "an argument" : arguments.notes.front()->text.substr(0, 200));
+    // In a chain of reads, each note would otherwise hold all before it.
+    constexpr std::string_view start =
+        " is read during apply unless the provider plans what it needs: ";
+    if (arguments.notes.empty()) return joined({start, "an argument"});
+    const std::string_view cause = arguments.notes.front()->text;
+    const std::size_t earlier = cause.find(start);
+    return joined(
+        {start, cause.substr(earlier == std::string_view::npos ? 0 : earlier + start.size())});
   }
 
   /// Returns why an attribute is unknown, or why some are if `name` is empty.
@@ -218,6 +226,8 @@ class PlanObject {
     if (item && !item.is_computed() && !is_imported() &&
         find_attribute(object_.attributes, name) == nullptr)
       return notes.offline(what + " is not set, and the provider may have a default");
+    if (object_.waits == Causes::other)
+      return notes.cause(Causes::other | Causes::may_be_read, what + why_it_waits());
     if (object_.waits != 0)
       return notes.cause(name.empty() ? Causes::other : object_.waits, what + why_it_waits());
     if (block_.is_data()) {
@@ -269,10 +279,11 @@ class PlanObject {
   /// @pre The module cannot be read.
   [[nodiscard]] Traced outputs() const {
     if (object_.mock.is_known() && plan_.findings.is_new("whole " + block_.site().address())) {
-      plan_.findings.warn("Mocked module is used as a whole",
-                          "It cannot be read, so the plan takes the mocked outputs for all that it "
-                          "has. Mock every output, or install the module.",
-                          block_.site(), part_of(block_.block));
+      plan_.findings.warn(
+          "Mocked module is used as a whole",
+          "It cannot be read, so the plan takes the mocked outputs for all that it has, and may be "
+          "wrong or fail. Install the module, or refer to each output by its name.",
+          block_.site(), part_of(block_.block));
     }
     return object_.mock.is_known() ? Traced{object_.mock, {Causes::partial}}
                                    : unmocked(site().address());

@@ -24,37 +24,43 @@ class PlanPlugins {
     all.add(plan.root_module);
     for (std::size_t i = 0; i < plan.folders().size(); ++i)
       if (const CheckedModule* const module = plan.folders()[i].module()) all.add(*module);
+    for (const auto& entry : all.constraints_) all.check_versions(entry.second);
   }
 
  private:
-  /// Each new one is compared with all others of its provider.
-  static constexpr std::size_t most_constraints = 32;
+  /// The version constraints of one provider, and the last module that adds one.
+  struct Constraints {
+    std::set<std::string_view> all{};
+    const CheckedModule* module = nullptr;
+    std::string_view name{};
+  };
 
   explicit PlanPlugins(PlanContext& plan) : plan_(plan) {}
 
   void add(const CheckedModule& module) {
     const ProviderKeys keys(module);
-    for_each_version_constraint(
-        module.merged(), [&](std::string_view name, const ValueReader& value) {
-          add_constraint(module, keys.key({name, {}}), name, text_in(value));
-        });
+    for_each_version_constraint(module.merged(),
+                                [&](std::string_view name, const ValueReader& value) {
+                                  Constraints& known = constraints_[keys.key({name, {}})];
+                                  if (!known.all.insert(text_in(value)).second) return;
+                                  known.module = &module;
+                                  known.name = name;
+                                });
     for (const BlockView& resource : module.merged().resources())
       for (const BlockView& provisioner : resource.blocks(grammar::provisioner_block.name))
         check_provisioner(module, resource, provisioner);
   }
 
-  void add_constraint(const CheckedModule& module, const std::string& key, std::string_view name,
-                      std::string_view constraint) {
-    std::set<std::string_view>& known = constraints_[key];
-    if (known.size() == most_constraints || !known.insert(constraint).second) return;
+  void check_versions(const Constraints& known) {
     std::string all;
-    for (const std::string_view one : known) all.append(all.empty() ? "" : ", ") += one;
-    if (is_satisfiable(all) || !plan_.findings.is_new("versions of " + key)) return;
+    for (const std::string_view one : known.all) all.append(all.empty() ? "" : ", ") += one;
+    if (is_satisfiable(all)) return;
+    const CheckedModule& module = *known.module;
     ModuleInstance place{plan_.facts_of(module), {}};
     const std::vector<BlockView>& settings = place.facts.written(grammar::terraform_block);
     const BlockView block = settings.empty() ? module.merged().blocks().front() : settings.front();
     plan_.findings.warn("Conflicting provider versions",
-                        joined({"No version of ", name, " satisfies ", quoted_text(all),
+                        joined({"No version of ", known.name, " satisfies ", quoted_text(all),
                                 ", so init fails. Make the constraints of the modules agree."}),
                         place.site(block), part_of(block));
   }
@@ -74,7 +80,7 @@ class PlanPlugins {
 
   PlanContext& plan_;
   /// By provider.
-  std::map<std::string, std::set<std::string_view>> constraints_{};
+  std::map<std::string, Constraints> constraints_{};
 };
 
 }  // namespace detail

@@ -163,7 +163,7 @@ struct PlanWriter {
     std::vector<std::string_view> not_computed;
     for (const PlannedAttribute& one : attributes) {
       if (!one.shown.is_wholly_known() &&
-          (one.causes.has(Causes::offline) ||
+          (one.causes.has(Causes::offline | Causes::may_be_read) ||
            (one.causes.has(Causes::unset) && has_unset_argument(one.shown))))
         not_computed.push_back(one.name);
     }

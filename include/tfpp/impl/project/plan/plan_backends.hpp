@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/project/plan/plan_context.hpp>
+#include <tfpp/impl/project/plan/planned_body.hpp>
+
+#include <cstddef>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Warns of the settings that a backend may refuse. They differ between versions, so this is never
+/// certain.
+class PlanBackends {
+ public:
+  explicit PlanBackends(PlanContext& plan) : plan_(plan) {}
+
+  /// Checks the backend of the root module. It may get more settings from `-backend-config`.
+  void check_root() {
+    for (const BlockView& block :
+         plan_.root_module.merged().blocks(grammar::terraform_block.name)) {
+      const BlockView backend = block.block(grammar::backend_block.name);
+      if (!backend) continue;
+      backend.for_each_argument([&](std::string_view name, const ValueReader&) {
+        check_name(backend.label(0), name, EvaluatedMarks::none, plan_.root().site(block),
+                   name_part_of(backend, name));
+      });
+    }
+  }
+
+  /// Checks an instance of a data source, if that reads another state.
+  void check_reader(const Site& site, const PlannedObject& object) {
+    if (site.block.label(0) != grammar::remote_state_type) return;
+    const PlannedAttribute* const backend =
+        find_attribute(object.attributes, grammar::backend_block.name);
+    if (backend == nullptr || !backend->shown.has_content() ||
+        backend->shown.kind() != EvaluatedKind::string)
+      return;
+    const grammar::BackendRow* const row = grammar::find_backend(backend->shown.as_string());
+    const PlannedAttribute* const given =
+        find_attribute(object.attributes, grammar::remote_state_config);
+    const EvaluatedValue config = given == nullptr ? EvaluatedValue::null() : given->shown;
+    if (row == nullptr ||
+        (!config.is_null() && !(config.has_content() && grammar::has_keys(config.kind()))))
+      return;
+    for (std::size_t i = 0; i < config.size(); ++i)
+      check_name(row->type, config.key(i), config.marks(), site, part_of(site.block));
+    for (std::string_view required = row->required; !required.empty();) {
+      const std::string_view name = grammar::take_word(required);
+      const EvaluatedValue* const value = evaluated_member(config, name);
+      if (value == nullptr || value->is_null())
+        warn(row->type, joined({"needs the setting ", name, ". Add it to config."}), site,
+             part_of(site.block));
+    }
+  }
+
+ private:
+  void check_name(std::string_view type, std::string_view name, EvaluatedMarks marks,
+                  const Site& site, const DocumentPart& part) {
+    std::string_view known = grammar::settings_of_backend(type);
+    if (known.empty() || grammar::has_word(known, name)) return;
+    SimilarNames similar(name);
+    while (!known.empty() && marks == EvaluatedMarks::none)
+      similar.consider(grammar::take_word(known));
+    warn(type,
+         joined({"has no setting ", shown_text(name, marks),
+                 " in the versions that tfpp knows, so Terraform may refuse it.",
+                 similar.best().empty() ? " Correct or remove it." : similar.suggestion()}),
+         site, part);
+  }
+
+  void warn(std::string_view type, std::string_view problem, const Site& site,
+            const DocumentPart& part) {
+    if (plan_.findings.is_new(joined({block_address_of(site.address()), type, problem})))
+      plan_.findings.warn("Doubtful backend settings", joined({"The backend ", type, " ", problem}),
+                          site, part);
+  }
+
+  PlanContext& plan_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
