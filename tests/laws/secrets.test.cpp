@@ -168,6 +168,8 @@ BOOST_AUTO_TEST_CASE(a_literal_that_is_passed_on_to_a_secret_is_one) {
         "resource t r { c = [for k, v in local.b : sensitive(v)] }",
         "provider p {\n dynamic auth {\n for_each = local.b\n content { password = auth.value "
         "}\n}\n}\n",
+        "resource terraform_data r { input = local.b }\n"
+        "output o {\n value = terraform_data.r.output\n sensitive = true\n}\n",
         "output o {\n value = local.b\n sensitive = true\n}\n"}) {
     for (const char* source : {"locals {\n a = \"#${var.none}\"\n b = [local.a]\n}\n",
                                "variable a { default = \"#\" }\nlocals { b = var.a }\n",
@@ -183,6 +185,23 @@ BOOST_AUTO_TEST_CASE(a_literal_that_is_passed_on_to_a_secret_is_one) {
         BOOST_TEST((has(all, "out of date") && !has(all, mark)), text << receiver << '\n' << all);
       }
     }
+  }
+}
+
+BOOST_AUTO_TEST_CASE(an_argument_that_is_passed_on_to_a_secret_is_one) {
+  for (const char* value :
+       {"terraform_data.r.output", "terraform_data.r.input", "t_u.s[0].c", "t_u.s[*].c"}) {
+    const auto files = [&](const std::string& secret, const std::string& other) {
+      const bool is_built_in = std::string_view(value).starts_with("terraform_data");
+      const std::string start =
+          is_built_in ? "resource terraform_data r {\ninput" : "resource t_u s {\ncount = 1\nc";
+      Files out = module_with("a.tf", start + with_secret(" = \"#\"\n", secret) +
+                                          with_secret("triggers_replace = \"#\"\n}\n", other));
+      out["b.tf"] = with_secret("output o {\n value = #\n sensitive = true\n}\n", value);
+      return out;
+    };
+    const std::string all = messages_about(files("hunter1", "old"), files("hunter2", "shown"));
+    BOOST_TEST((has(all, "\"shown\"") && !has(all, mark)), value << '\n' << all);
   }
 }
 

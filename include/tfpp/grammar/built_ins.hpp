@@ -31,6 +31,10 @@ inline constexpr std::string_view built_in_provider = "terraform";
 inline constexpr std::string_view data_resource_type = "terraform_data";
 /// Internal. See `data_resource_type`.
 inline constexpr std::string_view replacement_trigger = "triggers_replace";
+/// Internal. Its argument that it passes on, and the attribute that has the value after an apply.
+inline constexpr std::string_view data_resource_input = "input";
+/// Internal. See `data_resource_input`.
+inline constexpr std::string_view data_resource_output = "output";
 
 /// A resource type or data source of the built-in provider.
 struct BuiltInResource {

@@ -509,6 +509,19 @@ BOOST_AUTO_TEST_CASE(a_root_that_is_deleted_is_reported_once) {
   BOOST_TEST(warnings_of(project, out) == "");
 }
 
+BOOST_AUTO_TEST_CASE(a_module_that_turns_out_to_have_a_state_is_reported_once) {
+  for (const bool is_generated : {true, false}) {
+    Project project = Project().add(Root("app").file("main.tf", calling("../m")));
+    const Folder out;
+    if (is_generated) project.add(module_with("m", "x"));
+    if (!is_generated) out.write({{"in/m/main.tf", "resource terraform_data x {}"}});
+    project.save(out.path() / "in", {.moves = MoveHistory{}});
+    out.write({{"in/m/terraform.tfstate", "{}"}});
+    BOOST_TEST(says(warnings_of(project, out), {"the module m now has a state", "cannot tell"}));
+    BOOST_TEST(warnings_of(project, out) == "");
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace hand_written_roots_tests

@@ -178,8 +178,23 @@ class Neighbours {
         warnings_.push_back(joined({"the root ", root,
                                     " is now called as a module, so its caller creates its objects "
                                     "again; move them out of its state, or destroy them there"}));
+      if (was_taken_for_module(root))
+        warnings_.push_back(
+            joined({"the module ", root,
+                    " now has a state or a backend, so it counts as a root; tfpp cannot tell "
+                    "what was edited by hand since the last save, so read its plan"}));
       if (follows_edits_) edits_.follow(change(), root, warnings_);
     }
+  }
+
+  /// Returns whether the last save with moves saw no sign that a root is one.
+  bool was_taken_for_module(const std::string& root) {
+    const Manifest& manifest = saved_.manifest();
+    FolderPreview& files = change().before().files();
+    return !manifest.addresses.empty() && !manifest.addresses.contains(root) &&
+           !manifest.hand_written.contains(root) &&
+           (files.is_called(root) || files.folders().contains(root)) &&
+           change().before().state_of(root).is_evident();
   }
 
   /// Finds the roots that are deleted, or that the project has brought and now drops or calls.

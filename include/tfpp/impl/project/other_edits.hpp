@@ -98,8 +98,8 @@ class OtherEdits {
            ", and that file or its use was changed outside a save with moves; read the plan"});
     }
     return "the block, or a file or another root's output that it depends on, was changed outside "
-           "a save with moves or while the root had errors; add a moved block if it has moved, and "
-           "read the plan";
+           "a save with moves or while the root had errors; read the plan, and add a moved block "
+           "only if it has moved";
   }
 
   std::vector<Edit> edits_{};

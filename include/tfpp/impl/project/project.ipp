@@ -225,15 +225,15 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   const FolderRoots roots(assembly, saved, options.write.target);
   std::vector<std::string> warnings = require_own_states(roots.backends(), folder);
   const std::vector<std::string> spared = saved.spare_sources(files);
-  Neighbours neighbours(assembly, roots, files, saved, options);
-  neighbours.add_warnings(warnings);
+  std::optional<Neighbours> neighbours(std::in_place, assembly, roots, files, saved, options);
+  neighbours->add_warnings(warnings);
   bool needs_digests = saved.manifest().is_pending || !saved.manifest().addresses.empty() ||
                        !saved.manifest().hand_written.empty();
-  std::set<std::string> unrecorded = neighbours.unrecorded();
+  std::set<std::string> unrecorded = neighbours->unrecorded();
   std::map<std::string, MoveSuggestions> moves;
   if (options.moves || !saved.manifest().moves.empty() || !saved.manifest().addresses.empty() ||
       !saved.draft_moves().empty()) {
-    MoveRecorder recorder(assembly, files, saved, neighbours.change(), options);
+    MoveRecorder recorder(assembly, files, saved, neighbours->change(), options);
     moves = recorder.run();
     warnings.insert(warnings.end(), recorder.warnings().begin(), recorder.warnings().end());
     needs_digests = needs_digests || recorder.has_own_files();
@@ -259,8 +259,10 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
     saved.manifest().addresses.clear();
     saved.manifest().states.clear();
   } else {
-    neighbours.record();
+    neighbours->record();
   }
+  // Removing its temporary files takes time, in which a finished save could die without its report.
+  neighbours.reset();
   if (!report.edited.empty() && !options.overwrite_edits) {
     fail({"cannot save the project in ", folder, ": someone else wrote or changed ",
           listed(report.edited),

@@ -3,6 +3,7 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/compare/change.hpp>
+#include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 
@@ -26,8 +27,8 @@ inline bool may_be_true(const ValueReader& flag) {
   return json != "false" && json != "\"false\"";
 }
 
-/// The sensitive and ephemeral variables and outputs of some documents, and the variables and local
-/// values that are passed to them. A name counts in every module.
+/// The sensitive and ephemeral variables and outputs of some documents, and the variables, local
+/// values and arguments that are passed to them. A name counts in every module.
 class SecretNames {
  public:
   SecretNames& add(const Document& document) {
@@ -36,6 +37,10 @@ class SecretNames {
     for (const ArgumentView& local : document.locals())
       add_sources(joined({"local.", local.name}), local.value.json());
     for (const BlockView& call : document.blocks(grammar::module_block.name)) add_call(call);
+    for (const BlockView& block : document.resources(grammar::data_resource_type)) {
+      if (const ValueReader input = block.get(grammar::data_resource_input))
+        add_sources(joined({block.address(), ".", grammar::data_resource_input}), input.json());
+    }
     for (const BlockView& block : document.blocks()) {
       const bool is_provider = &block.row() == &grammar::provider_block;
       if (is_provider || block.node().may_hold_text("sensitive(") ||
@@ -109,7 +114,8 @@ class SecretNames {
         source.find("for_each") != std::string_view::npos)
       return true;
     const auto is_secret = [&](std::string_view name) {
-      return has_variable(name) || names_credential(name);
+      return has_variable(name) || names_credential(name) ||
+             addresses_.contains(joined({"argument.", name}));
     };
     for (std::size_t end = 0; (end = end_of_name(source, is_secret, /*is_assigned=*/true)) != 0;) {
       source.remove_prefix((std::min)(source.find_first_not_of("\" \t", end) + 1, source.size()));
@@ -321,6 +327,7 @@ class SecretNames {
         add_source(receiver,
                    joined({"output", value.substr(at, text::identifier_end(value, at + 1) - at)}));
     }
+    add_attributes(receiver, value);
     // Another root may be in the same project.
     for (std::size_t at = 0; (at = value.find(".outputs.", at)) != std::string_view::npos;) {
       at = value.find('.', at + 1);
@@ -336,6 +343,29 @@ class SecretNames {
     }
   }
 
+  /// Adds the arguments of resources that `value` may read. Their types have an underscore.
+  void add_attributes(const std::string& receiver, std::string_view value) {
+    for (std::size_t at = 0; at < value.size(); ++at) {
+      if (!text::may_start_identifier(value[at])) continue;
+      const std::size_t start = std::exchange(at, text::identifier_end(value, at));
+      const std::string_view type = value.substr(start, at - start);
+      if (!value.substr(at).starts_with('.') || type.find('_') == std::string_view::npos ||
+          value.substr(0, start).ends_with('.'))
+        continue;
+      std::size_t end = text::identifier_end(value, at + 1);
+      const std::string_view block = value.substr(start, end - start);
+      if (value.substr(end).starts_with('['))
+        end = (std::min)(value.find(']', end), value.size() - 1) + 1;
+      at = end - 1;
+      if (!value.substr(end).starts_with('.')) continue;
+      std::string_view name = value.substr(end + 1, text::identifier_end(value, end + 1) - end - 1);
+      if (type == grammar::data_resource_type && name == grammar::data_resource_output)
+        name = grammar::data_resource_input;
+      add_source(receiver, joined({block, ".", name}));
+      add_source(receiver, joined({"argument.", name}));
+    }
+  }
+
   /// Returns whether no variable has this name, and a secret one may be meant.
   [[nodiscard]] bool misspells_variable(std::string_view name) const {
     const std::string address = joined({"var.", name});
@@ -348,6 +378,7 @@ class SecretNames {
   /// Returns whether `name` holds a secret in the block at `address`, or in a file of values.
   [[nodiscard]] bool is_secret_in(const std::string& address, std::string_view name) const {
     if (name == "for_each" && addresses_.contains("for_each." + address)) return true;
+    if (addresses_.contains(joined({address, ".", name}))) return true;
     if (addresses_.contains(address) && !address.starts_with("module."))
       return name == "default" || name == "value";
     const std::string_view block = std::string_view(address).substr(0, address.find_first_of(".["));
