@@ -447,6 +447,53 @@ BOOST_AUTO_TEST_CASE(a_read_that_the_provider_may_allow_is_not_certain_to_be_unk
       says(doubtful.message(), {"two.outputs is read during apply unless", "needs: a_new.db.id"}));
 }
 
+BOOST_AUTO_TEST_CASE(a_plan_warns_if_no_version_of_terraform_fits_all_modules) {
+  const auto said = [](const std::string& outer, const std::string& inner) {
+    const auto requiring = [](const std::string& version) {
+      return "terraform { required_version = \"" + version + "\" }\n";
+    };
+    return plan_with_child(requiring(outer) + "module m { source = \"./m\" }", requiring(inner))
+        .diagnostics.text();
+  };
+  BOOST_TEST(says(said(">= 1.5", "~> 0.14.0"), {"No version of Terraform"}));
+  BOOST_TEST(said(">= 1.5", "~> 0") == "");
+}
+
+BOOST_AUTO_TEST_CASE(two_imports_of_one_address_fail_whatever_for_each_gives) {
+  const auto importing = [](const std::string& each, const std::string& key) {
+    return "import {\n" + each + "\nto = terraform_data.a[" + key + "]\nid = \"x\"\n}\n";
+  };
+  const auto said = [](const std::string& imports) {
+    return plan_of("resource terraform_data a { count = 2 }\n" + imports).diagnostics.text();
+  };
+  const std::string none = "for_each = []";
+  for (const std::string& second : {importing(none, "0"), importing("", " 0 ")})
+    BOOST_TEST(says(said(importing("", "0") + second), {"Duplicate import configuration"}));
+  BOOST_TEST(said(importing("", "0") + importing(none, "1")) == "");
+  BOOST_TEST(said(importing(none, "each.key") + importing(none, "each.key")) == "");
+}
+
+BOOST_AUTO_TEST_CASE(an_unknown_value_that_another_module_or_root_may_leave_null_is_not_set) {
+  const auto is_set = [](const std::string& value, const char* name = "input") {
+    const Plan plan = tfpp_test::plan_of_files(
+        {{"main.tf",
+          "module m { source = \"./m\" }\ndata terraform_remote_state n { backend = \"local\" }\n"
+          "resource terraform_data a { input = " +
+              value + " }"},
+         {"m/main.tf",
+          "module n { source = \"./n\" }\noutput k { value = module.n.k }\noutput l { value = 1 }\n"
+          "output m { value = 2 }"},
+         {"m/n/main.tf", "variable k { default = null }\noutput k { value = var.k }"}},
+        {.mocks = Mocks().module("module.m", {{"m", 1}})});
+    return creates(plan, "terraform_data.a", with(name));
+  };
+  BOOST_TEST(is_set("data.terraform_remote_state.n.outputs.net"));
+  BOOST_TEST(is_set("data.terraform_remote_state.n.outputs.net.key").undecided());
+  BOOST_TEST(is_set("module.m.l"));
+  BOOST_TEST(is_set("module.m.k").undecided());
+  BOOST_TEST(is_set("module.m.k", "output").undecided());
+}
+
 BOOST_AUTO_TEST_CASE(a_plan_warns_of_plugins_that_terraform_cannot_find) {
   const auto conflicts = [](const std::string& outer, const std::string& inner) {
     const auto requiring = [](const std::string& version) {

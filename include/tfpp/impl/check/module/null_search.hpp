@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/check/module/binding.hpp>
 #include <tfpp/impl/check/module/open_text.hpp>
 #include <tfpp/impl/document/view/block_finder.hpp>
@@ -39,7 +40,7 @@ struct TestedModule {
 
 /// Finds out whether the configuration itself can make an expression null, which leaves an argument
 /// unset. It follows variables, local values, outputs, arguments and `each.value` to a `null`, an
-/// optional attribute or decoded data.
+/// optional attribute, decoded data or a part of another root's output.
 class NullSearch {
  public:
   /// @param block the top-level block that has the value
@@ -229,6 +230,8 @@ class NullSearch {
     if (root == "each" && name == "value")
       return in_value(site.block.get("for_each"), site, sought.value_or(""));
     if (root == "module") return in_output(site, steps, outer);
+    if (root == grammar::data_block.name && grammar::reads_root_outputs(name))
+      return outer || is_inside_output(steps);
     const BlockFinder finder(module);
     if (root != "var") {
       const BlockView resource =
@@ -249,6 +252,12 @@ class NullSearch {
       if (in_value(call.get(name), {call, caller, site.depth}, sought)) return true;
     }
     return uses_default && in_value(variable.get("default"), site, sought);
+  }
+
+  /// A state has no null output, but any part of one may be null.
+  static bool is_inside_output(const std::vector<SyntaxNode>& steps) {
+    const bool has_key = steps.size() > 2 && steps[2].kind() != SyntaxKind::attribute;
+    return steps.size() > (has_key ? 5U : 4U);
   }
 
   bool in_output(const Site& site, const std::vector<SyntaxNode>& steps, const Sought& outer) {
@@ -279,10 +288,12 @@ class NullSearch {
     const ModuleSchemas* const schemas = schemas_of(DocumentAccess::source(*site.module->document));
     const SchemaItem item =
         schemas == nullptr ? SchemaItem() : schemas->of(site.block)[steps[at].text()];
-    const bool is_input = site.block.label(0) == "terraform_data" &&
-                          (steps[at].text() == "input" || steps[at].text() == "output");
+    const bool is_input = site.block.label(0) == grammar::data_resource_type &&
+                          (steps[at].text() == grammar::data_resource_input ||
+                           steps[at].text() == grammar::data_resource_output);
     if (!is_input && (item.is_computed() || item.is_required())) return false;
-    const ValueReader value = site.block.get(is_input ? "input" : steps[at].text());
+    const ValueReader value =
+        site.block.get(is_input ? grammar::data_resource_input : steps[at].text());
     depends_on_origin_ = depends_on_origin_ || (!item && !value && !is_input);
     // Without a schema, another block of the type shows that it is an argument.
     const bool is_argument =

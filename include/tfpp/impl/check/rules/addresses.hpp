@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/check/instances/addresses.hpp>
 #include <tfpp/impl/check/module/target_address.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
 
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -131,6 +133,7 @@ class AddressCheck : public RuleCheck {
     if (!steps.is_whole()) return check_computed_import(block, to);
     const std::optional<TargetAddress> address = read_import_target(block, to, steps);
     if (!address) return;
+    check_repeated_import(block, to);
     if (!address->call.empty()) return check_import_into_module(block, *address);
     const BlockView resource =
         module_.find(grammar::resource_block.name, {address->type, address->name});
@@ -144,6 +147,21 @@ class AddressCheck : public RuleCheck {
                              " is not declared, and Terraform cannot generate configuration for a "
                              "resource with several instances. Declare the resource."})});
     }
+  }
+
+  /// Loading has compared the blocks without `for_each`, and only by their text.
+  void check_repeated_import(const BlockView& block, const Text& to) {
+    const std::optional<InstanceAddress> address = InstanceAddress::from(to.parsed->tree().root());
+    if (!address) return;
+    const auto [first, is_new] = imported_.emplace(address->text(), block);
+    if (is_new || (!block.get("for_each") && !first->second.get("for_each") &&
+                   text_in(first->second.get("to")) == text_in(to.value)))
+      return;
+    problems_.add(
+        {rules::duplicate_declaration,
+         text::printable(joined({"Duplicate import configuration for \"", first->first, "\""})),
+         "Another import block has this target, even if for_each is empty. Merge the two."},
+        part_of(to.value));
   }
 
   std::optional<TargetAddress> read_import_target(const BlockView& block, const Text& to,
@@ -235,6 +253,9 @@ class AddressCheck : public RuleCheck {
     report_import(block, {rules::import_instance,
                           joined({"The resource ", resource.address(), " ", detail})});
   }
+
+  /// The first `import` block for each constant target.
+  std::map<std::string, BlockView> imported_{};
 };
 
 }  // namespace detail

@@ -20,8 +20,11 @@ int compare_versions(const ParsedVersion& a, const ParsedVersion& b) noexcept;
 /// Prerelease suffixes are ignored.
 bool satisfies(std::string_view version, std::string_view constraint);
 
-/// Returns whether any version of a provider can satisfy a constraint. Takes O(n log n) time.
-bool is_satisfiable(std::string_view constraint);
+/// Terraform evaluates the constraints on itself and on providers with different libraries.
+enum class Constrained : std::uint8_t { terraform, provider };
+
+/// Returns whether any version can satisfy a constraint. Takes O(n log n) time.
+bool is_satisfiable(std::string_view constraint, Constrained subject);
 
 /// Terraform parses the constraints of providers more strictly than the others. Returns what it
 /// rejects in a constraint that is otherwise valid, or an empty string.

@@ -21,9 +21,6 @@ TFPP_INLINE int compare_versions(const ParsedVersion& a, const ParsedVersion& b)
   return 0;
 }
 
-/// Terraform evaluates the constraints on itself and on providers with different libraries.
-enum class Constrained : std::uint8_t { terraform, provider };
-
 /// Returns whether `version` satisfies one comparison, judging by major, minor and patch.
 inline bool satisfies(const ParsedVersion& version, std::string_view op, const ParsedVersion& bound,
                       Constrained subject) noexcept {
@@ -44,7 +41,7 @@ TFPP_INLINE bool satisfies(std::string_view version, std::string_view constraint
   });
 }
 
-TFPP_INLINE bool is_satisfiable(std::string_view constraint) {
+TFPP_INLINE bool is_satisfiable(std::string_view constraint, Constrained subject) {
   // If any version fits, so does the lowest that no lower bound and no `!=` excludes.
   ParsedVersion lowest;
   std::vector<ParsedVersion> excluded;
@@ -64,7 +61,7 @@ TFPP_INLINE bool is_satisfiable(std::string_view constraint) {
   for (const ParsedVersion& version : excluded)
     if (compare_versions(version, lowest) == 0) ++lowest.numbers[2];
   return all_comparisons(constraint, [&](const VersionComparison& each) {
-    return satisfies(lowest, each.op, parse_version(each.version), Constrained::provider);
+    return satisfies(lowest, each.op, parse_version(each.version), subject);
   });
 }
 

@@ -171,13 +171,14 @@ class PlanObject {
       return {{grammar::remote_state_outputs, state->second.value, state->second.value,
                state->second.causes}};
     }
-    if (find_attribute(given, "output") != nullptr) return {};
+    if (find_attribute(given, grammar::data_resource_output) != nullptr) return {};
     // The output of `terraform_data` is unknown until apply, but has the type of the input.
-    const PlannedAttribute* const input = find_attribute(given, "input");
+    const PlannedAttribute* const input = find_attribute(given, grammar::data_resource_input);
     const EvaluatedValue value = input == nullptr ? EvaluatedValue::null() : input->referenced;
     const EvaluatedValue output = value.is_null() ? EvaluatedValue::null(value.type())
                                                   : EvaluatedValue::unknown(value.type());
-    return {{"output", output, output, output.is_known() ? Causes() : cause("output")}};
+    constexpr std::string_view name = grammar::data_resource_output;
+    return {{name, output, output, output.is_known() ? Causes() : cause(name)}};
   }
 
   /// A state's outputs go over the `defaults` of its reader.

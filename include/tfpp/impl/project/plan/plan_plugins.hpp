@@ -16,7 +16,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Warns of the providers and provisioners that Terraform may not find.
+/// Warns of the versions and provisioners that Terraform may not find.
 class PlanPlugins {
  public:
   static void report_all(PlanContext& plan) {
@@ -24,42 +24,53 @@ class PlanPlugins {
     all.add(plan.root_module);
     for (std::size_t i = 0; i < plan.folders().size(); ++i)
       if (const CheckedModule* const module = plan.folders()[i].module()) all.add(*module);
-    for (const auto& entry : all.constraints_) all.check_versions(entry.second);
+    for (const auto& entry : all.constraints_)
+      all.check_versions(entry.second, Constrained::provider);
+    all.check_versions(all.core_, Constrained::terraform);
   }
 
  private:
-  /// The version constraints of one provider, and the last module that adds one.
+  /// The version constraints of one program, and the last module that adds one.
   struct Constraints {
     std::set<std::string_view> all{};
     const CheckedModule* module = nullptr;
     std::string_view name{};
+
+    void add(const CheckedModule& from, std::string_view subject, std::string_view constraint) {
+      if (!all.insert(constraint).second) return;
+      module = &from;
+      name = subject;
+    }
   };
 
   explicit PlanPlugins(PlanContext& plan) : plan_(plan) {}
 
   void add(const CheckedModule& module) {
     const ProviderKeys keys(module);
-    for_each_version_constraint(module.merged(),
-                                [&](std::string_view name, const ValueReader& value) {
-                                  Constraints& known = constraints_[keys.key({name, {}})];
-                                  if (!known.all.insert(text_in(value)).second) return;
-                                  known.module = &module;
-                                  known.name = name;
-                                });
+    for_each_version_constraint(
+        module.merged(), [&](std::string_view name, const ValueReader& value) {
+          constraints_[keys.key({name, {}})].add(module, name, text_in(value));
+        });
+    for (const BlockView& block : module.merged().blocks(grammar::terraform_block.name)) {
+      const std::string_view constraint = text_in(block.get("required_version"));
+      if (!constraint.empty() &&
+          !(module.target() && module.has(grammar::required_version_ignored_since)))
+        core_.add(module, "Terraform", constraint);
+    }
     for (const BlockView& resource : module.merged().resources())
       for (const BlockView& provisioner : resource.blocks(grammar::provisioner_block.name))
         check_provisioner(module, resource, provisioner);
   }
 
-  void check_versions(const Constraints& known) {
+  void check_versions(const Constraints& known, Constrained subject) {
     std::string all;
     for (const std::string_view one : known.all) all.append(all.empty() ? "" : ", ") += one;
-    if (is_satisfiable(all)) return;
+    if (known.module == nullptr || is_satisfiable(all, subject)) return;
     const CheckedModule& module = *known.module;
     ModuleInstance place{plan_.facts_of(module), {}};
     const std::vector<BlockView>& settings = place.facts.written(grammar::terraform_block);
     const BlockView block = settings.empty() ? module.merged().blocks().front() : settings.front();
-    plan_.findings.warn("Conflicting provider versions",
+    plan_.findings.warn("Conflicting version constraints",
                         joined({"No version of ", known.name, " satisfies ", quoted_text(all),
                                 ", so init fails. Make the constraints of the modules agree."}),
                         place.site(block), part_of(block));
@@ -79,6 +90,7 @@ class PlanPlugins {
   }
 
   PlanContext& plan_;
+  Constraints core_{};
   /// By provider.
   std::map<std::string, Constraints> constraints_{};
 };

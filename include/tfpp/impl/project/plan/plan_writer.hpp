@@ -30,6 +30,8 @@ struct PlanWriter {
   bool is_complete = true;
   bool has_errors = false;
   mutable std::map<const ModuleInstance*, TestedModule> tested{};
+  /// The modules that are mocked or left out.
+  mutable std::map<const CheckedModule*, TestedModule> unplanned{};
   mutable NullSearch nulls{};
 
   friend void emit_value(ValueSink& sink, const PlanWriter& writer) {
@@ -133,18 +135,43 @@ struct PlanWriter {
 
   /// Asks the search that guards on documents use, so that a plan gives the same answer.
   std::vector<std::string_view> nullable_arguments(BlockInstances& block) const {
-    for (std::size_t i = tested.size(); i < plan.modules().size(); ++i) {
+    const std::size_t first = tested.size();
+    for (std::size_t i = first; i < plan.modules().size(); ++i) {
       const ModuleInstance& module = plan.modules()[i];
       TestedModule& own = tested[&module] = {&module.facts.module.merged()};
       if (module.call != nullptr) tested[&module.call->module].add_call(module.call->block, own);
     }
+    for (std::size_t i = first; i < plan.modules().size(); ++i)
+      add_unplanned_calls(plan.modules()[i].facts.module, tested[&plan.modules()[i]]);
     const std::vector<PlannedObject>& objects = plan.planned(block).objects;
     std::set<std::string_view> known;
     for (const PlannedAttribute& one : objects.front().attributes) known.insert(one.name);
     for (const PlannedObject& object : objects)
       for (const PlannedAttribute& one : object.attributes)
         if (has_unknown_part(one)) known.erase(one.name);
-    return nulls.nullable_names(block.block, tested[&block.module], known);
+    std::vector<std::string_view> names =
+        nulls.nullable_names(block.block, tested[&block.module], known);
+    if (block.block.label(0) == grammar::data_resource_type &&
+        std::ranges::count(names, grammar::data_resource_input) != 0)
+      names.push_back(grammar::data_resource_output);
+    return names;
+  }
+
+  void add_unplanned_calls(const CheckedModule& start, TestedModule& planned) const {
+    std::vector<std::pair<const CheckedModule*, TestedModule*>> pending{{&start, &planned}};
+    while (!pending.empty()) {
+      const auto [module, caller] = pending.back();
+      pending.pop_back();
+      for (const BlockView& call : module->merged().modules()) {
+        const CheckedModule* const called = caller->called.contains(call.label(0))
+                                                ? nullptr
+                                                : plan.folders().child_of(*module, call);
+        if (called == nullptr) continue;
+        const auto [entry, is_new] = unplanned.emplace(called, TestedModule{&called->merged()});
+        caller->add_call(call, entry->second);
+        if (is_new) pending.emplace_back(called, &entry->second);
+      }
+    }
   }
 
   /// Returns whether `value` holds a whole object with an argument that may have a default.
