@@ -742,6 +742,41 @@ BOOST_AUTO_TEST_CASE(a_state_under_any_name_is_neither_shown_nor_removed) {
   BOOST_TEST(std::filesystem::exists(out.path() / "in/a/prod.json"));
 }
 
+BOOST_AUTO_TEST_CASE(a_variable_file_is_remembered_through_a_checkout_that_lacks_it) {
+  const auto root = [](const std::string& name) {
+    return Root("a").file(
+        "main.tf",
+        "variable n { default = 0 }\n" +
+            (name.empty() ? name : "resource terraform_data " + name + " { count = var.n }"));
+  };
+  for (const char* first : {"k", ""}) {
+    const Folder out;
+    out.write({{"a/p.tfvars", "n = 2"}});
+    save(root(first), out);
+    std::filesystem::remove(out.path() / "a/p.tfvars");
+    save(root("j"), out);
+    out.write({{"a/p.tfvars", "n = 1"}});
+    BOOST_TEST(says(save(root("j"), out).text(), {"terraform_data.j", "p.tfvars"}));
+    BOOST_TEST(save(root("j"), out).moves.empty());
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_json_file_that_only_sets_variables_is_a_variable_file) {
+  const Root root = Root("a").add(Variable("n").default_(0), Resource("a_b", "c").count(var("n")));
+  for (const std::string rest : {"}", R"(, "other": 1})"}) {
+    const bool counts = rest == "}";
+    const Folder generated;
+    save(Root(root).file("prod.json", R"({"n": 2)" + rest), generated);
+    BOOST_TEST(save(Root(root).file("prod.json", R"({"n": 1)" + rest), generated).moves.empty() !=
+               counts);
+    const Folder own;
+    own.write({{"a/env/prod.json", R"({"n": 2)" + rest}});
+    save(root, own);
+    own.write({{"a/env/prod.json", R"({"n": 1)" + rest}});
+    BOOST_TEST(save(root, own).moves.empty() != counts);
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace move_recorder_tests

@@ -103,9 +103,10 @@ class AddressRecord {
       const std::size_t at = key.find(file_key);
       if (at == std::string::npos) continue;
       const std::string file = key.substr(at + file_key.size());
-      if (!lacks_file(file) || is_automatic(file) || !digests_.contains(key.substr(0, at)) ||
-          at == 0)
-        continue;
+      if (!lacks_file(file) || is_automatic(file)) continue;
+      // A block that is new or renamed may depend on it, so even a file without effect is kept.
+      if (at == 0) out.emplace(key, digest);
+      if (at == 0 || !digests_.contains(key.substr(0, at))) continue;
       out[key] = digest;
       out[key.substr(at)] = missing;
     }

@@ -11,6 +11,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 
 /// The variable files that a deployment of a root may use.
 namespace tfpp {
@@ -57,10 +58,16 @@ class OfferedValues {
     for (const BlockView& variable : (*version.directory)->variables())
       usual.emplace(variable.label(0), variable.get("default"));
     if (version.fetch_below) version.fetch_below({}, "*.tfvars*");
+    // The top of a project may be that of a repository, with a build below it.
+    if (version.fetch_below && !(*version.directory)->variables().empty())
+      version.path_in_project == "." ? version.fetch("*") : version.fetch_below("./", "*.json");
     const std::string& folder = version.directory->path();
     for (const std::string& path : files_below(folder)) {
-      if (file_kind(path) == FileKind::variables && !FileName(path).is_automatic())
+      const FileName name(path);
+      if (file_kind(path) == FileKind::variables && !name.is_automatic())
         add(path, joined({folder, "/", path}));
+      if (name.suffixes == nullptr && path.ends_with(".json"))
+        add_if_values(path, joined({folder, "/", path}), **version.directory);
     }
     if (!version.shared_values) return;
     for (const auto& [name, path] : version.shared_values()) add('/' + name, path);
@@ -102,6 +109,23 @@ class OfferedValues {
  private:
   void add(const std::string& name, const std::string& path) {
     by_file_[name] = values_in(*load_file(path));
+  }
+
+  /// `-var-file` takes JSON under any name, so a file counts if it has nothing but variables.
+  void add_if_values(const std::string& name, const std::string& path, const Document& module) {
+    const auto is_variable = [&](std::string_view key) {
+      return text::is_identifier(key) && module.find(joined({"var.", key}));
+    };
+    int error = 0;
+    std::string text = read_file(path, error);
+    // Most files are large data, and their first key shows that.
+    const std::size_t start = text.find('"') + 1;
+    const std::string first = text.substr(start, text.find('"', start) - start);
+    if (first != comment_property && !is_variable(first)) return;
+    VariableSources values = values_in(*load(std::move(text), {.name = "values.tfvars.json"}));
+    if (!values.empty() &&
+        std::ranges::all_of(values, [&](const auto& entry) { return is_variable(entry.first); }))
+      by_file_[name] = std::move(values);
   }
 
   std::map<std::string, VariableSources> by_file_{};
