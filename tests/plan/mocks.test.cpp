@@ -337,6 +337,30 @@ BOOST_AUTO_TEST_CASE(of_a_test_with_a_wrong_key_warn_and_with_a_wrong_kind_fail)
                   {"error", "Use override_data"}));
 }
 
+BOOST_AUTO_TEST_CASE(of_a_module_take_its_types_and_warn_of_the_errors_that_they_hide) {
+  const auto planned = [](const std::string& output) {
+    return plan_of_files(
+        {{"main.tf", "module m { source = \"./m\" }\noutput o { value = module.m.i }"},
+         {"m/main.tf", "output i { value = " + output + " }"}},
+        {.mocks = Mocks().module("module.m", {{"i", "5"}})});
+  };
+  BOOST_TEST(planned("4").diagnostics.empty());
+  BOOST_TEST(output_is(planned("4"), "o", 5));
+  BOOST_TEST(says(planned("sensitive(\"s\")").diagnostics.text(),
+                  {"Only its mocks", "Output refers to sensitive values"}));
+}
+
+BOOST_AUTO_TEST_CASE(of_a_state_say_how_to_give_a_set) {
+  const auto planned = [](const Value& names) {
+    return plan_of(
+        "data terraform_remote_state n { backend = \"local\" }\n"
+        "resource terraform_data a { for_each = data.terraform_remote_state.n.outputs.names }",
+        {.mocks = Mocks().data("terraform_remote_state", {{"outputs", Object{{"names", names}}}})});
+  };
+  BOOST_TEST(says(planned(List{"a"}).diagnostics.text(), {"fn::toset"}));
+  BOOST_TEST(creates(planned(fn::toset(List{"a"})), "terraform_data.a[\"a\"]"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace plan_mocks_tests

@@ -493,6 +493,15 @@ BOOST_AUTO_TEST_CASE(a_guard_knows_the_built_in_type_beside_other_schemas) {
              std::string::npos);
 }
 
+BOOST_AUTO_TEST_CASE(warn_of_providers_and_variables_that_terraform_refuses) {
+  const auto said = [](const std::string& test) { return tested(test).diagnostics.text(); };
+  const std::string mocked = "mock_provider a { alias = \"x\" }\n";
+  BOOST_TEST(said(mocked + "run r { providers = { a = a.x } }") == "");
+  BOOST_TEST(says(said(mocked + "run r { providers = { b = a.x } }"), {"another provider"}));
+  BOOST_TEST(says(said("variables { unused = var.nope }"), {"refers to var.nope"}));
+  BOOST_TEST(said("variables { unused = 1 }\nrun r {\nvariables { v = var.unused }\n}") == "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace plan_overrides_tests

@@ -266,11 +266,16 @@ class PlanObject {
       plan_.note_secret_output(*block_.called);
       if (mocked == nullptr) result.causes.flags |= Causes::secret;
     }
-    // A `List` may stand for a set, but not in the override of a test.
-    if (mocked != nullptr && declared &&
-        plan_.output_type(*block_.called, declared).is(EvaluatedKind::set) &&
-        !PlanMocks(plan_).overrides(site()))
-      result.value = convert(result.value, EvaluatedType::set({})).value;
+    // A `List` may stand for a set and a string for a number, but not in the override of a test.
+    if (mocked != nullptr && declared && !PlanMocks(plan_).overrides(site())) {
+      const EvaluatedType type = plan_.output_type(*block_.called, declared);
+      if (type.is(EvaluatedKind::set))
+        result.value = convert(result.value, EvaluatedType::set({})).value;
+      if (type.is_primitive()) {
+        if (const Converted same = convert(result.value, type); same.ok())
+          result.value = same.value;
+      }
+    }
     result.value = block_.called->constraint(declared.get("type"))
                        .convert(result.value)
                        .value.with_marks(declared_marks(declared));

@@ -33,6 +33,7 @@ class TestComparison {
     if (plan.ok || options_.mocks.settings().only_plans) plan_as_test(plan);
     if (plan.ok) plan_without_computed(plan);
     warn_of_choices(plan);
+    warn_of_tuples(plan);
     if (plan.ok || inputs_.made_up.empty()) return;
     std::string names;
     for (const std::string& name : inputs_.made_up) names.append(names.empty() ? "" : ", ") += name;
@@ -108,7 +109,8 @@ class TestComparison {
     }
   }
 
-  /// Names the instances that a real plan may not know, because a mock stands for new resources.
+  /// Names the instances that a real plan may not know, and the errors that it has, because it
+  /// lacks the mocks of resources, modules and functions.
   void plan_without_computed(Plan& plan) const {
     if (std::ranges::none_of(options_.mocks.all(), MockTable::gives_computed)) return;
     const auto is_late = [](const Diagnostic& one) {
@@ -133,10 +135,15 @@ class TestComparison {
       const bool is_certain =
           problem.severity == Severity::error &&
           problem.violates(rules::invalid_for_each_argument, rules::invalid_count_argument);
+      if (problem.severity == Severity::error && !is_certain &&
+          !problem.violates(rules::unplanned)) {
+        warn(plan, joined({"Only its mocks let the plan pass. Without them, ", problem.address,
+                           " fails: ", problem.summary, "."}));
+      }
       if ((!is_certain && !is_late(problem)) || is_excused(problem.address)) continue;
       warn(plan, joined({"The instances of ", problem.address,
-                         " are known only because a mock stands for new resources. Terraform "
-                         "refuses to plan them before those exist",
+                         " are known only because a mock stands for new resources or a late call. "
+                         "Terraform refuses to plan them before the apply",
                          is_certain ? "" : ", unless the provider plans the value",
                          ". Derive them from values that are known earlier."}));
     }
@@ -165,22 +172,67 @@ class TestComparison {
         if (FileName(name).is_automatic()) warn_of_values(joined({test.folder, name}), plan);
       });
     }
-    for (const TestSettings::Entry& value : test.variables) {
-      if (value.is_of_run && !is_declared(value.name))
-        warn(plan,
-             joined({"The run sets var.", value.name, ", which the module does not declare."}));
-    }
-    for (const TestSettings::Entry& passed : test.providers) {
-      const std::string_view name = passed.value.node().text();
-      if (!test.configurations.empty() &&
-          std::ranges::find(test.configurations, name, &TestSettings::Entry::name) ==
-              test.configurations.end())
-        warn(plan,
-             joined({"The run passes the provider ", name, ", which the test does not define."}));
-    }
+    for (const TestSettings::Entry& value : test.variables) warn_of_variable(value, plan);
+    for (const TestSettings::Entry& passed : test.providers) warn_of_provider(passed, plan);
     if (!test.unread_sources.empty() && !test.has_mock_file)
       warn(plan, joined({"The source of the mock provider ", test.unread_sources.front(),
                          " is not read. Load its files, and pass them to Mocks::add."}));
+  }
+
+  void warn_of_variable(const TestSettings::Entry& value, Plan& plan) const {
+    if (value.is_of_run && !is_declared(value.name))
+      warn(plan, joined({"The run sets var.", value.name, ", which the module does not declare."}));
+    const std::vector<TestSettings::Entry>& own = options_.mocks.settings().variables;
+    for_each_reference_in(
+        ValueReader(value.value.node(), {}), [&](const SyntaxNode& reference, const ValueReader&) {
+          const ReferenceSteps steps(reference);
+          if (!steps.starts_with(AddressKind::variable) || is_declared(steps[1]) ||
+              std::ranges::find(own, steps[1], &TestSettings::Entry::name) != own.end())
+            return;
+          warn(plan, joined({"The test's value of var.", value.name, " refers to var.", steps[1],
+                             ", which neither the test nor the module has."}));
+        });
+  }
+
+  void warn_of_provider(const TestSettings::Entry& passed, Plan& plan) const {
+    const TestSettings& test = options_.mocks.settings();
+    const std::string_view name = passed.value.node().text();
+    // A run may have been added without its file.
+    if ((!test.configurations.empty() || !test.folder.empty()) &&
+        std::ranges::find(test.configurations, name, &TestSettings::Entry::name) ==
+            test.configurations.end())
+      warn(plan,
+           joined({"The run passes the provider ", name, ", which the test does not define."}));
+    if (type_of_provider(name) != type_of_provider(passed.name))
+      warn(plan, joined({"The run passes ", name, " as ", passed.name,
+                         ", which is another provider. terraform test refuses that."}));
+  }
+
+  [[nodiscard]] std::string type_of_provider(std::string_view reference) const {
+    const std::string_view name = provider_name(reference).name;
+    for (const BlockView& block : module_->blocks(grammar::terraform_block.name)) {
+      const std::string_view source =
+          text_in(block.block("required_providers").get(name)["source"]);
+      if (!source.empty()) return std::string(source.substr(source.rfind('/') + 1));
+    }
+    return std::string(name);
+  }
+
+  /// Only the user knows the types in another root's state, or in a module that cannot be read.
+  void warn_of_tuples(Plan& plan) const {
+    const auto is_untyped = [](const Mock& mock) {
+      return mock.origin == Mock::Origin::call &&
+             (mock.kind == Mock::Kind::module ||
+              ValueReader(mock.values.node(), {})[grammar::remote_state_outputs]);
+    };
+    const auto wants_set = [](const Diagnostic& one) {
+      return one.severity == Severity::error && one.violates(rules::invalid_for_each_argument);
+    };
+    if (std::ranges::any_of(plan.diagnostics, wants_set) &&
+        std::ranges::any_of(options_.mocks.all(), is_untyped))
+      warn(plan,
+           "A List in the mock of an output is a tuple. If the output is a set, mock it with "
+           "fn::toset.");
   }
 
   /// Names the variables that only a file beside the test would set.
