@@ -206,9 +206,12 @@ BOOST_AUTO_TEST_CASE(an_argument_that_is_passed_on_to_a_secret_is_one) {
 }
 
 BOOST_AUTO_TEST_CASE(a_file_that_is_passed_on_to_a_secret_is_one) {
-  for (const char* reader : {R"(provider p { token = file("${path.module}/t.txt") })",
-                             "locals { t = trimspace(file(\"t.txt\")) }\nmodule m {\n source = "
-                             "\"./m\"\n pin = local.t\n}\n"}) {
+  for (const char* reader :
+       {R"(provider p { token = file("${path.module}/t.txt") })",
+        "output o {\n value = file(\"t.txt\")\n sensitive = true\n}\n",
+        "output o {\n value = templatefile(\"t.txt\", {})\n sensitive = true\n}\n",
+        "locals { t = trimspace(file(\"t.txt\")) }\nmodule m {\n source = "
+        "\"./m\"\n pin = local.t\n}\n"}) {
     const auto files = [&](const std::string& text) {
       Files out = module_with("t.txt", text);
       out["b.tf"] = reader;
@@ -334,8 +337,12 @@ BOOST_AUTO_TEST_CASE(a_module_outside_the_folder_says_which_inputs_are_secret) {
   const tfpp_test::ScratchDirectory top;
   top.write({{"m/main.tf", "variable pin { sensitive = true }"}});
   project_of(call("hunter1")).save(top.path() / "out");
-  const std::string message = project_of(call("hunter2")).is_current(top.path() / "out").message();
-  BOOST_TEST((has(message, "pin") && !has(message, mark)), message);
+  for (const bool is_missing : {false, true}) {
+    if (is_missing) std::filesystem::remove_all(top.path() / "m");
+    const std::string message =
+        project_of(call("hunter2")).is_current(top.path() / "out").message();
+    BOOST_TEST((has(message, "pin") && !has(message, mark)), message);
+  }
 }
 
 BOOST_AUTO_TEST_CASE(a_mistake_in_another_file_shows_no_secret) {

@@ -502,6 +502,26 @@ BOOST_AUTO_TEST_CASE(warn_of_providers_and_variables_that_terraform_refuses) {
   BOOST_TEST(said("variables { unused = 1 }\nrun r {\nvariables { v = var.unused }\n}") == "");
 }
 
+BOOST_AUTO_TEST_CASE(leave_no_doubt_where_a_test_differs_from_a_plan) {
+  const std::string made_up =
+      "override_resource {\ntarget = terraform_data.a\noverride_during = plan\n}";
+  const std::string object = "resource terraform_data a {}\n";
+  BOOST_TEST(
+      creates(tested(made_up, object), "terraform_data.a", with("id", unknown())).undecided());
+  const std::string checked =
+      object +
+      "check c {\nassert {\ncondition = terraform_data.a.id == \"x\"\nerror_message = \"m\"\n}\n}";
+  BOOST_TEST(tested("run r {}", checked).diagnostics.empty());
+  BOOST_TEST(says(tested("run r { command = plan }", checked).diagnostics.text(),
+                  {"check.c is known only after"}));
+  BOOST_TEST(says(tested(with_values("", "data.terraform_remote_state.n"),
+                         "data terraform_remote_state n { backend = \"local\" }")
+                      .diagnostics.text(),
+                  {"no outputs"}));
+  BOOST_TEST(
+      says(tested("run r { providers = { a = a.none } }").diagnostics.text(), {"does not define"}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace plan_overrides_tests

@@ -52,6 +52,7 @@ struct TestSettings {
   /// The mock providers that have a `source`, and whether the user has added such a file.
   std::vector<std::string> unread_sources{};
   bool has_mock_file = false;
+  bool has_test_file = false;
   /// The directory of a test file that was loaded, with a final `/`.
   std::string folder{};
   /// Whether a run has `command = plan`.

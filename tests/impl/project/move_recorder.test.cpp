@@ -761,10 +761,10 @@ BOOST_AUTO_TEST_CASE(a_variable_file_is_remembered_through_a_checkout_that_lacks
   }
 }
 
-BOOST_AUTO_TEST_CASE(a_json_file_that_only_sets_variables_is_a_variable_file) {
+BOOST_AUTO_TEST_CASE(a_json_file_that_mostly_sets_variables_is_a_variable_file) {
   const Root root = Root("a").add(Variable("n").default_(0), Resource("a_b", "c").count(var("n")));
-  for (const std::string rest : {"}", R"(, "other": 1})"}) {
-    const bool counts = rest == "}";
+  for (const std::string rest : {"}", R"(, "old": 1})", R"(, "a": 1, "b": 2})"}) {
+    const bool counts = !rest.ends_with("2}");
     const Folder generated;
     save(Root(root).file("prod.json", R"({"n": 2)" + rest), generated);
     BOOST_TEST(save(Root(root).file("prod.json", R"({"n": 1)" + rest), generated).moves.empty() !=
@@ -774,6 +774,22 @@ BOOST_AUTO_TEST_CASE(a_json_file_that_only_sets_variables_is_a_variable_file) {
     save(root, own);
     own.write({{"a/env/prod.json", R"({"n": 1)" + rest}});
     BOOST_TEST(save(root, own).moves.empty() != counts);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_personal_variable_file_does_not_hide_a_change_from_other_checkouts) {
+  for (const bool is_default : {true, false}) {
+    const auto root = [&](int count) {
+      Root out = Root("a").add(Variable("n").default_(is_default ? count : 0),
+                               Resource("a_b", "c").count(var("n")));
+      if (!is_default) out.file("terraform.tfvars", "n = " + std::to_string(count));
+      return out;
+    };
+    const Folder out;
+    out.write({{"a/me.auto.tfvars", "n = 1"}});
+    save(root(3), out);
+    BOOST_TEST(save(root(3), out).moves.empty());
+    BOOST_TEST(says(save(root(2), out).text(), {"a_b.c[2]"}));
   }
 }
 

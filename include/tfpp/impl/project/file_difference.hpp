@@ -40,9 +40,16 @@ class SecretSearch {
     for (const BlockView& run : file.blocks(grammar::run_block.name))
       calls.push_back(run.block(grammar::module_block.name));
     for (const BlockView& call : calls) {
-      if (const std::string_view source = text_in(call.get("source"));
-          ModuleFolders::is_local(source))
-        add_folder(filesystem_path(path).parent_path() / filesystem_path(source));
+      const std::string_view source = text_in(call.get("source"));
+      if (!ModuleFolders::is_local(source)) continue;
+      const std::filesystem::path folder =
+          filesystem_path(path).parent_path() / filesystem_path(source);
+      add_folder(folder);
+      if (system::type_of(PathText(folder.lexically_normal())) == system::FileType::directory)
+        continue;
+      for (const ArgumentView& input : call.arguments())
+        if (grammar::find_argument(grammar::module_block, input.name) == nullptr)
+          unread_inputs_.emplace(input.name);
     }
   }
   void add_file(const std::string& path, const Loaded& file) {
@@ -64,12 +71,15 @@ class SecretSearch {
         if (FileName(name).is_configuration()) add_file(path, load_file(path));
       });
     }
+    for (const std::string& name : std::exchange(unread_inputs_, {})) names_.add_value(name);
     return names_;
   }
 
  private:
   SecretNames names_{};
   SecretTemplates templates_{};
+  /// Those of the modules that this checkout lacks, unless the save writes them.
+  std::set<std::string> unread_inputs_{};
   std::set<std::string> seen_{};
   std::vector<std::string> pending_{};
 };

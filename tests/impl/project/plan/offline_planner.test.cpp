@@ -478,6 +478,7 @@ BOOST_AUTO_TEST_CASE(an_unknown_value_that_another_module_or_root_may_leave_null
     const Plan plan = tfpp_test::plan_of_files(
         {{"main.tf",
           "module m { source = \"./m\" }\ndata terraform_remote_state n { backend = \"local\" }\n"
+          "locals { all = data.terraform_remote_state.n.outputs }\n"
           "resource terraform_data a { input = " +
               value + " }"},
          {"m/main.tf",
@@ -489,6 +490,8 @@ BOOST_AUTO_TEST_CASE(an_unknown_value_that_another_module_or_root_may_leave_null
   };
   BOOST_TEST(is_set("data.terraform_remote_state.n.outputs.net"));
   BOOST_TEST(is_set("data.terraform_remote_state.n.outputs.net.key").undecided());
+  BOOST_TEST(is_set("local.all.net"));
+  BOOST_TEST(is_set("local.all.net.key").undecided());
   BOOST_TEST(is_set("module.m.l"));
   BOOST_TEST(is_set("module.m.k").undecided());
   BOOST_TEST(is_set("module.m.k", "output").undecided());

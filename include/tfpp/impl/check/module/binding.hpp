@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <string_view>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 namespace tfpp {
@@ -32,6 +33,9 @@ class RootValues {
 
   [[nodiscard]] const auto& all() const noexcept { return values_; }
 
+  /// Returns the values that a later file replaces, the weakest first.
+  [[nodiscard]] const auto& replaced() const noexcept { return replaced_; }
+
   /// Returns whether a later file replaces a value of `file`.
   [[nodiscard]] bool replace(const Document& file, const ArgumentView& value) const {
     return is_loaded(file) && get(value.name).node() != value.value.node();
@@ -41,8 +45,11 @@ class RootValues {
   void add(const Document* file, bool is_late) { add(*file, is_late); }
   void add(const Document& file, bool is_late) {
     if (!is_loaded(file) || name_of(file).stem.ends_with(".auto") != is_late) return;
-    for (const ArgumentView& value : DocumentAccess::header(file).view().arguments())
-      values_.insert_or_assign(value.name, value.value);
+    for (const ArgumentView& value : DocumentAccess::header(file).view().arguments()) {
+      ValueReader& effective = values_[value.name];
+      if (effective) replaced_.emplace_back(value.name, effective);
+      effective = value.value;
+    }
   }
 
   static FileName name_of(const Document& file) {
@@ -55,6 +62,7 @@ class RootValues {
   }
 
   std::unordered_map<std::string_view, ValueReader> values_{};
+  std::vector<std::pair<std::string_view, ValueReader>> replaced_{};
 };
 
 /// The values that a `module` block gives to variables.

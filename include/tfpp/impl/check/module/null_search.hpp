@@ -226,12 +226,14 @@ class NullSearch {
     const std::string_view name = steps.front().text();
     const Sought sought = steps.size() > 1 ? through(steps.back(), outer) : outer;
     const Document& module = *site.module->document;
+    if (root == "local" && steps.size() == 2 && !outer && is_all_outputs(module.local(name)))
+      return false;
     if (root == "local") return in_value(module.local(name), site, sought);
     if (root == "each" && name == "value")
       return in_value(site.block.get("for_each"), site, sought.value_or(""));
     if (root == "module") return in_output(site, steps, outer);
-    if (root == grammar::data_block.name && grammar::reads_root_outputs(name))
-      return outer || is_inside_output(steps);
+    // A state has no null output, but any part of one may be null.
+    if (const int depth = depth_in_outputs(root, steps); depth >= 0) return outer || depth > 1;
     const BlockFinder finder(module);
     if (root != "var") {
       const BlockView resource =
@@ -254,10 +256,21 @@ class NullSearch {
     return uses_default && in_value(variable.get("default"), site, sought);
   }
 
-  /// A state has no null output, but any part of one may be null.
-  static bool is_inside_output(const std::vector<SyntaxNode>& steps) {
-    const bool has_key = steps.size() > 2 && steps[2].kind() != SyntaxKind::attribute;
-    return steps.size() > (has_key ? 5U : 4U);
+  /// Returns the number of steps into the outputs of another root, or -1 for any other reference.
+  static int depth_in_outputs(std::string_view root, const std::vector<SyntaxNode>& steps) {
+    if (root != grammar::data_block.name || steps.size() < 3 ||
+        !grammar::reads_root_outputs(steps.front().text()))
+      return -1;
+    return static_cast<int>(steps.size()) - (steps[2].kind() == SyntaxKind::attribute ? 3 : 4);
+  }
+
+  static bool is_all_outputs(const ValueReader& value) {
+    if (!value.is_expr()) return false;
+    const ParsedSyntax parsed = parse_stored(value);
+    if (!parsed.ok()) return false;
+    const SyntaxNode node = parsed.tree().root();
+    return node.kind() == SyntaxKind::reference &&
+           depth_in_outputs(node.text(), children_of(node)) == 0;
   }
 
   bool in_output(const Site& site, const std::vector<SyntaxNode>& steps, const Sought& outer) {

@@ -237,8 +237,10 @@ class SecretNames {
     }
     if (block.get("default")) add_source(block.address(), joined({"default.", block.label(0)}));
     // Most values of such outputs also name things that are no secrets.
-    if (const ValueReader value = block.get("value"); value && !has_literal(value.json()))
-      add_sources(block.address(), value.json());
+    const ValueReader value = block.get("value");
+    const std::string json = value ? value.json() : std::string();
+    if (!has_literal(json)) add_sources(block.address(), json);
+    if (json.find(any_file) != std::string::npos) add_source(block.address(), any_file);
   }
 
   void add_call(const BlockView& call) {

@@ -129,6 +129,7 @@ TFPP_INLINE Mocks& Mocks::add(const Document& file) TFPP_LIFETIMEBOUND {
   if (file.kind() != FileKind::test && file.kind() != FileKind::mock)
     throw Error("cannot take mocks from this document; it must be a test file or a mock file");
   settings_.has_mock_file = settings_.has_mock_file || file.kind() == FileKind::mock;
+  settings_.has_test_file = settings_.has_test_file || file.kind() == FileKind::test;
   const std::string& path = detail::DocumentAccess::source(file).name;
   if (file.kind() == FileKind::test) settings_.folder = path.substr(0, path.rfind('/') + 1);
   detail::Mock outer;

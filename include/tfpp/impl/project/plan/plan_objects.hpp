@@ -134,10 +134,21 @@ class PlanObject {
     } else if (ObjectShape::is_built_in(block_)) {
       PlannedBody::merge(given, built_in(given));
       if (block_.is_data() && !object_.is_made_up) add_default_outputs(given);
+      if (block_.is_data() && object_.is_made_up) warn_of_null_outputs(given);
     }
     if (block_.is_data() && object_.waits == 0 && object_.mock.is_known()) warn_of_imports();
     object_.attributes = std::move(given);
     object_.nested_defaults = body.nested_defaults();
+  }
+
+  void warn_of_null_outputs(const PlannedBody::Attributes& given) const {
+    if (find_attribute(given, grammar::remote_state_outputs) != nullptr ||
+        !plan_.findings.is_new("null outputs " + block_.site().address()))
+      return;
+    plan_.findings.warn("Mocked state has no outputs",
+                        "terraform test leaves them null, so reading one fails. Give the "
+                        "override a value for outputs.",
+                        block_.site(), part_of(block_.block));
   }
 
   void warn_of_imports() const {

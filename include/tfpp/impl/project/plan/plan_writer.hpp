@@ -99,7 +99,7 @@ struct PlanWriter {
         if (!defaults.empty()) texts(sink, defaults_member, defaults);
         const EvaluatedValue unset = ObjectShape::unset_mask(block.schema, object.attributes, true);
         if (!unset.is_wholly_known()) part(sink, unset_member, {unset, PlannedJson::Part::unknown});
-        emit_causes(sink, object.attributes);
+        emit_causes(sink, object.attributes, object.is_made_up ? block.schema : SchemaItem());
         if (std::ranges::any_of(object.attributes, has_unknown_part)) {
           if (!nullable) nullable = nullable_arguments(block);
           if (!nullable->empty()) texts(sink, nullable_member, *nullable);
@@ -186,8 +186,12 @@ struct PlanWriter {
     return false;
   }
 
-  void emit_causes(ValueSink& sink, const std::vector<PlannedAttribute>& attributes) const {
+  /// @param made_up The schema of an object whose computed values a test makes up.
+  void emit_causes(ValueSink& sink, const std::vector<PlannedAttribute>& attributes,
+                   SchemaItem made_up = {}) const {
     std::vector<std::string_view> not_computed;
+    for (const SchemaItem item : made_up.items())
+      if (item.is_computed()) not_computed.push_back(item.name());
     for (const PlannedAttribute& one : attributes) {
       if (!one.shown.is_wholly_known() &&
           (one.causes.has(Causes::offline | Causes::may_be_read) ||

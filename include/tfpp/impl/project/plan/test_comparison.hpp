@@ -174,6 +174,11 @@ class TestComparison {
     }
     for (const TestSettings::Entry& value : test.variables) warn_of_variable(value, plan);
     for (const TestSettings::Entry& passed : test.providers) warn_of_provider(passed, plan);
+    for (const CheckResult& result : plan.checks) {
+      if (test.only_plans && result.status == "unknown" && result.address.starts_with("check."))
+        warn(plan, joined({"A run with command = plan fails if ", result.address,
+                           " is known only after apply. Mock the values that it needs."}));
+    }
     if (!test.unread_sources.empty() && !test.has_mock_file)
       warn(plan, joined({"The source of the mock provider ", test.unread_sources.front(),
                          " is not read. Load its files, and pass them to Mocks::add."}));
@@ -198,7 +203,7 @@ class TestComparison {
     const TestSettings& test = options_.mocks.settings();
     const std::string_view name = passed.value.node().text();
     // A run may have been added without its file.
-    if ((!test.configurations.empty() || !test.folder.empty()) &&
+    if ((!test.configurations.empty() || test.has_test_file) &&
         std::ranges::find(test.configurations, name, &TestSettings::Entry::name) ==
             test.configurations.end())
       warn(plan,

@@ -179,6 +179,10 @@ class PossibleLosses {
             seen.insert(old_value.json() + ' ' + value.json()).second)
           add(old_value, value);
       };
+      const std::vector<ValueReader> old_hidden = old_values.hidden(name);
+      const std::vector<ValueReader> new_hidden = new_values.hidden(name);
+      for (std::size_t i = 0; i < old_hidden.size() && i < new_hidden.size(); ++i)
+        add_change(old_hidden[i], new_hidden[i]);
       for (const auto& [path, old_value] : olds) {
         const std::string next = successor_of(path, olds, news);
         add_change(old_value, news.at(next));

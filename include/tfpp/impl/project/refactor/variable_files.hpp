@@ -12,6 +12,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 /// The variable files that a deployment of a root may use.
 namespace tfpp {
@@ -57,6 +58,11 @@ class OfferedValues {
     VariableSources& usual = by_file_[""] = version.values;
     for (const BlockView& variable : (*version.directory)->variables())
       usual.emplace(variable.label(0), variable.get("default"));
+    const RootValues automatic(version.directory->files());
+    for (const auto& [name, value] : automatic.all())
+      hidden_[std::string(name)] = {version.default_of(std::string(name))};
+    for (const auto& [name, value] : automatic.replaced())
+      hidden_[std::string(name)].push_back(value);
     if (version.fetch_below) version.fetch_below({}, "*.tfvars*");
     // The top of a project may be that of a repository, with a build below it.
     if (version.fetch_below && !(*version.directory)->variables().empty())
@@ -66,7 +72,7 @@ class OfferedValues {
       const FileName name(path);
       if (file_kind(path) == FileKind::variables && !name.is_automatic())
         add(path, joined({folder, "/", path}));
-      if (name.suffixes == nullptr && path.ends_with(".json"))
+      if (name.suffixes == nullptr && path.ends_with(".json") && !usual.empty())
         add_if_values(path, joined({folder, "/", path}), **version.directory);
     }
     if (!version.shared_values) return;
@@ -88,6 +94,14 @@ class OfferedValues {
     return out;
   }
 
+  /// Returns the values that automatic files hide, the strongest first. A checkout may lack any of
+  /// those files.
+  [[nodiscard]] std::vector<ValueReader> hidden(const std::string& variable) const {
+    const auto found = hidden_.find(variable);
+    if (found == hidden_.end()) return {};
+    return {found->second.rbegin(), found->second.rend()};
+  }
+
   /// Returns whether a file for `-var-file` sets a variable itself.
   [[nodiscard]] bool sets(const std::string& path, const std::string& variable) const {
     const auto file = by_file_.find(path);
@@ -103,6 +117,7 @@ class OfferedValues {
       if (path.empty()) usual = text;
       if (path.empty() || text != usual) out += path + text;
     }
+    for (const ValueReader& value : hidden(variable)) out += value ? value.json() : "";
     return fingerprint(out);
   }
 
@@ -111,23 +126,21 @@ class OfferedValues {
     by_file_[name] = values_in(*load_file(path));
   }
 
-  /// `-var-file` takes JSON under any name, so a file counts if it has nothing but variables.
+  /// `-var-file` takes JSON under any name, and ignores other keys. So a file counts if at least
+  /// half of its keys are variables.
   void add_if_values(const std::string& name, const std::string& path, const Document& module) {
-    const auto is_variable = [&](std::string_view key) {
-      return text::is_identifier(key) && module.find(joined({"var.", key}));
-    };
     int error = 0;
     std::string text = read_file(path, error);
-    // Most files are large data, and their first key shows that.
-    const std::size_t start = text.find('"') + 1;
-    const std::string first = text.substr(start, text.find('"', start) - start);
-    if (first != comment_property && !is_variable(first)) return;
+    if (text.find('{') >= text.find_first_of("[\"")) return;
     VariableSources values = values_in(*load(std::move(text), {.name = "values.tfvars.json"}));
-    if (!values.empty() &&
-        std::ranges::all_of(values, [&](const auto& entry) { return is_variable(entry.first); }))
-      by_file_[name] = std::move(values);
+    const std::size_t count = values.size();
+    std::erase_if(values, [&](const auto& entry) {
+      return !text::is_identifier(entry.first) || !module.find("var." + entry.first);
+    });
+    if (!values.empty() && 2 * values.size() >= count) by_file_[name] = std::move(values);
   }
 
+  std::map<std::string, std::vector<ValueReader>> hidden_{};
   std::map<std::string, VariableSources> by_file_{};
 };
 
