@@ -450,6 +450,21 @@ inline constexpr Part parts[] = {
           id = local.@ids[each.key]
         })",
      .needs_root = true},
+    {.name = "repeated import",
+     .pattern = R"(
+        resource terraform_data @a { count = 2 }
+        import {
+          for_each = []
+          to = terraform_data.@a[0]
+          id = "old"
+        }
+        import {
+          for_each = []
+          to = terraform_data.@a[<!1|0!>]
+          id = "other"
+        })",
+     .needs_root = true,
+     .is_structural = true},
     {.name = "argument of an imported object",
      .pattern = R"(
         resource terraform_data @a { input = { k = 1 } }
