@@ -140,7 +140,7 @@ class SecretEffects {
   static bool is_told_by_shape(const ValueReader& value) {
     if (!value.is_list() && !value.is_object()) return shape_of(value) != "some";
     // The shape of a list has no order.
-    if (value.is_list()) return value.size() == 0;
+    if (value.is_list()) return value.empty();
     bool is_told = true;
     for (const ObjectMember& member : value.members())
       is_told = is_told && is_told_by_shape(member.value);
