@@ -55,7 +55,8 @@ struct SaveReport {
   /// The states that `copy` left out, by the paths of their sources.
   std::vector<std::string> skipped{};
   /// The roots that may share a state, the hand-written ones that cannot be read or may lose
-  /// objects, and the blocks that an edit of a secret may change unnoticed.
+  /// objects, the states that stay behind, and the blocks that an edit of a secret may change
+  /// unnoticed.
   std::vector<std::string> warnings{};
 
   /// Returns whether any file is written or removed.

@@ -57,6 +57,7 @@ class AddressDigests {
     note_secret_value("", secrets.secret_output({}));
     add_effects(secrets.of_outputs(Outputs(remote_secrets_[""]), std::set(partial_outputs_)));
     // A checkout may lack any file that version control ignores, so each is recorded by itself.
+    // A root also records the files that decide nothing yet; see `with_missing_files_of`.
     if (output_ ? !deciding_.empty() : !secrets.open().tags.empty())
       add_variable_files(version, secrets, usual);
     for (const std::string& path : std::set(remote_files_)) {

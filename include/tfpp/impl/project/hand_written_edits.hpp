@@ -29,7 +29,7 @@ class HandWrittenEdits {
     follow_addresses(change, root, warnings);
   }
 
-  /// Drops the record of a root, and returns whether it had any object.
+  /// Drops the record of a root, and returns whether there was one.
   bool forget(const std::string& root) { return addresses_.erase(root) != 0; }
 
   /// Returns the changes that only recording them settles.

@@ -187,7 +187,7 @@ class Neighbours {
     }
   }
 
-  /// Returns whether the last save with moves saw no sign that a root is one.
+  /// Returns whether the last save with moves took this root for a module.
   bool was_taken_for_module(const std::string& root) {
     const Manifest& manifest = saved_.manifest();
     FolderPreview& files = change().before().files();

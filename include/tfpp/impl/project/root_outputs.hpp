@@ -54,7 +54,6 @@ class RootOutputs {
         out.digests[path_of(one.first, file)] += digest == AddressDigests::no_effect ? "" : digest;
       }
       // A secret value is certain only if it is the one candidate, and no root passes it on.
-
       out.is_partial = out.is_partial || output(one).is_partial ||
                        (!output(one).secrets.empty() && (is_passed_on || !out.secrets.empty()));
       if (one.second != name) continue;

@@ -175,7 +175,8 @@ class TestComparison {
     for (const TestSettings::Entry& value : test.variables) warn_of_variable(value, plan);
     for (const TestSettings::Entry& passed : test.providers) warn_of_provider(passed, plan);
     for (const CheckResult& result : plan.checks) {
-      if (test.only_plans && result.status == "unknown" && result.address.starts_with("check."))
+      if (test.only_plans && result.status == "unknown" &&
+          result.address.starts_with(joined({grammar::check_block.name, "."})))
         warn(plan, joined({"A run with command = plan fails if ", result.address,
                            " is known only after apply. Mock the values that it needs."}));
     }

@@ -207,7 +207,8 @@ class OpenContents : protected BlockContents {
       if (given != deployment_->outputs.end() && given->second.is_known() && block.list.is_known) {
         return block.list.collect([&](std::size_t) {
           return EvaluatedValue::object(
-              {{"outputs", EvaluatedValue::object({{std::string(name), given->second}})}});
+              {{std::string(grammar::remote_state_outputs),
+                EvaluatedValue::object({{std::string(name), given->second}})}});
         });
       }
       more += version().remote_output ? version().remote_output(state, name)
