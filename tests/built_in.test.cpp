@@ -50,13 +50,18 @@ BOOST_AUTO_TEST_CASE(every_sensitive_backend_setting_counts_as_a_credential) {
 
 BOOST_AUTO_TEST_CASE(the_grammar_has_the_settings_of_the_typed_backends) {
   const Schemas described = *load_schemas(TFPP_TEST_CASES "/../../tools/generate/backends.json");
-  for (const SchemaItem item : described.providers().at(0).all(SchemaKind::state_store)) {
+  const auto compare = [](const std::string& path, const SchemaItem& item) {
     std::set<std::string_view> typed;
     for (const SchemaItem setting : item.items()) typed.insert(setting.name());
     std::set<std::string_view> known;
-    for (std::string_view rest = grammar::settings_of_backend(item.name()); !rest.empty();)
+    for (std::string_view rest = grammar::settings_of_backend(path); !rest.empty();)
       known.insert(grammar::take_word(rest));
     BOOST_TEST(known == typed, boost::test_tools::per_element());
+  };
+  for (const SchemaItem item : described.providers().at(0).all(SchemaKind::state_store)) {
+    compare(std::string(item.name()), item);
+    for (const SchemaItem setting : item.items())
+      compare(std::string(item.name()).append(".").append(setting.name()), setting);
   }
 }
 

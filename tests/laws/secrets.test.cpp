@@ -170,6 +170,13 @@ BOOST_AUTO_TEST_CASE(a_literal_that_is_passed_on_to_a_secret_is_one) {
         "}\n}\n}\n",
         "resource terraform_data r { input = local.b }\n"
         "output o {\n value = terraform_data.r.output\n sensitive = true\n}\n",
+        "output o {\n value = \"${local.b}-x\"\n sensitive = true\n}\n",
+        "output o {\n value = { k = local.b }\n sensitive = true\n}\n",
+        "resource t_u r { c = local.b }\noutput o {\n value = t_u.r.c\n sensitive = true\n}\n",
+        "data t_u r {\n for_each = local.b\n c = each.value\n}\n"
+        "provider p { token = data.t_u.r[\"k\"].c }",
+        "resource t_u r {\n n { c = local.b }\n}\nlocals { s = sensitive(t_u.r.n[0].c) }",
+        "resource t_u r { password = local.b }\noutput o {\n value = t_u.r\n sensitive = true\n}\n",
         "output o {\n value = local.b\n sensitive = true\n}\n"}) {
     for (const char* source : {"locals {\n a = \"#${var.none}\"\n b = [local.a]\n}\n",
                                "variable a { default = \"#\" }\nlocals { b = var.a }\n",
@@ -190,7 +197,8 @@ BOOST_AUTO_TEST_CASE(a_literal_that_is_passed_on_to_a_secret_is_one) {
 
 BOOST_AUTO_TEST_CASE(an_argument_that_is_passed_on_to_a_secret_is_one) {
   for (const char* value :
-       {"terraform_data.r.output", "terraform_data.r.input", "t_u.s[0].c", "t_u.s[*].c"}) {
+       {"terraform_data.r.output", "terraform_data.r.input", "t_u.s[0].c", "t_u.s[*].c",
+        "\"${t_u.s[0].c}-x\"", "[for s in t_u.s : s.c]", "one(t_u.s).c", "t_u.s.*.c"}) {
     const auto files = [&](const std::string& secret, const std::string& other) {
       const bool is_built_in = std::string_view(value).starts_with("terraform_data");
       const std::string start =

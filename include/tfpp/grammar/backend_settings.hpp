@@ -55,8 +55,9 @@ inline constexpr BackendRow backend_rows[] = {
     {"s3", "bucket key", "access_key secret_key sse_customer_key token web_identity_token"},
 };
 
-/// Internal. The settings that a backend has in any recent version.
+/// Internal. The settings that a backend has in any recent version, and those within a setting.
 struct BackendNames {
+  /// A dot separates the backend from its setting.
   std::string_view type{};
   std::string_view settings{};
 };
@@ -115,6 +116,17 @@ inline constexpr BackendNames backend_names[] = {
      "skip_requesting_account_id skip_s3_checksum sse_customer_key state_tags sts_endpoint "
      "sts_region token use_dualstack_endpoint use_fips_endpoint use_lockfile use_path_style "
      "workspace_key_prefix"},
+    {"cos.assume_role", "external_id policy role_arn session_duration session_name"},
+    {"kubernetes.exec", "api_version args command env"},
+    {"oss.assume_role", "policy role_arn session_expiration session_name"},
+    {"remote.workspaces", "name prefix"},
+    {"s3.assume_role",
+     "duration external_id policy policy_arns role_arn session_name source_identity tags "
+     "transitive_tag_keys"},
+    {"s3.assume_role_with_web_identity",
+     "duration policy policy_arns role_arn session_name web_identity_token "
+     "web_identity_token_file"},
+    {"s3.endpoints", "dynamodb iam s3 sso sts"},
 };
 
 /// Internal. Returns the names of the settings of a backend, or nothing if they are not known.

@@ -337,6 +337,17 @@ BOOST_AUTO_TEST_CASE(no_sequence_of_saves_changes_a_hand_written_file, *tfpp_tes
 
 #endif
 
+BOOST_AUTO_TEST_CASE(a_save_warns_once_if_it_overwrites_a_file_that_it_found_in_place) {
+  const Folder out;
+  out.write({{"notes.txt", "one"}});
+  const auto save = [&](const char* text) {
+    return Project().file("notes.txt", text).save(out.path());
+  };
+  BOOST_TEST(save("one").warnings.empty());
+  BOOST_TEST(save("two").text().find("only found it in place") != std::string::npos);
+  BOOST_TEST(save("three").warnings.empty());
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace folder_update_tests

@@ -133,6 +133,11 @@ class FolderUpdate {
     if (is_edited || (content == nullptr &&
                       (is_behind_link(path) || manifest_.accepts(path, found_mark(*existing)))))
       report_.edited.push_back(path);
+    if (content != nullptr && existing && manifest_.accepts(path, found_mark(*existing)))
+      report_.warnings.push_back(
+          path +
+          " is overwritten, although a save only found it in place; if it is maintained by hand, "
+          "restore it and take it out of the project");
     if (!with_diff_) return;
     report_.diff += joined({content == nullptr ? "remove "
                             : existing         ? "change "

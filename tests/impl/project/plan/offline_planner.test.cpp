@@ -425,6 +425,17 @@ BOOST_AUTO_TEST_CASE(a_plan_warns_of_settings_that_a_backend_may_refuse) {
   BOOST_TEST(says(plan_of("terraform {\nbackend s3 { buckt = \"b\" }\n}").diagnostics.text(),
                   {"mean \"bucket\""}));
   BOOST_TEST(plan_of("terraform {\nbackend s3 {}\n}").diagnostics.empty());
+  const auto of_root = [](const std::string& body) {
+    return plan_of("terraform {\nbackend " + body + "\n}\n}").diagnostics.text();
+  };
+  BOOST_TEST(of_root("remote {\nworkspaces { name = \"a\" }").empty());
+  BOOST_TEST(says(of_root("remote {\nworkspaces { nam = \"a\" }"), {"mean \"name\""}));
+  BOOST_TEST(says(of_root("remote {\nworkspace { name = \"a\" }"), {"mean \"workspaces\""}));
+  BOOST_TEST(says(of_root("s3 {\nassume_role = { rolearn = \"a\" }"), {"mean \"role_arn\""}));
+  BOOST_TEST(of_root("http {\nheaders = { any = \"a\" }").empty());
+  BOOST_TEST(says(
+      reading("remote", R"(config = { organization = "o", workspaces = { nam = "a" } })").text(),
+      {"remote.workspaces", "mean \"name\""}));
 }
 
 BOOST_AUTO_TEST_CASE(a_read_that_the_provider_may_allow_is_not_certain_to_be_unknown) {
@@ -478,7 +489,10 @@ BOOST_AUTO_TEST_CASE(an_unknown_value_that_another_module_or_root_may_leave_null
     const Plan plan = tfpp_test::plan_of_files(
         {{"main.tf",
           "module m { source = \"./m\" }\ndata terraform_remote_state n { backend = \"local\" }\n"
-          "locals { all = data.terraform_remote_state.n.outputs }\n"
+          "data terraform_remote_state e {\ncount = 1\nbackend = \"local\"\n}\n"
+          "locals {\nall = data.terraform_remote_state.n.outputs\nsame = local.all\n"
+          "one = data.terraform_remote_state.n\neach = data.terraform_remote_state.e\n"
+          "by_key = [for s in local.each : s.outputs.net]\n}\n"
           "resource terraform_data a { input = " +
               value + " }"},
          {"m/main.tf",
@@ -488,10 +502,14 @@ BOOST_AUTO_TEST_CASE(an_unknown_value_that_another_module_or_root_may_leave_null
         {.mocks = Mocks().module("module.m", {{"m", 1}})});
     return creates(plan, "terraform_data.a", with(name));
   };
-  BOOST_TEST(is_set("data.terraform_remote_state.n.outputs.net"));
-  BOOST_TEST(is_set("data.terraform_remote_state.n.outputs.net.key").undecided());
-  BOOST_TEST(is_set("local.all.net"));
-  BOOST_TEST(is_set("local.all.net.key").undecided());
+  for (const std::string outputs :
+       {"data.terraform_remote_state.n.outputs", "data.terraform_remote_state.e[0].outputs",
+        "local.all", "local.same", "local.one.outputs", "local.each[0].outputs"}) {
+    BOOST_TEST(is_set(outputs + ".net"), outputs);
+    BOOST_TEST(is_set(outputs + ".net.key").undecided(), outputs);
+    BOOST_TEST(is_set("lookup(" + outputs + ".net, \"key\")").undecided(), outputs);
+  }
+  BOOST_TEST(is_set("local.by_key[0].key").undecided());
   BOOST_TEST(is_set("module.m.l"));
   BOOST_TEST(is_set("module.m.k").undecided());
   BOOST_TEST(is_set("module.m.k", "output").undecided());

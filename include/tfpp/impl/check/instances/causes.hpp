@@ -9,6 +9,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -23,6 +24,12 @@ struct Causes {
     std::string text{};
     bool is_about_library = false;
     bool is_unmocked_data = false;
+    /// The length of the text before that of the note which led to it.
+    std::size_t own_size = 0;
+
+    [[nodiscard]] std::string_view first_cause() const {
+      return std::string_view(text).substr(own_size);
+    }
 
     friend bool operator<(const Note& a, const Note& b) noexcept { return a.text < b.text; }
   };
@@ -107,6 +114,11 @@ class CauseNotes {
  public:
   Causes cause(unsigned flags, std::string text, bool is_about_library = false) {
     return {flags, {&*notes_.insert({std::move(text), is_about_library}).first}};
+  }
+  /// Returns a cause that follows from another. Only the first of a chain is repeated.
+  Causes consequence(unsigned flags, const std::string& text, std::string_view first_cause) {
+    return {flags,
+            {&*notes_.insert({text + std::string(first_cause), false, false, text.size()}).first}};
   }
   /// Returns a cause that Terraform does not have.
   Causes offline(std::string text, bool is_about_library = false) {

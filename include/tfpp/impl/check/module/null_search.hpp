@@ -62,15 +62,20 @@ class NullSearch {
   /// Past this many values and operations, anything may be null.
   static constexpr std::size_t deepest = 96;
 
+  /// Stands for this number of steps or more, and for an unknown number.
+  static constexpr std::size_t many_steps = 5;
+
   struct Site {
     BlockView block;
     const TestedModule* module;
     std::size_t depth = 0;
+    /// The number of steps from the value to the part that is sought.
+    std::size_t steps = many_steps;
   };
   /// Nothing for the value itself; else the name of a part at any depth, or "" for any part.
   using Sought = std::optional<std::string>;
 
-  using Seen = std::map<std::tuple<const TestedModule*, const void*, Sought>, bool>;
+  using Seen = std::map<std::tuple<const TestedModule*, const void*, Sought, std::size_t>, bool>;
 
   bool search(const ValueReader& value, const BlockView& block, const TestedModule& module) {
     origin_ = block;
@@ -100,7 +105,8 @@ class NullSearch {
 
   bool in_value(const ValueReader& value, Site site, const Sought& sought) {
     if (!value) return false;
-    const auto [entry, is_new] = seen_.try_emplace({site.module, value.node().id(), sought});
+    const auto [entry, is_new] =
+        seen_.try_emplace({site.module, value.node().id(), sought, sought ? site.steps : 0});
     if (!is_new) return entry->second;
     added_.push_back(entry);
     return entry->second = in_new_value(value, std::move(site), sought);
@@ -118,6 +124,7 @@ class NullSearch {
              in_value(part, site, sought);
     };
     if (!sought) return false;
+    site.steps = many_steps;
     for (const ValueReader element : value)
       if (in_part({}, element)) return true;
     for (const ObjectMember& member : value.members())
@@ -143,6 +150,8 @@ class NullSearch {
 
   bool in_node(const SyntaxNode& node, Site site, const Sought& sought) {
     if (++site.depth > deepest) return true;
+    if (node.kind() != SyntaxKind::reference && node.kind() != SyntaxKind::conditional)
+      site.steps = many_steps;
     const std::vector<SyntaxNode> parts = children_of(node);
     const auto in_any = [&](std::size_t first, const Sought& what) {
       return std::any_of(parts.begin() + static_cast<std::ptrdiff_t>(first), parts.end(),
@@ -220,21 +229,22 @@ class NullSearch {
     return function == "try" || function.starts_with("to") || function.ends_with("sensitive");
   }
 
-  bool in_reference(std::string_view root, const std::vector<SyntaxNode>& steps, const Site& site,
+  bool in_reference(std::string_view root, const std::vector<SyntaxNode>& steps, Site site,
                     const Sought& outer) {
     if (steps.empty()) return false;
     const std::string_view name = steps.front().text();
     const Sought sought = steps.size() > 1 ? through(steps.back(), outer) : outer;
     const Document& module = *site.module->document;
-    if (root == "local" && steps.size() == 2 && !outer && is_all_outputs(module.local(name)))
-      return false;
+    const BlockFinder finder(module);
+    site.steps = (outer ? site.steps : 0) + steps.size() - 1;
+    if (root == grammar::data_block.name && steps.size() > 1 && grammar::reads_root_outputs(name))
+      return is_within_output(finder.view(finder.find(root, {name, steps[1].text()})),
+                              site.steps - 1);
+    site.steps = (std::min)(site.steps + (root == "each" ? 1 : 0), many_steps);
     if (root == "local") return in_value(module.local(name), site, sought);
     if (root == "each" && name == "value")
       return in_value(site.block.get("for_each"), site, sought.value_or(""));
     if (root == "module") return in_output(site, steps, outer);
-    // A state has no null output, but any part of one may be null.
-    if (const int depth = depth_in_outputs(root, steps); depth >= 0) return outer || depth > 1;
-    const BlockFinder finder(module);
     if (root != "var") {
       const BlockView resource =
           finder.view(finder.find(grammar::resource_block.name, {root, name}));
@@ -251,26 +261,16 @@ class NullSearch {
     bool uses_default = site.module->callers.empty();
     for (const auto& [call, caller] : site.module->callers) {
       uses_default = uses_default || !call.get(name);
-      if (in_value(call.get(name), {call, caller, site.depth}, sought)) return true;
+      if (in_value(call.get(name), {call, caller, site.depth, site.steps}, sought)) return true;
     }
     return uses_default && in_value(variable.get("default"), site, sought);
   }
 
-  /// Returns the number of steps into the outputs of another root, or -1 for any other reference.
-  static int depth_in_outputs(std::string_view root, const std::vector<SyntaxNode>& steps) {
-    if (root != grammar::data_block.name || steps.size() < 3 ||
-        !grammar::reads_root_outputs(steps.front().text()))
-      return -1;
-    return static_cast<int>(steps.size()) - (steps[2].kind() == SyntaxKind::attribute ? 3 : 4);
-  }
-
-  static bool is_all_outputs(const ValueReader& value) {
-    if (!value.is_expr()) return false;
-    const ParsedSyntax parsed = parse_stored(value);
-    if (!parsed.ok()) return false;
-    const SyntaxNode node = parsed.tree().root();
-    return node.kind() == SyntaxKind::reference &&
-           depth_in_outputs(node.text(), children_of(node)) == 0;
+  /// A state has no null output, but any part of one may be null.
+  /// @param steps Those that follow the address of `reader`.
+  static bool is_within_output(const BlockView& reader, std::size_t steps) {
+    const bool has_key = reader.get("count") || reader.get("for_each");
+    return steps > (has_key ? 3U : 2U);
   }
 
   bool in_output(const Site& site, const std::vector<SyntaxNode>& steps, const Sought& outer) {

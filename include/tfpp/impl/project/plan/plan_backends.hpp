@@ -25,10 +25,21 @@ class PlanBackends {
          plan_.root_module.merged().blocks(grammar::terraform_block.name)) {
       const BlockView backend = block.block(grammar::backend_block.name);
       if (!backend) continue;
-      backend.for_each_argument([&](std::string_view name, const ValueReader&) {
-        check_name(backend.label(0), name, EvaluatedMarks::none, plan_.root().site(block),
-                   name_part_of(backend, name));
+      const Site site = plan_.root().site(block);
+      const std::string_view type = backend.label(0);
+      backend.for_each_argument([&](std::string_view name, const ValueReader& value) {
+        const DocumentPart part = name_part_of(backend, name);
+        check_name(type, name, EvaluatedMarks::none, site, part);
+        // JSON may spell a nested block as a list.
+        for (const ObjectMember& inner : (value.is_list() ? value[0] : value).members())
+          check_name(joined({type, ".", name}), inner.name, EvaluatedMarks::none, site, part);
       });
+      for (const BlockView& nested : backend.blocks()) {
+        check_name(type, nested.type(), EvaluatedMarks::none, site, part_of(nested));
+        for (const ArgumentView& inner : nested.arguments())
+          check_name(joined({type, ".", nested.type()}), inner.name, EvaluatedMarks::none, site,
+                     part_of(nested));
+      }
     }
   }
 
@@ -47,8 +58,14 @@ class PlanBackends {
     if (row == nullptr ||
         (!config.is_null() && !(config.has_content() && grammar::has_keys(config.kind()))))
       return;
-    for (std::size_t i = 0; i < config.size(); ++i)
+    for (std::size_t i = 0; i < config.size(); ++i) {
       check_name(row->type, config.key(i), config.marks(), site, part_of(site.block));
+      const EvaluatedValue& inner = config.elements()[i];
+      for (std::size_t j = 0;
+           inner.has_content() && grammar::has_keys(inner.kind()) && j < inner.size(); ++j)
+        check_name(joined({row->type, ".", config.key(i)}), inner.key(j),
+                   config.marks() | inner.marks(), site, part_of(site.block));
+    }
     for (std::string_view required = row->required; !required.empty();) {
       const std::string_view name = grammar::take_word(required);
       const EvaluatedValue* const value = evaluated_member(config, name);
@@ -68,7 +85,7 @@ class PlanBackends {
       similar.consider(grammar::take_word(known));
     warn(type,
          joined({"has no setting ", shown_text(name, marks),
-                 " in the versions that tfpp knows, so Terraform may refuse it.",
+                 " in the versions that tfpp knows, so Terraform may refuse or ignore it.",
                  similar.best().empty() ? " Correct or remove it." : similar.suggestion()}),
          site, part);
   }

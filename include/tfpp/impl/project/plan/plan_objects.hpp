@@ -206,21 +206,19 @@ class PlanObject {
     outputs->shown = outputs->referenced = EvaluatedValue::object(std::move(members));
   }
 
-  [[nodiscard]] std::string why_it_waits() const {
+  [[nodiscard]] Causes why_it_waits(unsigned flags, const std::string& what) const {
+    CauseNotes& notes = plan_.inputs.notes;
     if (PendingChanges::precede(plan_, block_))
-      return " is read during apply, because it waits for a new resource";
+      return notes.cause(flags,
+                         what + " is read during apply, because it waits for a new resource");
     if (object_.waits == Causes::late)
-      return " is read during apply, because an argument is unknown until then";
+      return notes.cause(flags,
+                         what + " is read during apply, because an argument is unknown until then");
     Causes arguments;
     for (const PlannedAttribute& one : object_.attributes) arguments.add(one.causes);
-    // In a chain of reads, each note would otherwise hold all before it.
-    constexpr std::string_view start =
-        " is read during apply unless the provider plans what it needs: ";
-    if (arguments.notes.empty()) return joined({start, "an argument"});
-    const std::string_view cause = arguments.notes.front()->text;
-    const std::size_t earlier = cause.find(start);
-    return joined(
-        {start, cause.substr(earlier == std::string_view::npos ? 0 : earlier + start.size())});
+    return notes.consequence(
+        flags, what + " is read during apply unless the provider plans what it needs: ",
+        arguments.notes.empty() ? "an argument" : arguments.notes.front()->first_cause());
   }
 
   /// Returns why an attribute is unknown, or why some are if `name` is empty.
@@ -239,9 +237,8 @@ class PlanObject {
         find_attribute(object_.attributes, name) == nullptr)
       return notes.offline(what + " is not set, and the provider may have a default");
     if (object_.waits == Causes::other)
-      return notes.cause(Causes::other | Causes::may_be_read, what + why_it_waits());
-    if (object_.waits != 0)
-      return notes.cause(name.empty() ? Causes::other : object_.waits, what + why_it_waits());
+      return why_it_waits(Causes::other | Causes::may_be_read, what);
+    if (object_.waits != 0) return why_it_waits(name.empty() ? Causes::other : object_.waits, what);
     if (block_.is_data()) {
       const bool is_partial = evaluated_member(object_.mock, name) != nullptr;
       return notes.unmocked_data(
