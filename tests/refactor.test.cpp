@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/scratch_directory.hpp"
 #include "support/written.hpp"
 #include <tfpp/refactor.hpp>
 #include <tfpp/tfpp.hpp>
@@ -76,6 +77,49 @@ BOOST_AUTO_TEST_CASE(the_guard_passes_once_the_moves_are_added) {
   after.add(suggest_moves(before, after).blocks());
   BOOST_TEST(keeps_addresses(before, after, resources("terraform_*")));
   BOOST_TEST(!keeps_addresses(before, after, resources("misspelled_*")));
+}
+
+BOOST_AUTO_TEST_CASE(the_guard_follows_a_computed_path_out_of_the_root) {
+  const auto guard = [](const std::string& path, const std::string& rows) {
+    const tfpp_test::ScratchDirectory top;
+    for (const std::string version : {"old", "new"}) {
+      top.write({{version + "/a/main.tf",
+                  "variable f { default = \"dev.csv\" }\n"
+                  "locals { f = { default = \"dev.csv\", prod = \"../shared/prod.csv\" } }\n"
+                  "resource terraform_data r { for_each = { for r in csvdecode(file(" +
+                      path + ")) : r.k => r } }"},
+                 {version + "/a/dev.csv", "k\na"},
+                 {version + "/a/prod.tfvars", "f = \"../values/prod.csv\""},
+                 {version + "/shared/default.csv", "k\na"},
+                 {version + "/shared/prod.csv", "k\na\nb"},
+                 {version + "/values/prod.csv", "k\na\nb"}});
+    }
+    if (!rows.empty()) top.write({{"new/" + rows + "/prod.csv", "k\na"}});
+    return keeps_addresses(load_directory(top.path() / "old/a"),
+                           load_directory(top.path() / "new/a"), resources("*"));
+  };
+  for (const std::string path : {"var.f", "local.f[terraform.workspace]",
+                                 R"(format("../shared/%s.csv", terraform.workspace))"}) {
+    BOOST_TEST(guard(path, ""), path);
+    BOOST_TEST(guard(path, path == "var.f" ? "values" : "shared").undecided(), path);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(the_guard_names_a_variable_file_with_which_terraform_rejects_a_move) {
+  const auto guard = [](const std::string& keys) {
+    const tfpp_test::ScratchDirectory top;
+    const std::string root =
+        "variable x { default = [\"a\"] }\nresource terraform_data r { for_each = toset(var.x) }\n";
+    top.write({{"old/main.tf", root},
+               {"old/prod.tfvars", "x = " + keys},
+               {"new/main.tf",
+                root + "moved {\nfrom = terraform_data.r[\"b\"]\nto = terraform_data.r[\"c\"]\n}"},
+               {"new/prod.tfvars", "x = " + keys}});
+    return keeps_addresses(load_directory(top.path() / "old"), load_directory(top.path() / "new"),
+                           resources("*"));
+  };
+  BOOST_TEST(guard(R"(["c"])"));
+  BOOST_TEST(says(guard(R"(["b"])").message(), {"cannot tell", "prod.tfvars"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

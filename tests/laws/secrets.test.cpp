@@ -55,6 +55,10 @@ constexpr std::pair<const char*, const char*> places[] = {
     {"a.tf", "locals {\n  c = { secret_key = \"#\", x = var.none }\n}\n"},
     {"a.tf", "resource t r {\n  for_each = toset([\"https://u:#@h.test\"])\n}\n"},
     {"a.tf", "resource t r {\n  for_each = toset([\"pg://u:a/#@h/db\"])\n}\n"},
+    {"a.tf.json", R"({"resource": {"t": {"r": {"c": "pg:\/\/u:#@h.test${var.none}"}}}})"},
+    {"a.tf",
+     "terraform {\n  encryption {\n    key_provider pbkdf2 k {\n      passphrase = \"#\"\n    }\n  "
+     "}\n}\n"},
     {"override.tf", "variable pw {\n  default = \"#\"\n}\n"},
     {"a.tf.bak", "variable v {\n  default = \"#\"\n  sensitive = true\n}\n"},
     {".env", "TF_VAR_pw=\"#\"\n"},
@@ -375,6 +379,27 @@ BOOST_AUTO_TEST_CASE(a_value_that_nothing_in_the_folder_declares_may_be_secret) 
   const std::string message =
       Project().file("p.tfvars", "pw = \"hunter2\"").is_current(out.path()).message();
   BOOST_TEST((has(message, "pw") && !has(message, mark)), message);
+}
+
+BOOST_AUTO_TEST_CASE(a_literal_that_moves_into_a_secret_or_out_of_one_is_hidden) {
+  const Files secret =
+      module_with("a.tf", "variable p {\n sensitive = true\n default = \"hunter\"\n}\n");
+  for (const char* text : {"locals { p = \"hunter\" }", "resource t r { c = [\"hunter\"] }"}) {
+    const Files plain = module_with("a.tf", text);
+    for (const auto& [before, after] : {std::pair(plain, secret), std::pair(secret, plain)}) {
+      const tfpp_test::ScratchDirectory out;
+      project_of(before).save(out.path());
+      const std::string message = project_of(after).is_current(out.path()).message();
+      BOOST_TEST((has(message, "var.p") && !has(message, mark)), message);
+    }
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_key_that_is_mistaken_for_its_path_is_not_quoted) {
+  const Files files = module_with(
+      "a.tf", "locals { k = \"BEGIN\\nhunter\" }\nprovider p {\n private_key = file(local.k)\n}\n");
+  const std::string all = messages_about(module_with("a.tf", ""), files);
+  BOOST_TEST((has(all, "looks like the contents") && !has(all, mark)), all);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

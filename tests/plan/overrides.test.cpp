@@ -522,6 +522,45 @@ BOOST_AUTO_TEST_CASE(leave_no_doubt_where_a_test_differs_from_a_plan) {
       says(tested("run r { providers = { a = a.none } }").diagnostics.text(), {"does not define"}));
 }
 
+BOOST_AUTO_TEST_CASE(a_variable_that_the_test_declares_has_its_default_and_type) {
+  BOOST_TEST(output_is(tested("variable v { default = \"own\" }"), "v", "own"));
+  BOOST_TEST(output_is(tested("variable v {\ntype = number\ndefault = \"1\"\n}"), "v", 1));
+  BOOST_TEST(output_is(tested("variable v { default = \"${\"$\"}{a}\" }"), "v", literal("${a}")));
+  const Plan passed = tested("variable w { default = \"w\" }\nvariables { v = var.w }");
+  BOOST_TEST((output_is(passed, "v", "w") && passed.diagnostics.empty()), passed.diagnostics);
+  BOOST_TEST(
+      output_is(tested("variable v { default = 1 }\nrun r {\nvariables { v = 2 }\n}"), "v", 2));
+  const Plan missing = tested("variable v { type = string }");
+  BOOST_TEST((output_is(missing, "v", "default").undecided() && !missing.diagnostics.empty()));
+  BOOST_TEST(
+      says(tested("variable v {}\nvariables { v = 1 }").diagnostics.text(), {"both declares"}));
+}
+
+BOOST_AUTO_TEST_CASE(an_override_is_not_converted_to_the_type_of_an_output) {
+  const auto plan = [](const std::string& type, const std::string& value, const std::string& use) {
+    return plan_of_files(
+        {{"main.tf", "module m { source = \"./m\" }\n" + use},
+         {"m/main.tf", "output t {\ntype = " + type + "\nvalue = null\n}"}},
+        {.mocks =
+             mocks_in("override_module {\ntarget = module.m\noutputs = { t = " + value + " }\n}")});
+  };
+  BOOST_TEST(
+      !plan("set(string)", "[\"a\"]", "resource terraform_data a { for_each = module.m.t }").ok);
+  BOOST_TEST(output_is(plan("object({ id = string, arn = string })", "{ id = \"a\" }",
+                            "output o { value = module.m.t.id }"),
+                       "o", "a"));
+  BOOST_TEST(
+      output_is(plan("number", "\"1\"", "output o { value = module.m.t == 1 }"), "o", false));
+}
+
+BOOST_AUTO_TEST_CASE(an_overridden_terraform_data_has_a_null_output) {
+  const Plan plan = tested(
+      "override_resource {\ntarget = terraform_data.p\noverride_during = plan\n}",
+      "resource terraform_data p { input = 1 }\noutput o { value = terraform_data.p.output }");
+  BOOST_TEST(output_is(plan, "o", nullptr));
+  BOOST_TEST(has_output(plan, "o", with("value", absent())));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace plan_overrides_tests

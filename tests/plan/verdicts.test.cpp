@@ -95,6 +95,26 @@ BOOST_AUTO_TEST_CASE(values_must_fit_the_schema) {
   BOOST_TEST(with("[1, 2]") == "Too many c blocks");
 }
 
+BOOST_AUTO_TEST_CASE(a_null_fails_an_ephemeral_resource_but_not_a_check_block) {
+  const std::string body =
+      R"({"a_b": {"block": {"attributes": {"n": {"type": "number", "required": true}}}}})";
+  const Schemas schemas =
+      *parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
+    "registry.terraform.io/hashicorp/a": {"data_source_schemas": )" +
+                     body + R"(, "ephemeral_resource_schemas": )" + body + "}}}");
+  const auto with = [&](const std::string& block) {
+    return verdict_on("variable v { default = null }\n" + block, {}, &schemas);
+  };
+  const auto checking = [&](const std::string& value) {
+    return with("check c {\ndata a_b b { n = " + value +
+                " }\nassert {\ncondition = data.a_b.b != null\nerror_message = \"m\"\n}\n}");
+  };
+  BOOST_TEST(with("ephemeral a_b b { n = var.v }") ==
+             "Missing Configuration for Required Attribute");
+  BOOST_TEST(checking("var.v") == "(Missing required argument)");
+  BOOST_TEST(checking("null") == "Missing required argument");
+}
+
 BOOST_AUTO_TEST_CASE(a_set_with_unknown_elements_generates_its_blocks) {
   const auto with = [](const std::string& key) {
     return verdict_on(

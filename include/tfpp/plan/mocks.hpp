@@ -43,6 +43,8 @@ struct TestSettings {
     bool is_of_run = false;
   };
   std::vector<Entry> variables{};
+  /// The file's `variable` blocks, each as an object with its `type` and `default`.
+  std::vector<Entry> declarations{};
   /// The members of a run's `providers`.
   std::vector<Entry> providers{};
   /// The file's provider configurations. The value says whether it is a mock.

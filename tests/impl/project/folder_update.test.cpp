@@ -348,6 +348,14 @@ BOOST_AUTO_TEST_CASE(a_save_warns_once_if_it_overwrites_a_file_that_it_found_in_
   BOOST_TEST(save("three").warnings.empty());
 }
 
+BOOST_AUTO_TEST_CASE(a_save_warns_if_it_copies_its_own_output) {
+  const Folder top;
+  top.write({{"a.txt", "a"}});
+  const auto save = [&] { return Project().copy("all", top.path()).save(top.path() / "out"); };
+  BOOST_TEST(save().warnings.empty());
+  BOOST_TEST(save().text().find("copies its own output") != std::string::npos);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace folder_update_tests

@@ -71,7 +71,10 @@ struct Manifest {
             " Restore it, because it has the recorded moves. After a merge, keep the moves of both "
             "sides."});
     };
-    if (!json) reject(problems[0].detail);
+    if (!json)
+      reject(text->find("<<<<<<<") == std::string::npos
+                 ? problems[0].detail
+                 : "It has the markers of a merge conflict.");
     if (count_in(json, "version") != 1 || !json["files"].is_object())
       reject("Its format is unknown.");
     for (const ObjectMember& file : json["files"].members()) {

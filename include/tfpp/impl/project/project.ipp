@@ -225,6 +225,9 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   const FolderRoots roots(assembly, saved, options.write.target);
   std::vector<std::string> warnings = require_own_states(roots.backends(), folder);
   const std::vector<std::string> spared = saved.spare_sources(files);
+  if (!saved.copied_output().empty())
+    warnings.push_back("the project copies its own output, such as " + saved.copied_output() +
+                       "; save it outside the source of the copy");
   std::optional<Neighbours> neighbours(std::in_place, assembly, roots, files, saved, options);
   neighbours->add_warnings(warnings);
   bool needs_digests = saved.manifest().is_pending || !saved.manifest().addresses.empty() ||

@@ -176,8 +176,11 @@ class SavedFolder {
               ", which is the source of a copy; edit that file by hand, or copy it from outside "
               "the folder"});
       }
-      if (text && (content.source == real(path) || !manifest_.files.contains(path)))
+      if (text && (content.source == real(path) || !manifest_.files.contains(path))) {
         spared.push_back(path);
+      } else if (text) {
+        copied_output_ = path;
+      }
     }
     for (const std::string& path : spared) next.erase(path);
     std::erase_if(manifest_.files, [&](const auto& file) {
@@ -185,6 +188,9 @@ class SavedFolder {
     });
     return spared;
   }
+
+  /// Returns a generated file that `spare_sources` has found to be the source of a copy, if any.
+  [[nodiscard]] const std::string& copied_output() const noexcept { return copied_output_; }
 
   /// Puts the files that are about to change into the journal.
   void begin(std::vector<std::string> paths) {
@@ -236,6 +242,7 @@ class SavedFolder {
   Manifest committed_{};
   std::map<std::string, std::optional<std::string>> former_{};
   std::set<std::string> draft_moves_{};
+  std::string copied_output_{};
 };
 
 }  // namespace detail

@@ -515,6 +515,20 @@ BOOST_AUTO_TEST_CASE(an_unknown_value_that_another_module_or_root_may_leave_null
   BOOST_TEST(is_set("module.m.k", "output").undecided());
 }
 
+BOOST_AUTO_TEST_CASE(an_ignored_argument_of_an_imported_object_may_be_null) {
+  const Plan plan = plan_of(R"(
+    resource terraform_data old {
+      triggers_replace = "a"
+      lifecycle { ignore_changes = [triggers_replace] }
+    }
+    import {
+      to = terraform_data.old
+      id = "a"
+    }
+    resource terraform_data a { input = terraform_data.old.triggers_replace })");
+  BOOST_TEST(creates(plan, "terraform_data.a", with("input", absent())).undecided());
+}
+
 BOOST_AUTO_TEST_CASE(a_plan_warns_of_plugins_that_terraform_cannot_find) {
   const auto conflicts = [](const std::string& outer, const std::string& inner) {
     const auto requiring = [](const std::string& version) {

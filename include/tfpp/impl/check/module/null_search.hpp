@@ -294,6 +294,15 @@ class NullSearch {
                     at + 1 < steps.size() ? through(steps.back(), outer) : outer);
   }
 
+  static bool may_keep_imported_values(const Site& site) {
+    if (!site.block.block(grammar::resource_lifecycle_block.name).get("ignore_changes"))
+      return false;
+    const TestedModule* root = site.module;
+    for (std::size_t i = 0; i < deepest && !root->callers.empty(); ++i)
+      root = root->callers.front().second;
+    return !root->document->blocks(grammar::import_block.name).empty();
+  }
+
   /// An optional argument that nobody sets or computes reads as null.
   bool in_resource(const Site& site, const std::vector<SyntaxNode>& steps, const Sought& outer) {
     const std::size_t at = steps.size() > 1 && steps[1].kind() != SyntaxKind::attribute ? 2 : 1;
@@ -304,6 +313,8 @@ class NullSearch {
     const bool is_input = site.block.label(0) == grammar::data_resource_type &&
                           (steps[at].text() == grammar::data_resource_input ||
                            steps[at].text() == grammar::data_resource_output);
+    if (!item.is_required() && steps[at].text() != "id" && may_keep_imported_values(site))
+      return true;
     if (!is_input && (item.is_computed() || item.is_required())) return false;
     const ValueReader value =
         site.block.get(is_input ? grammar::data_resource_input : steps[at].text());

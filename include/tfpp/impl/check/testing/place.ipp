@@ -135,7 +135,7 @@ TFPP_INLINE void Place::hold(std::vector<BlockView> blocks) {
 
 TFPP_INLINE void Place::hold_member(ValueRef value, grammar::Reading reading) {
   hold(value, reading);
-  if (!is_argument_) return;
+  if (!is_argument_ && !is_marked(&PlanMarks::unset)) return;
   const bool is_empty = value.is_compound() && value.empty();
   if (form_ == Found::null) {
     blank_ = is_in_plan() && !marks_->lacks_schema ? Blank::null : Blank::open;

@@ -100,8 +100,13 @@ inline std::string_view password_in_url(std::string_view source) noexcept {
   return {};
 }
 
-inline bool has_password_in_url(std::string_view source) noexcept {
-  return !password_in_url(source).empty();
+inline bool has_password_in_url(std::string_view source) {
+  if (!password_in_url(source).empty()) return true;
+  // JSON may escape slashes.
+  if (source.find(R"(:\/\/)") == std::string_view::npos) return false;
+  std::string plain(source);
+  std::erase(plain, '\\');
+  return !password_in_url(plain).empty();
 }
 
 /// Returns a message without the passwords of URLs, which instance keys may have.

@@ -37,7 +37,8 @@ constexpr bool usually_names_block(std::string_view name) {
 
 /// Returns whether an argument of this name holds a credential, in any block.
 constexpr bool ends_like_credential(std::string_view name) noexcept {
-  for (const std::string_view end : {"_password", "_token", "_secret", "api_key", "apikey"})
+  for (const std::string_view end :
+       {"_password", "_token", "_secret", "api_key", "apikey", "passphrase"})
     if (name.ends_with(end)) return true;
   return false;
 }

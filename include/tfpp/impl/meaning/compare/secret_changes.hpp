@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <functional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -85,7 +86,7 @@ class SecretNames : public SecretSources {
   /// @param kind That of the compared files.
   [[nodiscard]] std::vector<Change> hidden_in(std::vector<Change> changes, FileKind kind) const {
     std::vector<Change> out;
-    std::set<std::string> secrets;
+    Literals secrets;
     for (Change& change : changes) {
       const auto is_secret = [&](std::string_view name) {
         return is_secret_in(change.address, name);
@@ -104,8 +105,8 @@ class SecretNames : public SecretSources {
                has_password_in_url(value) || calls_secret_template(value);
       };
       if (shows_secret(change.before) || shows_secret(change.after)) {
-        secrets.insert(change.before);
-        secrets.insert(change.after);
+        add_literals(secrets, change.before, is_secret);
+        add_literals(secrets, change.after, is_secret);
         if (end != 0 && end < change.path.size()) {
           change.kind = ChangeKind::changed;
           change.path.resize(end);
@@ -119,16 +120,50 @@ class SecretNames : public SecretSources {
     // A secret may have moved to a name that nothing refers to yet.
     for (Change& change : out) {
       for (std::string* value : {&change.before, &change.after})
-        if (has_literal(*value) && value->find('"') != std::string::npos &&
-            secrets.contains(*value))
-          *value = hidden_text;
+        if (has_any(*value, secrets)) *value = hidden_text;
     }
     return out;
   }
 
  private:
+  using Literals = std::set<std::string, std::less<>>;
+
   /// Of more names than this, any is taken to match.
   static constexpr std::size_t most_compared = 1000;
+
+  /// Calls `f(string, before)` for each string in compact JSON, with its quotes.
+  template <class F>
+  static void for_each_string(std::string_view json, const F& f) {
+    for (std::size_t at = 0, from = 0; (at = json.find('"', from)) != std::string_view::npos;) {
+      std::size_t end = at + 1;
+      while (end < json.size() && json[end] != '"') end += json[end] == '\\' ? 2U : 1U;
+      f(json.substr(at, end + 1 - at), json.substr(from, at - from));
+      from = end + 1;
+    }
+  }
+
+  /// Adds a hidden value, and the strings that it gives to secret names.
+  static void add_literals(Literals& secrets, const std::string& value, NameTest is_secret) {
+    const auto add = [&](std::string_view text) {
+      if (has_literal(text) && text.find('"') != std::string_view::npos && text != "\"\"")
+        secrets.emplace(text);
+    };
+    add(value);
+    std::string_view key;
+    for_each_string(value, [&](std::string_view text, std::string_view before) {
+      if (before == ":" && key.size() > 2 && is_secret(key.substr(1, key.size() - 2))) add(text);
+      key = text;
+    });
+  }
+
+  static bool has_any(std::string_view value, const Literals& secrets) {
+    bool is_found = secrets.contains(value);
+    if (!secrets.empty())
+      for_each_string(value, [&](std::string_view text, std::string_view) {
+        is_found = is_found || secrets.contains(text);
+      });
+    return is_found;
+  }
 
   /// People comment out an old secret, or note it beside the new one.
   [[nodiscard]] bool may_be_in_comment(const Change& change, std::string_view value,

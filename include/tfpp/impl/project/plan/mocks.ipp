@@ -138,6 +138,12 @@ TFPP_INLINE Mocks& Mocks::add(const Document& file) TFPP_LIFETIMEBOUND {
   for (const BlockView& block : file.blocks()) {
     if (block.type() == grammar::provider_block.name)
       settings_.configurations.push_back({detail::configuration_name(block), false});
+    if (block.type() == grammar::variable_block.name) {
+      Object declared;
+      if (const ValueReader type = block.get("type")) declared.set("type", detail::text_in(type));
+      if (const ValueReader value = block.get("default")) declared.set("default", value.to_value());
+      settings_.declarations.push_back({std::string(block.label(0)), declared});
+    }
     if (block.type() != grammar::run_block.name) detail::read_mocks(all_, settings_, block, outer);
   }
   return *this;

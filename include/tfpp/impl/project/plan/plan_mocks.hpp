@@ -45,8 +45,16 @@ inline std::string root_provider(const BlockView& block, const std::vector<Enter
 class TestValues final : private ForwardingScope {
  public:
   /// @param files must outlive this object
-  TestValues(const TestSettings& test, const RootValues& files, EvaluationScope& module)
-      : ForwardingScope(module), files_(files) {
+  TestValues(const TestSettings& test, const RootValues& files, ModuleFacts& root)
+      : ForwardingScope(root.scope), files_(files) {
+    for (const TestSettings::Entry& one : test.declarations) {
+      const ValueReader declared(one.value.node(), {});
+      const ValueReader given = files.get(one.name) ? files.get(one.name) : declared["default"];
+      values_[one.name] =
+          root.module.constraint(declared["type"])
+              .convert(given ? evaluate_value(given, *this).value : EvaluatedValue())
+              .value;
+    }
     for (const bool is_of_run : {false, true}) {
       auto next = values_;
       for (const TestSettings::Entry& one : test.variables)
@@ -166,11 +174,12 @@ class PlanMocks {
         return {joined({"The module has no output ", quoted_text(name), ".",
                         called->suggest_label(grammar::output_block, name)}),
                 true};
+      // An override is not converted to the type of the output.
+      if (!is_own) return {};
       const Converted typed =
           called->constraint(output.get("type")).convert(value.with_marks(declared_marks(output)));
       if (!typed.ok()) return {wrong_output_type(output, typed).detail};
-      return {is_own ? shape_misfit(value, plan.output_type(*called, output), std::string(name))
-                     : ""};
+      return {shape_misfit(value, plan.output_type(*called, output), std::string(name))};
     }
   };
 

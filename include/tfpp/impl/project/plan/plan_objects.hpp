@@ -183,6 +183,9 @@ class PlanObject {
                state->second.causes}};
     }
     if (find_attribute(given, grammar::data_resource_output) != nullptr) return {};
+    // A test makes up null for an attribute of any type.
+    if (object_.is_made_up)
+      return {{grammar::data_resource_output, EvaluatedValue::null(), EvaluatedValue::null()}};
     // The output of `terraform_data` is unknown until apply, but has the type of the input.
     const PlannedAttribute* const input = find_attribute(given, grammar::data_resource_input);
     const EvaluatedValue value = input == nullptr ? EvaluatedValue::null() : input->referenced;
@@ -275,7 +278,9 @@ class PlanObject {
       if (mocked == nullptr) result.causes.flags |= Causes::secret;
     }
     // A `List` may stand for a set and a string for a number, but not in the override of a test.
-    if (mocked != nullptr && declared && !PlanMocks(plan_).overrides(site())) {
+    if (mocked != nullptr && PlanMocks(plan_).overrides(site()))
+      return {mocked->with_marks(declared_marks(declared)), result.causes};
+    if (mocked != nullptr && declared) {
       const EvaluatedType type = plan_.output_type(*block_.called, declared);
       if (type.is(EvaluatedKind::set))
         result.value = convert(result.value, EvaluatedType::set({})).value;

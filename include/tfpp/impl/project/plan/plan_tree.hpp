@@ -50,7 +50,7 @@ class PlanTree final : public PlanContext {
   std::optional<Traced> root_value(const Site& site) override {
     const auto option = inputs.variables.find(site.block.label(0));
     if (option != inputs.variables.end()) return evaluate(site, option->second);
-    if (!test_values_) test_values_.emplace(*inputs.test, files, site.module->facts.scope);
+    if (!test_values_) test_values_.emplace(*inputs.test, files, site.module->facts);
     if (const EvaluatedValue* const value = test_values_->find(site.block.label(0))) {
       if (value->is_wholly_known()) return Traced{*value};
       const std::string cause =

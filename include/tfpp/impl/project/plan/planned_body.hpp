@@ -76,7 +76,7 @@ class PlannedBody {
     body.for_each_argument([&](std::string_view name, const ValueReader& value) {
       if (schema[name].is_required() && grammar::find_argument(body.row(), name) == nullptr &&
           scope_.module().facts.scope.evaluate(value).value.is_null())
-        report_null(schema, schema[name], value);
+        report_null(schema, schema[name], value, Severity::error);
     });
     for_each_block_in(body, [&](const BlockView& nested) {
       if (&nested.row() == &grammar::provider_nested_block && schema[nested.type()].is_block())
@@ -140,15 +140,23 @@ class PlannedBody {
     return scope_.site().owner->is_resource() || scope_.site().owner->is_data();
   }
 
+  [[nodiscard]] bool is_in(const grammar::BlockType& row) const {
+    return &scope_.site().block.row() == &row;
+  }
+
   // Arguments.
 
   void add_argument(Attributes& out, SchemaItem body, SchemaItem item, const ValueReader& source,
                     const EvaluatedValue& mock) {
     Traced given = scope_.evaluate(source);
     // A provider may take its settings from the environment.
-    if (given.value.is_null() && item.is_required() && is_stored() &&
-        !body.is_attribute_as_blocks() && !is_read_later())
-      report_null(body, item, source);
+    if (given.value.is_null() && item.is_required() &&
+        (is_stored() || is_in(grammar::ephemeral_block)) && !body.is_attribute_as_blocks() &&
+        !is_read_later()) {
+      // What a provider refuses in a `check` block does not stop the plan.
+      report_null(body, item, source,
+                  is_in(grammar::scoped_data_block) ? Severity::warning : Severity::error);
+    }
     if (item.is_write_only()) return;
     const EvaluatedType& type = shape_.types().constraint(item.type());
     if (given.value.is_null()) {
@@ -197,13 +205,14 @@ class PlannedBody {
     return own.is_data() && PendingChanges::precede(scope_.plan(), own);
   }
 
-  void report_null(SchemaItem body, SchemaItem item, const ValueReader& source) {
-    scope_.report({rules::missing_argument,
-                   shape_.may_have_defaults() ? rules::missing_argument.summary
-                                              : "Missing Configuration for Required Attribute",
-                   joined({body.name(), " requires the argument \"", item.name(),
-                           "\", but its value is null."})},
-                  source);
+  void report_null(SchemaItem body, SchemaItem item, const ValueReader& source, Severity severity) {
+    Finding finding(rules::missing_argument,
+                    shape_.may_have_defaults() ? rules::missing_argument.summary
+                                               : "Missing Configuration for Required Attribute",
+                    joined({body.name(), " requires the argument \"", item.name(),
+                            "\", but its value is null."}));
+    finding.severity = severity;
+    scope_.report(std::move(finding), source);
   }
 
   /// Reports a value that is ephemeral although the state would keep it, and then returns true.

@@ -25,7 +25,11 @@ class TestComparison {
   /// The arguments must outlive this object.
   TestComparison(const OfflineOptions& options, const PlanInputs& inputs,
                  const LoadedDirectory& module, const RemoteStates& states)
-      : options_(options), inputs_(inputs), module_(module), states_(states) {}
+      : options_(options), inputs_(inputs), module_(module), states_(states) {
+    const TestSettings& test = options.mocks.settings();
+    for (const TestSettings::Entry& one : test.variables) set_by_test_.insert(one.name);
+    for (const TestSettings::Entry& one : test.declarations) declared_by_test_.insert(one.name);
+  }
 
   /// Adds a warning for each difference, or replaces a plan that the test would not fail.
   void complete(Plan& plan) const {
@@ -188,12 +192,15 @@ class TestComparison {
   void warn_of_variable(const TestSettings::Entry& value, Plan& plan) const {
     if (value.is_of_run && !is_declared(value.name))
       warn(plan, joined({"The run sets var.", value.name, ", which the module does not declare."}));
-    const std::vector<TestSettings::Entry>& own = options_.mocks.settings().variables;
+    if (!value.is_of_run && declared_by_test_.contains(value.name))
+      warn(plan, joined({"The test both declares var.", value.name,
+                         " and sets it in variables. terraform test refuses that; give the "
+                         "declaration a default."}));
     for_each_reference_in(
         ValueReader(value.value.node(), {}), [&](const SyntaxNode& reference, const ValueReader&) {
           const ReferenceSteps steps(reference);
           if (!steps.starts_with(AddressKind::variable) || is_declared(steps[1]) ||
-              std::ranges::find(own, steps[1], &TestSettings::Entry::name) != own.end())
+              is_of_test(steps[1]))
             return;
           warn(plan, joined({"The test's value of var.", value.name, " refers to var.", steps[1],
                              ", which neither the test nor the module has."}));
@@ -243,15 +250,18 @@ class TestComparison {
 
   /// Names the variables that only a file beside the test would set.
   void warn_of_values(const std::string& path, Plan& plan) const {
-    const std::vector<TestSettings::Entry>& own = options_.mocks.settings().variables;
     const Loaded file = load_file(path);
     if (!file) warn(plan, joined({"terraform test also reads ", path, ", which has errors."}));
     for (const ArgumentView& value : DocumentAccess::header(*file).arguments()) {
       if (is_declared(value.name) && !inputs_.variables.contains(value.name) &&
-          std::ranges::find(own, value.name, &TestSettings::Entry::name) == own.end())
+          !set_by_test_.contains(value.name))
         warn(plan, joined({"terraform test takes var.", value.name, " from ", path,
                            ". Pass that value in OfflineOptions::variables."}));
     }
+  }
+
+  [[nodiscard]] bool is_of_test(std::string_view variable) const {
+    return set_by_test_.contains(variable) || declared_by_test_.contains(variable);
   }
 
   [[nodiscard]] bool is_declared(std::string_view variable) const {
@@ -268,6 +278,8 @@ class TestComparison {
   const PlanInputs& inputs_;
   const LoadedDirectory& module_;
   const RemoteStates& states_;
+  std::set<std::string_view> set_by_test_{};
+  std::set<std::string_view> declared_by_test_{};
 };
 
 }  // namespace detail

@@ -120,6 +120,8 @@ class ChangedObject {
                 {"sensitive", output.sensitive}}) {
     read_causes(details);
     const ValueReader both(value_.node(), {});
+    // Terraform keeps no output that is null.
+    if (both["value"].is_null()) marks_.unset.push_back(both["value"].node());
     if (output.sensitive) {
       marks_.sensitive.push_back(both["value"].node());
     } else {

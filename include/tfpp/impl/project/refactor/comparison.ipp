@@ -80,6 +80,10 @@ TFPP_INLINE Losses find_losses(const ComparedVersion& before, const ComparedVers
   const RootVersion old_values = as_deployed(last, !before.is_whole_directory);
   const RootVersion new_values = as_deployed(next, !after.is_whole_directory);
   const PossibleLosses possible(old_values, new_values);
+  for (const MoveWarning& move :
+       out.is_certain ? std::vector<MoveWarning>() : possible.rejected_moves())
+    out.lines.push_back(joined(
+        {"cannot tell whether Terraform accepts the move of ", move.address, ": ", move.reason}));
   const bool is_counted = out.selected != 0;
   for (const auto& [address, entry] : possible.entries()) {
     if (!is_counted && is_selected_by(filter, entry.item)) ++out.selected;

@@ -103,6 +103,21 @@ class PossibleLosses {
     return out;
   }
 
+  /// Returns the `moved` blocks that Terraform rejects with the values of a variable file.
+  [[nodiscard]] std::vector<MoveWarning> rejected_moves() const {
+    std::vector<MoveWarning> out;
+    if (!has_moves_ || open_blocks_.empty()) return out;
+    const OfferedValues offered(after_);
+    for (const auto& [path, values] : offered.by_file()) {
+      if (path.empty()) continue;
+      const Inventory after(with_values(after_, values));
+      const MoveGraph graph = moves_in(after);
+      for (MoveWarning& move : MoveOutcome::rejected_in(graph))
+        out.push_back({std::move(move.address), joined({"with ", path, ", ", move.reason})});
+    }
+    return out;
+  }
+
   void add_to(MoveSuggestions& report) const {
     for (const Entry* entry : missing_from(report))
       if (entry->risk != Risk::forgotten)
@@ -219,6 +234,7 @@ class PossibleLosses {
         if (item.place.steps[i].key == unknown_key)
           open_blocks_.insert(prefix_of(item.place, i + 1).without_keys());
     }
+    has_moves_ = !after.declarations().moves.empty();
     renamed_.clear();
     for (std::size_t i = 0; i < places.size(); ++i)
       renamed_.emplace(before.items()[i].place.without_keys().text(),
@@ -241,12 +257,13 @@ class PossibleLosses {
     });
   }
 
+  static RootVersion with_values(RootVersion version, const VariableSources& values) {
+    for (const auto& [name, value] : values) version.values[name] = value;
+    return version;
+  }
+
   /// A changed variable file may also give an address to another object, by reordering a list.
   void compare_contents(const VariableSources& old_values, const VariableSources& new_values) {
-    const auto with_values = [](RootVersion version, const VariableSources& values) {
-      for (const auto& [name, value] : values) version.values[name] = value;
-      return version;
-    };
     const Inventory before(with_values(before_, old_values));
     const Inventory after(with_values(after_, new_values));
     const MoveOutcome outcome(before, after, moves_in(after));
@@ -299,6 +316,7 @@ class PossibleLosses {
   std::map<std::string, Entry> entries_{};
   /// The blocks of the later version whose keys a deployment decides.
   std::set<InstanceAddress> open_blocks_{};
+  bool has_moves_ = false;
 };
 
 }  // namespace detail

@@ -130,6 +130,29 @@ struct RootVersion {
     }
   }
 
+  /// Adds a pattern for each path that leads out of the root in its configuration and its values.
+  void add_ways_out(std::set<std::string>& patterns) const {
+    const std::string start = directory->path() + '/';
+    for (const std::string& file : files_below(start)) {
+      int error = 0;
+      const std::string text =
+          FileName(file).suffixes == nullptr ? "" : read_file(start + file, error);
+      for (std::size_t at = 0, end = 0; (at = text.find("../", end)) != std::string::npos;) {
+        end = (std::min)(text.find_first_of("\"$%\\ \n", at), text.size());
+        const std::size_t key = at == 0 ? 0 : text.find_last_not_of("\" \t=:", at - 1) + 1;
+        const std::string path = text.substr(at, end - at);
+        if (std::string_view(text).substr(0, key).ends_with("source") || belongs_to_tool(path))
+          continue;
+        if (text[end] == '$' || text[end] == '%') {
+          patterns.insert(path + '*');
+        } else {
+          patterns.insert(system::type_of(start + path) == system::FileType::directory ? path + "/*"
+                                                                                       : path);
+        }
+      }
+    }
+  }
+
   std::string digest_of_matches(const std::string& pattern, std::set<std::string>& nested) const {
     const auto digest_of = [&](const std::string& path) {
       if (system::type_of(path) != system::FileType::regular) return std::string();
@@ -185,6 +208,7 @@ struct RootVersion {
     add(start, files_below(start));
     // The unknown start of a path may lead out of the root.
     if (star == 0 && !is_anywhere && shared_files) add(top + '/', shared_files());
+    if (star == 0 && !shared_files) add_ways_out(nested);
     return fingerprint(out);
   }
 };

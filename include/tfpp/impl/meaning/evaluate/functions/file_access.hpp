@@ -62,6 +62,12 @@ inline CallResult fail_missing(const FunctionCall& call, std::size_t argument) {
   const EvaluatedValue& path = call[0];
   if (call.file.kind == ReferencedFile::Kind::directory)
     return fail(shown_path(call) + " is a directory, not a file", argument);
+  // Such contents are often a key.
+  if (path.as_string().find_first_of("\n\"") != std::string::npos ||
+      path.as_string().starts_with("-----"))
+    return fail(
+        "there is no such file; this looks like the contents of one, so use it without the call",
+        argument);
   // `${path.module}` starts with a dot. Paths that start with / or ~ need no hint either.
   const bool is_plain = path.as_string().find_first_of("./~") != 0;
   return fail(joined({"there is no file ", shown_path(call),
