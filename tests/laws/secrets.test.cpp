@@ -162,7 +162,8 @@ BOOST_AUTO_TEST_CASE(a_secret_that_is_commented_out_stays_one) {
 BOOST_AUTO_TEST_CASE(a_literal_that_is_passed_on_to_a_secret_is_one) {
   for (const char* receiver :
        {"module m {\n source = \"./m\"\n pin = local.b\n}\n",
-        "resource t r { c = sensitive(upper(local.b)) }", "provider p { api_key = local.b }",
+        "resource t r { c = sensitive(upper(local.b)) }",
+        "provider p { api_key = local.b }",
         "resource t r { c = \"pg://u:${local.b}@h\" }",
         "module m {\n source = \"./m\"\n for_each = local.b\n pin = each.value\n}\n",
         "resource t r {\n for_each = local.b\n c = sensitive(each.value)\n}\n",
@@ -176,6 +177,8 @@ BOOST_AUTO_TEST_CASE(a_literal_that_is_passed_on_to_a_secret_is_one) {
         "output o {\n value = terraform_data.r.output\n sensitive = true\n}\n",
         "output o {\n value = \"${local.b}-x\"\n sensitive = true\n}\n",
         "output o {\n value = { k = local.b }\n sensitive = true\n}\n",
+        R"(resource t r { c = join("", ["pg://u:", local.b, "@h"]) })",
+        "locals { f = \"pg://u:%s@h\" }\nresource t r { c = format(local.f, local.b) }",
         "resource t_u r { c = local.b }\noutput o {\n value = t_u.r.c\n sensitive = true\n}\n",
         "data t_u r {\n for_each = local.b\n c = each.value\n}\n"
         "provider p { token = data.t_u.r[\"k\"].c }",
@@ -221,6 +224,9 @@ BOOST_AUTO_TEST_CASE(a_file_that_is_passed_on_to_a_secret_is_one) {
   for (const char* reader :
        {R"(provider p { token = file("${path.module}/t.txt") })",
         "output o {\n value = file(\"t.txt\")\n sensitive = true\n}\n",
+        "data local_file f { filename = \"t.txt\" }\nprovider p { token = "
+        "data.local_file.f.content }",
+        R"(data local_sensitive_file f { filename = "t.txt" })",
         "output o {\n value = templatefile(\"t.txt\", {})\n sensitive = true\n}\n",
         "locals { t = trimspace(file(\"t.txt\")) }\nmodule m {\n source = "
         "\"./m\"\n pin = local.t\n}\n"}) {

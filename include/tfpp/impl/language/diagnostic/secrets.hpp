@@ -87,6 +87,11 @@ inline std::string_view password_in_url(std::string_view source) noexcept {
     if (host.find('@') != npos && (is_http || host.find(':') < host.rfind('@')))
       return host.substr(0, (std::max)(host.rfind('@'), std::size_t{1}));
     std::string_view url = source.substr(at, longest);
+    // The string ends where a function joins the password to it.
+    if (const std::size_t end = url.find_first_of("@\n");
+        end != npos && url[end] == '@' && (host.ends_with(':') || host.ends_with(":\\")) &&
+        url.substr(host.size()).starts_with('"'))
+      return url.substr(0, end);
     url = url.substr(0, url.find_first_of("\" \n"));
     // The password may contain an unescaped slash. Do not mistake a port or `${...}` for one.
     const std::size_t colon = host.find(':');

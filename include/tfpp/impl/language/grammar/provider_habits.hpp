@@ -43,6 +43,11 @@ constexpr bool ends_like_credential(std::string_view name) noexcept {
   return false;
 }
 
+/// Returns whether a data source of this type has the content of a file.
+constexpr bool reads_local_file(std::string_view type) noexcept {
+  return type == "local_file" || type == "local_sensitive_file";
+}
+
 /// Each provider has its own names for credentials, and few other settings that end like this.
 constexpr bool ends_like_provider_credential(std::string_view name) noexcept {
   for (const std::string_view end : {"key", "secret", "token", "auth", "pass", "credentials"})

@@ -31,8 +31,12 @@ class SecretSources {
   SecretSources& add(const Document& document) {
     for (const std::string_view type : {grammar::variable_block.name, grammar::output_block.name})
       for (const BlockView& block : document.blocks(type)) add_declaration(block);
-    for (const ArgumentView& local : document.locals())
-      add_sources(joined({"local.", local.name}), local.value.json());
+    for (const ArgumentView& local : document.locals()) {
+      const std::string address = joined({"local.", local.name});
+      const std::string value = local.value.json();
+      add_sources(address, value);
+      add_format(address, value);
+    }
     for (const BlockView& call : document.blocks(grammar::module_block.name)) add_call(call);
     for (const BlockView& block : document.blocks()) {
       if (&block.row() == &grammar::resource_block || &block.row() == &grammar::data_block)
@@ -95,7 +99,10 @@ class SecretSources {
     for (const std::string_view root : {"var.", "local."}) {
       for (std::size_t at = 0; (at = value.find(root, at)) != std::string_view::npos;) {
         const std::size_t end = text::identifier_end(value, at + root.size());
-        add_source(receiver, std::string(value.substr(at, end - at)));
+        const std::string name(value.substr(at, end - at));
+        add_source(receiver, name);
+        if (!receiver.empty() && value.substr(0, at).ends_with("format("))
+          add_source("format(" + name, receiver);
         at = end;
       }
     }
@@ -108,11 +115,20 @@ class SecretSources {
     } else {
       others_.insert(block.address());
     }
-    if (block.get("default")) add_source(block.address(), joined({"default.", block.label(0)}));
+    if (const ValueReader usual = block.get("default")) {
+      add_source(block.address(), joined({"default.", block.label(0)}));
+      add_format(block.address(), usual.json());
+    }
     if (const ValueReader value = block.get("value")) {
       add_sources(block.address(), value.json());
       if (names_provider_credential(block.label(0))) add_source("output.*", block.address());
     }
+  }
+
+  /// A format with a place for the password of a URL makes a secret of whatever is formatted with
+  /// it.
+  void add_format(const std::string& address, std::string_view value) {
+    if (password_in_url(value).find('%') != std::string_view::npos) mark("format(" + address);
   }
 
   void add_call(const BlockView& call) {
@@ -205,6 +221,11 @@ class SecretSources {
       add_nested(add_member(is_dynamic ? nested.label(0) : nested.type()), address, nested);
     }
     add_source("for_each." + address, address + ".for_each");
+    if (&block.row() == &grammar::data_block && reads_local_file(block.label(0))) {
+      for (const char* member : {".content", ".content_base64", ".*"})
+        add_source(address + member, any_file);
+      if (block.label(0).find("sensitive") != std::string_view::npos) mark(any_file);
+    }
     if (block.label(0) == grammar::data_resource_type)
       add_source(joined({address, ".", grammar::data_resource_output}),
                  joined({address, ".", grammar::data_resource_input}));
