@@ -300,6 +300,7 @@ BOOST_AUTO_TEST_CASE(a_workspace_or_the_folder_may_make_two_states_one) {
   for (const Project& project :
        {two("", local("../../a/terraform.tfstate.d/p/terraform.tfstate")),
         two("", local("/srv/out/a/terraform.tfstate")), two(local("../s"), local("../../../out/s")),
+        two(local("../s"), local("../../s.backup")), two(local("../s.backup"), local("../../s")),
         two(s3("b", "k"), s3("b", "env:/p/k")),
         two(remote("name='app-prod'"), remote("prefix='app-'"))})
     BOOST_TEST(verdict(project) == "unknown-state-location");

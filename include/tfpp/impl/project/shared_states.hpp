@@ -89,6 +89,7 @@ class SharedStates {
     }
     compare_workspaces();
     compare_outside_paths(seen);
+    compare_backups(seen);
   }
   SharedStates(const SharedStates&) = delete;
   SharedStates& operator=(const SharedStates&) = delete;
@@ -152,6 +153,16 @@ class SharedStates {
           add((std::min)(&location, other->second), (std::max)(&location, other->second), false,
               "if the project is saved in a certain folder; write both paths alike");
       }
+    }
+  }
+
+  /// The local backend keeps the previous version of a state beside it.
+  void compare_backups(const std::map<std::string, const StateLocation*>& by_key) {
+    for (const StateLocation& location : locations_) {
+      const auto other = by_key.find(location.key() + ".backup");
+      if (location.backend().type() == "local" && other != by_key.end())
+        add((std::min)(&location, other->second), (std::max)(&location, other->second), false,
+            "once Terraform writes the backup of one over the other; give that file another name");
     }
   }
 
