@@ -138,6 +138,14 @@ BOOST_AUTO_TEST_CASE(a_manifest_cannot_reach_outside_its_folder) {
   BOOST_TEST(files_in(out.path()).contains("victim"));
 }
 
+BOOST_AUTO_TEST_CASE(a_manifest_with_a_merge_conflict_stops_a_save) {
+  const Folder out;
+  out.write({{".tfpp-manifest.json", "<<<<<<< ours\n{}\n=======\n{}\n>>>>>>> theirs\n"}});
+  BOOST_TEST(rejects([&] { return one_resource("a").save(out.path()); },
+                     {"merge conflict", "keep the moves of both"}));
+  BOOST_TEST(files_in(out.path()).size() == 1U);
+}
+
 BOOST_AUTO_TEST_CASE(reject_what_cannot_be_saved) {
   const Folder out;
   for (const char* path : {"", "/a", "a/../b", "a//b", "a\\b", "C:a"})

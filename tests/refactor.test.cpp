@@ -105,6 +105,38 @@ BOOST_AUTO_TEST_CASE(the_guard_follows_a_computed_path_out_of_the_root) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(the_guard_follows_a_computed_path_out_of_a_called_module) {
+  const auto guard = [](const std::string& path, const std::string& changed) {
+    const tfpp_test::ScratchDirectory top;
+    for (const std::string version : {"old", "new"}) {
+      top.write({{version + "/env/a/main.tf",
+                  "variable f {}\nmodule m {\n source = \"../../lib/m\"\n f = var.f\n}\n"},
+                 {version + "/env/a/prod.tfvars", "f = \"../values/prod.csv\""},
+                 {version + "/lib/m/main.tf",
+                  "variable f {}\nlocals { w = terraform.workspace }\n"
+                  "resource terraform_data r { for_each = { for r in csvdecode(file(" +
+                      path + ")) : r.k => r } }"}});
+      for (const char* folder : {"/lib/m", "/lib/shared", "/lib/values", "/other"})
+        top.write({{version + folder + "/default.csv", "k\na"},
+                   {version + folder + "/prod.csv", "k\na\nb"}});
+    }
+    top.write({{"new/" + changed + "/prod.csv", "k\na"}});
+    return keeps_addresses(load_directory(top.path() / "old/env/a"),
+                           load_directory(top.path() / "new/env/a"), resources("*"));
+  };
+  constexpr std::pair<const char*, const char*> cases[] = {
+      {R"(format("%s/../shared/%s.csv", path.module, local.w))", "lib/shared"},
+      {R"(format("%s/%s.csv", path.module, local.w))", "lib/m"},
+      {R"(join("/", [path.module, "..", "shared", "${local.w}.csv"]))", "lib/shared"},
+      {R"("${dirname(path.module)}/shared/${local.w}.csv")", "lib/shared"},
+      {R"("${path.module}/${var.f}")", "lib/values"},
+      {R"(format("%s/%s", path.module, var.f))", "lib/values"}};
+  for (const auto& [path, changed] : cases) {
+    BOOST_TEST(guard(path, "other"), path);
+    BOOST_TEST(guard(path, changed).undecided(), path);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(the_guard_names_a_variable_file_with_which_terraform_rejects_a_move) {
   const auto guard = [](const std::string& keys) {
     const tfpp_test::ScratchDirectory top;

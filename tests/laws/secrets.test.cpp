@@ -183,7 +183,19 @@ BOOST_AUTO_TEST_CASE(a_literal_that_is_passed_on_to_a_secret_is_one) {
         "data t_u r {\n for_each = local.b\n c = each.value\n}\n"
         "provider p { token = data.t_u.r[\"k\"].c }",
         "resource t_u r {\n n { c = local.b }\n}\nlocals { s = sensitive(t_u.r.n[0].c) }",
-        "resource t_u r { password = local.b }\noutput o {\n value = t_u.r\n sensitive = true\n}\n",
+        "resource t_u r { c = local.b }\noutput o {\n value = t_u.r\n sensitive = true\n}\n",
+        "resource t r {\n count = 1\n c = local.b\n}\nlocals { s = sensitive(t.r[0]) }",
+        "resource t r {\n for_each = {}\n c = local.b\n}\nlocals { s = sensitive(t.r.k.c) }",
+        "resource t r {\n c = local.b\n connection { password = self.c }\n}\n",
+        "data external r { query = local.b }\nprovider p { token = data.external.r.query.k }",
+        "ephemeral t r { c = local.b }\nprovider p { token = ephemeral.t.r.c }",
+        "output o { value = local.b }\nlocals { s = data.terraform_remote_state.s }\nprovider p { "
+        "token = local.s.outputs.o }",
+        "provider p { cluster = { token = local.b } }",
+        "provider p { token = (\nlocal\n. b) }",
+        "module g {\n source = \"a/b/c\"\n db_password = local.b\n}\n",
+        "variable f { default = \"pg://u:PW@h\" }\nprovider p { c = replace(var.f, \"PW\", "
+        "local.b) }",
         "output o {\n value = local.b\n sensitive = true\n}\n"}) {
     for (const char* source : {"locals {\n a = \"#${var.none}\"\n b = [local.a]\n}\n",
                                "variable a { default = \"#\" }\nlocals { b = var.a }\n",
@@ -205,7 +217,7 @@ BOOST_AUTO_TEST_CASE(a_literal_that_is_passed_on_to_a_secret_is_one) {
 BOOST_AUTO_TEST_CASE(an_argument_that_is_passed_on_to_a_secret_is_one) {
   for (const char* value :
        {"terraform_data.r.output", "terraform_data.r.input", "t_u.s[0].c", "t_u.s[*].c",
-        "\"${t_u.s[0].c}-x\"", "[for s in t_u.s : s.c]", "one(t_u.s).c", "t_u.s.*.c"}) {
+        "\"${t_u.s[0].c}-x\"", "one(t_u.s[*].c)", "t_u.s.*.c", "t_u.s.0.c", "t_u.s[var.i].c"}) {
     const auto files = [&](const std::string& secret, const std::string& other) {
       const bool is_built_in = std::string_view(value).starts_with("terraform_data");
       const std::string start =
@@ -220,6 +232,54 @@ BOOST_AUTO_TEST_CASE(an_argument_that_is_passed_on_to_a_secret_is_one) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(no_excerpt_shows_an_argument_that_is_passed_on_to_a_secret) {
+  for (const char* text : {"resource t_u s { c = \"#${var.none}\" }",
+                           "resource t_u s {\n c = [\n\"#\", var.none]\n}\n",
+                           "resource t_u s {\n c {\n d = \"#${var.none}\"\n}\n}\n",
+                           "data t_u s { c = \"#\" }\nlocals { s = sensitive(data.t_u.s.c) }"}) {
+    const auto files = [&](const std::string& secret) {
+      Files out = module_with("a.tf", with_secret(text, secret));
+      out["b.tf"] = "output o {\n value = t_u.s.c\n sensitive = true\n}\n";
+      return out;
+    };
+    const std::string all = messages_about(files("hunter1"), files("hunter2"));
+    BOOST_TEST((has(all, "a.tf:") && !has(all, mark)), text << '\n' << all);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(all_arguments_of_a_block_that_is_passed_on_whole_are_secrets) {
+  const std::string far = "[for s in t_u.s : [" + std::string(500, ' ') + "s.c]]";
+  for (const std::string& value : {std::string("t_u.s"), std::string("one(t_u.s).c"), far,
+                                   std::string("t_u.s[0]"), std::string("t_u.s[0][var.k]")}) {
+    const auto files = [&](const std::string& secret) {
+      Files out =
+          module_with("a.tf", with_secret("resource t_u s {\ncount = 1\nc = \"#\"\n}\n", secret));
+      out["b.tf"] = with_secret("output o {\n value = #\n sensitive = true\n}\n", value);
+      return out;
+    };
+    const std::string all = messages_about(files("hunter1"), files("hunter2"));
+    BOOST_TEST((has(all, "out of date") && !has(all, mark)), value << '\n' << all);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(what_is_put_into_a_url_that_is_stored_elsewhere_is_a_secret) {
+  for (const char* use : {"locals { g = local.f }\nresource t r { c = format(local.g, \"#\") }",
+                          "resource t r { c = formatlist(local.f, [\"#\"]) }",
+                          "resource terraform_data f { input = local.f }\nlocals { u = "
+                          "format(terraform_data.f.output, \"#\") }",
+                          "module n {\n source = \"./n\"\n f = trimspace(local.f)\n}\nlocals { u = "
+                          "format(module.n.f, \"#\") }"}) {
+    const auto files = [&](const std::string& secret, const std::string& other) {
+      Files out = module_with("a.tf", with_secret(use, secret));
+      out["b.tf"] = "locals {\n f = \"pg://u:%s@h\"\n other = \"" + other + "\"\n}\n";
+      out["n/main.tf"] = "variable f {}\noutput f { value = var.f }";
+      return out;
+    };
+    const std::string all = messages_about(files("hunter1", "old"), files("hunter2", "shown"));
+    BOOST_TEST((has(all, "\"shown\"") && !has(all, mark)), use << '\n' << all);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(a_file_that_is_passed_on_to_a_secret_is_one) {
   for (const char* reader :
        {R"(provider p { token = file("${path.module}/t.txt") })",
@@ -227,6 +287,7 @@ BOOST_AUTO_TEST_CASE(a_file_that_is_passed_on_to_a_secret_is_one) {
         "data local_file f { filename = \"t.txt\" }\nprovider p { token = "
         "data.local_file.f.content }",
         R"(data local_sensitive_file f { filename = "t.txt" })",
+        R"(provider p { token = filebase64("t.txt") })",
         "output o {\n value = templatefile(\"t.txt\", {})\n sensitive = true\n}\n",
         "locals { t = trimspace(file(\"t.txt\")) }\nmodule m {\n source = "
         "\"./m\"\n pin = local.t\n}\n"}) {

@@ -173,6 +173,8 @@ inline constexpr std::string_view backend_file_names =
 
 /// Internal. The name of a state's file if no setting gives one.
 inline constexpr std::string_view default_state_file = "terraform.tfstate";
+/// Internal. What the local backend appends to the path of a state for its backup.
+inline constexpr std::string_view state_backup_suffix = ".backup";
 /// Internal. The workspace that is selected at first.
 inline constexpr std::string_view default_workspace = "default";
 /// Internal. Returns whether a name needs no escapes as a segment of a URL, as that of a workspace.

@@ -217,10 +217,11 @@ class CheckDiagnostics {
     if (!secrets_.empty() && problem.violates(rules::unknown_module_argument)) return true;
     const std::string_view name =
         std::string_view(diagnostic.path).substr(0, text::identifier_end(diagnostic.path, 0));
-    return secrets_.has_source(diagnostic.address == grammar::locals_block.name
-                                   ? joined({"local.", name})
-                                   : diagnostic.address) ||
-           quotes_secret_template(diagnostic);
+    const bool is_local = diagnostic.address == grammar::locals_block.name;
+    return secrets_.has_source(diagnostic.address) ||
+           secrets_.has_source(
+               joined({is_local ? "local" : std::string_view(diagnostic.address), ".", name})) ||
+           secrets_.has_source_in(diagnostic.snippet) || quotes_secret_template(diagnostic);
   }
 
   static bool quotes_only_header(const Diagnostic& diagnostic) {

@@ -159,7 +159,7 @@ class SharedStates {
   /// The local backend keeps the previous version of a state beside it.
   void compare_backups(const std::map<std::string, const StateLocation*>& by_key) {
     for (const StateLocation& location : locations_) {
-      const auto other = by_key.find(location.key() + ".backup");
+      const auto other = by_key.find(joined({location.key(), grammar::state_backup_suffix}));
       if (location.backend().type() == "local" && other != by_key.end())
         add((std::min)(&location, other->second), (std::max)(&location, other->second), false,
             "once Terraform writes the backup of one over the other; give that file another name");

@@ -39,6 +39,15 @@ class SecretNames : public SecretSources {
            (!address.starts_with("var.") || is_plain(address));
   }
 
+  /// Returns whether a line sets a local value or an argument that is passed on to a secret.
+  [[nodiscard]] bool has_source_in(std::string_view line) const {
+    const auto is_source = [&](std::string_view name) {
+      return addresses().contains(joined({"local.", name})) ||
+             addresses().contains(joined({"argument.", name}));
+    };
+    return end_of_name(line, is_source, /*is_assigned=*/true) != 0;
+  }
+
   /// Returns whether `source` mentions a secret variable or a credential.
   [[nodiscard]] bool are_in(std::string_view source) const {
     return end_of_name(

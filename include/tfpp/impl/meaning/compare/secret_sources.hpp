@@ -5,6 +5,7 @@
 #include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
+#include <tfpp/impl/meaning/compare/written_reference.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -26,25 +27,25 @@ inline bool may_be_true(const ValueReader& flag) {
 
 /// The sensitive and ephemeral variables and outputs of some documents, and the variables, local
 /// values and arguments that are passed to them. A name counts in every module.
+///
+/// Secrecy spreads from a value to all that it reads. It also spreads from a URL with a literal
+/// password to all that reads it, because that password may be a place for the real one.
 class SecretSources {
  public:
   SecretSources& add(const Document& document) {
-    for (const std::string_view type : {grammar::variable_block.name, grammar::output_block.name})
-      for (const BlockView& block : document.blocks(type)) add_declaration(block);
-    for (const ArgumentView& local : document.locals()) {
-      const std::string address = joined({"local.", local.name});
-      const std::string value = local.value.json();
-      add_sources(address, value);
-      add_format(address, value);
-    }
-    for (const BlockView& call : document.blocks(grammar::module_block.name)) add_call(call);
+    for (const ArgumentView& local : document.locals())
+      add_sources(joined({"local.", local.name}), local.value.json());
     for (const BlockView& block : document.blocks()) {
-      if (&block.row() == &grammar::resource_block || &block.row() == &grammar::data_block)
+      const grammar::BlockType* row = &block.row();
+      if (row == &grammar::variable_block || row == &grammar::output_block) {
+        add_declaration(block);
+      } else if (row == &grammar::module_block) {
+        add_call(block);
+      } else if (row != &grammar::locals_block) {
         add_object(block);
-      const bool is_provider = &block.row() == &grammar::provider_block;
-      if (is_provider || block.node().may_hold_text("sensitive(") ||
-          block.node().may_hold_text("://"))
-        add_arguments(block, block.address(), is_provider);
+      }
+      if (block.node().may_hold_text("sensitive(") || block.node().may_hold_text("://"))
+        add_marks(block, block.address());
     }
     const std::string& source = DocumentAccess::source(document).text;
     add_marked(source);
@@ -82,63 +83,181 @@ class SecretSources {
     return others_.contains(address);
   }
 
-  /// Adds the variables, local values, outputs, arguments and files that `value` refers to.
-  void add_sources(const std::string& receiver, std::string_view value) {
-    if (!receiver.empty()) add_marked(value);
-    if (value.find(any_file) != std::string_view::npos) add_source(receiver, any_file);
-    for (std::size_t at = 0; (at = value.find("module.", at)) != std::string_view::npos;) {
-      at = text::identifier_end(value, value.find('.', at) + 1);
-      add_members(receiver, "output", value.substr(at));
+  /// Adds the variables, local values, outputs, arguments and files that `value` reads.
+  /// @param receiver Empty if the value is secret in any case.
+  /// @param block The address of the block that `each` and `self` belong to.
+  void add_sources(const std::string& receiver, std::string_view value,
+                   const std::string& block = {}) {
+    if (!receiver.empty()) {
+      add_marked(value);
+      add_urls_in(receiver, value);
     }
-    add_attributes(receiver, value);
-    // Another root may be in the same project.
-    for (std::size_t at = 0; (at = value.find(".outputs", at)) != std::string_view::npos;) {
-      at = text::identifier_end(value, at + 1);
-      add_members(receiver, "output", value.substr(at));
-    }
-    for (const std::string_view root : {"var.", "local."}) {
-      for (std::size_t at = 0; (at = value.find(root, at)) != std::string_view::npos;) {
-        const std::size_t end = text::identifier_end(value, at + root.size());
-        const std::string name(value.substr(at, end - at));
-        add_source(receiver, name);
-        if (!receiver.empty() && value.substr(0, at).ends_with("format("))
-          add_source("format(" + name, receiver);
-        at = end;
-      }
-    }
+    WrittenReference::for_each_in(value, [&](const WrittenReference& reference) {
+      add_reference(receiver, reference, block);
+    });
   }
 
  private:
-  void add_declaration(const BlockView& block) {
-    if (may_be_true(block.get("sensitive")) || may_be_true(block.get("ephemeral"))) {
-      mark(block.address());
-    } else {
-      others_.insert(block.address());
-    }
-    if (const ValueReader usual = block.get("default")) {
-      add_source(block.address(), joined({"default.", block.label(0)}));
-      add_format(block.address(), usual.json());
-    }
-    if (const ValueReader value = block.get("value")) {
-      add_sources(block.address(), value.json());
-      if (names_provider_credential(block.label(0))) add_source("output.*", block.address());
-    }
+  /// Precedes the address of a value that may have a URL with a place for a password.
+  static constexpr std::string_view open_url = "url ";
+  /// Follow the address of a block, and stand for all members of it or of one of its instances.
+  static constexpr std::string_view all_of_block = ".*";
+  static constexpr std::string_view all_of_instance = "[].*";
+
+  void add_reference(const std::string& receiver, const WrittenReference& names,
+                     const std::string& block) {
+    const std::string_view root = names[0];
+    if (names.is_call() && root.find("file") != std::string_view::npos)
+      return add_source(receiver, any_file);
+    if (root == "each" && names[1] != "key") return add_flow(receiver, "for_each." + block);
+    if (root == "self")
+      return add_flow(receiver, joined({block, ".", names[1].empty() ? "*" : names[1]}));
+    if (names[1].empty()) return;
+    if (root == "var" || root == "local") return add_flow(receiver, joined({root, ".", names[1]}));
+    const bool is_data = root == grammar::data_block.name;
+    const std::size_t first = is_data || root == grammar::ephemeral_block.name ? 3 : 2;
+    const std::string address =
+        joined({root, ".", names[1], first == 3 ? "." : "", first == 3 ? names[2] : ""});
+    const std::string_view owner =
+        root == grammar::module_block.name ? grammar::output_block.name : std::string_view(address);
+    // The first step is a member, or the key of an instance.
+    for (const std::size_t step : {first, first + 1})
+      add_flow(receiver, !names[step].empty()
+                             ? joined({owner, ".", names[step]})
+                             : joined({address, step == first ? all_of_block : all_of_instance}));
+    if (is_data && reads_local_file(names[1])) add_source(receiver, any_file);
+    if (!is_data || names[1] != grammar::remote_state_type) return;
+    // The other root may be in the same project.
+    const std::string_view output = names[names[3] == grammar::remote_state_outputs ? 4 : 5];
+    add_flow(receiver, joined({"output.", output.empty() ? "*" : output}));
   }
 
-  /// A format with a place for the password of a URL makes a secret of whatever is formatted with
-  /// it.
-  void add_format(const std::string& address, std::string_view value) {
-    if (password_in_url(value).find('%') != std::string_view::npos) mark("format(" + address);
+  /// Of Terraform's own arguments, only `for_each` does.
+  static bool passes_value(const BlockView& block, const ArgumentView& argument) {
+    return argument.name == "for_each" ||
+           grammar::find_argument(block.row(), argument.name) == nullptr;
+  }
+
+  static std::string all_members_of(const BlockView& block) {
+    const bool repeats = block.get("count") || block.get("for_each");
+    return joined({block.address(), repeats ? all_of_instance : all_of_block});
+  }
+
+  void add_declaration(const BlockView& block) {
+    const std::string address = block.address();
+    if (may_be_true(block.get("sensitive")) || may_be_true(block.get("ephemeral"))) {
+      mark(address);
+    } else {
+      others_.insert(address);
+    }
+    if (const ValueReader usual = block.get("default")) {
+      add_source(address, joined({"default.", block.label(0)}));
+      add_urls(address, usual);
+    }
+    if (const ValueReader value = block.get("value")) {
+      add_sources(address, value.json());
+      add_flow("output.*", address);
+    }
   }
 
   void add_call(const BlockView& call) {
+    const std::string address = call.address();
+    add_flow(all_members_of(call), "output.*");
     for (const ArgumentView& argument : call.arguments()) {
-      const std::string variable = joined({"var.", argument.name});
+      if (!passes_value(call, argument)) continue;
+      const std::string variable =
+          argument.name == "for_each" ? "for_each." + address : joined({"var.", argument.name});
       const std::string value = argument.value.json();
-      add_sources(variable, value);
+      add_sources(variable, value, address);
+      if (names_credential(argument.name)) add_sources({}, value, address);
       if (has_literal(value))
-        add_source(names_credential(argument.name) ? std::string() : variable, call.address());
-      if (value.find("each.value") != std::string::npos) add_source(variable, "var.for_each");
+        add_source(names_credential(argument.name) ? std::string() : variable, address);
+    }
+  }
+
+  /// Adds what the arguments of any other block come from.
+  void add_object(const BlockView& block) {
+    const std::string address = block.address();
+    const std::string all = all_members_of(block);
+    const auto add_member = [&](std::string_view name) {
+      std::string member = joined({address, ".", name});
+      add_source(member, joined({"argument.", name}));
+      add_flow(all, member);
+      return member;
+    };
+    for (const ArgumentView& argument : block.arguments()) {
+      if (!passes_value(block, argument)) continue;
+      const std::string member = add_member(argument.name);
+      add_urls(member, argument.value);
+      add_argument(member, block, address, argument);
+    }
+    for (const BlockView& nested : block.blocks()) {
+      const bool is_dynamic = &nested.row() == &grammar::dynamic_block;
+      add_nested(add_member(is_dynamic ? nested.label(0) : nested.type()), block, address, nested);
+    }
+    add_flow("for_each." + address, address + ".for_each");
+    if (&block.row() == &grammar::data_block && reads_local_file(block.label(0)) &&
+        block.label(0).find("sensitive") != std::string_view::npos)
+      mark(any_file);
+    if (block.label(0) == grammar::data_resource_type)
+      add_flow(joined({address, ".", grammar::data_resource_output}),
+               joined({address, ".", grammar::data_resource_input}));
+  }
+
+  /// Returns whether a credential in `body` may come from an iterator.
+  bool add_nested(const std::string& member, const BlockView& block, const std::string& address,
+                  const BlockView& body) {
+    bool iterates = false;
+    for (const ArgumentView& argument : body.arguments()) {
+      add_source(member, joined({"argument.", argument.name}));
+      iterates = add_argument(member, block, address, argument) || iterates;
+    }
+    for (const BlockView& nested : body.blocks())
+      iterates = add_nested(member, block, address, nested) || iterates;
+    if (iterates) add_iterated(body, address);
+    return iterates;
+  }
+
+  /// Returns whether it is a credential that may come from an iterator.
+  bool add_argument(const std::string& member, const BlockView& block, const std::string& address,
+                    const ArgumentView& argument) {
+    const ValueReader& given = argument.value;
+    if (!given.is_expr() && !given.is_list() && !given.is_object()) return false;
+    const std::string value = given.json();
+    add_sources(member, value, address);
+    const bool is_provider = &block.row() == &grammar::provider_block;
+    const auto is_credential = [&](std::string_view name) {
+      return is_provider ? names_provider_credential(name)
+                         : grammar::has_word(grammar::connection_credentials, name);
+    };
+    if (!is_credential(argument.name) &&
+        (!is_provider || end_of_name(value, is_credential, /*is_assigned=*/true) == 0))
+      return false;
+    add_sources({}, value, address);
+    return may_iterate(value);
+  }
+
+  static bool may_iterate(std::string_view value) noexcept {
+    return value.find(".value") != std::string_view::npos;
+  }
+
+  void add_iterated(const BlockView& body, const std::string& address) {
+    const ValueReader each = body.get("for_each");
+    if (!each) return;
+    add_sources({}, each.json(), address);
+    mark("for_each." + address);
+  }
+
+  void add_urls(const std::string& address, const ValueReader& value) {
+    if (value.node().may_hold_text("://")) add_urls_in(address, value.json());
+  }
+  void add_urls_in(const std::string& address, std::string_view value) {
+    for (std::string_view found; !(found = password_in_url(value)).empty();) {
+      const std::string_view password = found.substr(found.find(':') + 1);
+      if (password.find("${") == std::string_view::npos ||
+          password.find('%') != std::string_view::npos)
+        return mark(joined({open_url, address}));
+      value.remove_prefix(static_cast<std::size_t>(found.data() - value.data()));
     }
   }
 
@@ -152,34 +271,34 @@ class SecretSources {
     return source.size() != size;
   }
 
-  /// Adds what the secrets in `body` come from. Returns whether one may come from an iterator.
-  bool add_arguments(const BlockView& body, const std::string& address, bool is_provider) {
+  /// Adds what the calls of `sensitive` and the URLs in `body` get their secrets from. Returns
+  /// whether one may come from an iterator.
+  bool add_marks(const BlockView& body, const std::string& address) {
     bool iterates = false;
     for (const ArgumentView& argument : body.arguments()) {
       const std::string value = argument.value.json();
-      const bool is_credential = is_provider && names_provider_credential(argument.name);
       const bool has_password = add_passwords(value);
-      if (!add_marked(value) && !has_password && !is_credential) continue;
-      // A loop variable or a format hides where the secret comes from.
-      if (is_credential || value.find("for ") != std::string::npos ||
-          value.find("format(") != std::string::npos)
-        add_sources({}, value);
-      iterates = iterates || value.find(".value") != std::string::npos;
+      if (!add_marked(value) && !has_password) continue;
+      // The variable of a loop hides where the secret comes from.
+      if (value.find("for ") != std::string::npos || value.find("self.") != std::string::npos)
+        add_sources({}, value, address);
+      iterates = iterates || may_iterate(value);
     }
-    for (const BlockView& nested : body.blocks())
-      iterates = add_arguments(nested, address, is_provider) || iterates;
-    if (const ValueReader each = body.get("for_each"); each && iterates) {
-      add_sources({}, each.json());
-      mark("for_each." + address);
-    }
+    for (const BlockView& nested : body.blocks()) iterates = add_marks(nested, address) || iterates;
+    if (iterates) add_iterated(body, address);
     return iterates;
   }
 
   void mark(std::string address) {
     std::set<std::string> pending;
     for (pending.insert(std::move(address)); !pending.empty();) {
-      const std::string start = *addresses_.insert(*pending.begin()).first + '\0';
+      const auto [marked, is_new] = addresses_.insert(*pending.begin());
       pending.erase(pending.begin());
+      if (!is_new) continue;
+      // A whole block is no reader by itself.
+      if (marked->starts_with(open_url) && !marked->ends_with('*'))
+        pending.insert(marked->substr(open_url.size()));
+      const std::string start = *marked + '\0';
       for (auto at = sources_.lower_bound(start); at != sources_.end() && at->starts_with(start);
            at = sources_.erase(at))
         pending.insert(at->substr(start.size()));
@@ -190,6 +309,12 @@ class SecretSources {
   void add_source(const std::string& receiver, std::string source) {
     if (receiver.empty() || addresses_.contains(receiver)) return mark(std::move(source));
     sources_.insert(receiver + '\0' + source);
+  }
+
+  /// Notes that `receiver` reads `source`.
+  void add_flow(const std::string& receiver, std::string source) {
+    if (!receiver.empty()) add_source(joined({open_url, source}), joined({open_url, receiver}));
+    add_source(receiver, std::move(source));
   }
 
   /// Adds what follows a call of `sensitive` on its line. Returns whether there is any.
@@ -205,85 +330,6 @@ class SecretSources {
     return has_call;
   }
 
-  /// Adds what the arguments of a resource or a data source come from.
-  void add_object(const BlockView& block) {
-    const std::string address = block.address();
-    const auto add_member = [&](std::string_view name) {
-      std::string member = joined({address, ".", name});
-      add_source(member, joined({"argument.", name}));
-      if (names_provider_credential(name)) add_source(address + ".*", member);
-      return member;
-    };
-    for (const ArgumentView& argument : block.arguments())
-      add_argument(add_member(argument.name), address, argument.value);
-    for (const BlockView& nested : block.blocks()) {
-      const bool is_dynamic = &nested.row() == &grammar::dynamic_block;
-      add_nested(add_member(is_dynamic ? nested.label(0) : nested.type()), address, nested);
-    }
-    add_source("for_each." + address, address + ".for_each");
-    if (&block.row() == &grammar::data_block && reads_local_file(block.label(0))) {
-      for (const char* member : {".content", ".content_base64", ".*"})
-        add_source(address + member, any_file);
-      if (block.label(0).find("sensitive") != std::string_view::npos) mark(any_file);
-    }
-    if (block.label(0) == grammar::data_resource_type)
-      add_source(joined({address, ".", grammar::data_resource_output}),
-                 joined({address, ".", grammar::data_resource_input}));
-  }
-
-  void add_nested(const std::string& member, const std::string& address, const BlockView& body) {
-    for (const ArgumentView& argument : body.arguments()) {
-      add_source(member, joined({"argument.", argument.name}));
-      add_argument(member, address, argument.value);
-    }
-    for (const BlockView& nested : body.blocks()) add_nested(member, address, nested);
-  }
-
-  void add_argument(const std::string& member, const std::string& address,
-                    const ValueReader& argument) {
-    if (!argument.is_expr() && !argument.is_list() && !argument.is_object()) return;
-    const std::string value = argument.json();
-    add_sources(member, value);
-    if (value.find("each.value") != std::string::npos) add_source(member, "for_each." + address);
-  }
-
-  /// Adds the arguments of resources and data sources that `value` may read. Their types have an
-  /// underscore.
-  void add_attributes(const std::string& receiver, std::string_view value) {
-    constexpr std::string_view data = "data.";
-    for (std::size_t at = 0; at < value.size(); ++at) {
-      if (!text::may_start_identifier(value[at])) continue;
-      std::size_t start = std::exchange(at, text::identifier_end(value, at));
-      if (!value.substr(at).starts_with('.') ||
-          value.substr(start, at - start).find('_') == std::string_view::npos)
-        continue;
-      if (value.substr(0, start).ends_with(data)) start -= data.size();
-      if (value.substr(0, start).ends_with('.')) continue;
-      at = text::identifier_end(value, at + 1);
-      add_members(receiver, value.substr(start, at - start), value.substr(at));
-    }
-  }
-
-  /// Adds the members of `owner` that an expression reads.
-  /// @param rest What follows the reference to the owner.
-  void add_members(const std::string& receiver, std::string_view owner, std::string_view rest) {
-    // A loop or a function names the member further on.
-    constexpr std::size_t furthest = 256;
-    rest = rest.substr(0, furthest);
-    const auto add_name_at = [&](std::size_t at) {
-      add_source(receiver,
-                 joined({owner, ".", rest.substr(at, text::identifier_end(rest, at) - at)}));
-    };
-    const std::size_t key_end = rest.starts_with('[') ? rest.find(']') + 1 : 0;
-    if (rest.substr(key_end).starts_with('.') &&
-        text::identifier_end(rest, key_end + 1) != key_end + 1)
-      return add_name_at(key_end + 1);
-    add_source(receiver, joined({owner, ".*"}));
-    for (std::size_t at = 0; (at = rest.find_first_of(".\"", at)) != std::string_view::npos;)
-      add_name_at(++at);
-  }
-
-  /// An owner and `.*` stand for those of its members whose names suggest a secret.
   std::set<std::string> addresses_{};
   std::set<std::string> others_{};
   /// Each address that is not secret so far, a zero, and one thing that is passed to it.

@@ -5,6 +5,7 @@
 #include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/impl/check/instances/addresses.hpp>
 #include <tfpp/impl/project/refactor/contents.hpp>
+#include <tfpp/impl/project/refactor/data_files.hpp>
 
 #include <cstddef>
 #include <functional>
@@ -136,14 +137,7 @@ class OpenContents : protected BlockContents {
       if (wildcard != std::string::npos)
         pattern += '*' + names.substr(names.find_last_of("*?]}/\\") + 1);
     }
-    return digest_of(pattern);
-  }
-
-  std::string digest_of(const std::string& pattern) {
-    if (version().directory->path().empty()) return {ValueSymbol::unseen};
-    const auto [known, is_new] = files_.try_emplace(pattern);
-    if (is_new) known->second = version().digest_of_files(pattern);
-    return known->second;
+    return files_.digest_of(pattern);
   }
 
   std::optional<Traced> root_value(const Site& site) override {
@@ -225,9 +219,10 @@ class OpenContents : protected BlockContents {
   std::string source_of(const BlockView& block, std::string_view name, Scope& scope) {
     if (&block.row() == &grammar::data_block) {
       const EvaluatedValue file = value_of(block.get("filename"), scope);
-      return joined(
-          {block.label(0), content_of(block, scope),
-           file.is_null() ? "" : digest_of(ValueSymbol::is(file) ? "*" : text_of_value(file))});
+      return joined({block.label(0), content_of(block, scope),
+                     file.is_null()
+                         ? ""
+                         : files_.digest_of(ValueSymbol::is(file) ? "*" : text_of_value(file))});
     }
     const std::string address = address_after(scope.module().prefix, block);
     std::string out = ValueSymbol::of_object(block_address_of(address)).as_string();
@@ -244,8 +239,7 @@ class OpenContents : protected BlockContents {
 
   const Deployment* deployment_;
   std::set<std::string> variables_{};
-  /// The digest for each pattern of paths.
-  std::map<std::string, std::string> files_{};
+  DataFiles files_{version()};
 };
 
 }  // namespace detail
