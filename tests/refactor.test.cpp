@@ -114,6 +114,7 @@ BOOST_AUTO_TEST_CASE(the_guard_follows_a_computed_path_out_of_a_called_module) {
                  {version + "/env/a/prod.tfvars", "f = \"../values/prod.csv\""},
                  {version + "/lib/m/main.tf",
                   "variable f {}\nlocals { w = terraform.workspace }\n"
+                  "locals { d = \"${path.module}/../shared/${local.w}\" }\n"
                   "resource terraform_data r { for_each = { for r in csvdecode(file(" +
                       path + ")) : r.k => r } }"}});
       for (const char* folder : {"/lib/m", "/lib/shared", "/lib/values", "/other"})
@@ -130,6 +131,11 @@ BOOST_AUTO_TEST_CASE(the_guard_follows_a_computed_path_out_of_a_called_module) {
       {R"(join("/", [path.module, "..", "shared", "${local.w}.csv"]))", "lib/shared"},
       {R"("${dirname(path.module)}/shared/${local.w}.csv")", "lib/shared"},
       {R"("${path.module}/${var.f}")", "lib/values"},
+      {R"(join("/", [path.root, "..", "..", "lib", "shared", "${local.w}.csv"]))", "lib/shared"},
+      {R"("${path.cwd}/../../lib/shared/${local.w}.csv")", "lib/shared"},
+      {R"("${dirname(dirname(abspath(path.root)))}/lib/shared/prod.csv")", "lib/shared"},
+      {R"(replace("${path.module}/../shared/W.csv", "W", local.w))", "lib/shared"},
+      {R"("${local.d}.csv")", "lib/shared"},
       {R"(format("%s/%s", path.module, var.f))", "lib/values"}};
   for (const auto& [path, changed] : cases) {
     BOOST_TEST(guard(path, "other"), path);

@@ -172,6 +172,8 @@ BOOST_AUTO_TEST_CASE(diff_compares_values_and_tests) {
                           {"a/prod.tfvars", "v = 1\n"},
                           {"b/prod.tfvars", "v = 3\n"},
                           {"a/example.tfvars", "v = 1\n"},
+                          {"a/main.tf", "variable v {}\n"},
+                          {"b/main.tf", "variable v {}\n"},
                           {"a/tests/t.tftest.hcl", "run \"r\" {}\n"}});
   const ProcessResult result = box.run("tfpp diff a b");
   BOOST_TEST(result.status == 1);

@@ -53,6 +53,7 @@ constexpr std::pair<const char*, const char*> places[] = {
     {"a.tf",
      "variable v {\n  type = object({ p = optional(string, \"#\") })\n  sensitive = true\n}\n"},
     {"a.tf", "locals {\n  c = { secret_key = \"#\", x = var.none }\n}\n"},
+    {"a.tf", "locals {\n  c = { \"secret_key\" = \"#\", x = var.none }\n}\n"},
     {"a.tf", "resource t r {\n  for_each = toset([\"https://u:#@h.test\"])\n}\n"},
     {"a.tf", "resource t r {\n  for_each = toset([\"pg://u:a/#@h/db\"])\n}\n"},
     {"a.tf.json", R"({"resource": {"t": {"r": {"c": "pg:\/\/u:#@h.test${var.none}"}}}})"},
@@ -124,6 +125,10 @@ BOOST_AUTO_TEST_CASE(no_message_about_a_changed_or_damaged_file_holds_a_secret,
     expect_none(with_secret(pattern, "hunter1"), text);
     expect_none(text[0] == '{' ? "{}" : "", text);
     expect_none(text, ' ' + text);
+    if (const std::size_t at = text.rfind('=', text.find(mark));
+        at != std::string::npos && text[at + 1] == ' ') {
+      for (const char* slip : {":", ""}) expect_none(text, std::string(text).replace(at, 1, slip));
+    }
     expect_none(text, std::string(text).erase(text.rfind('"', text.rfind(mark)), 1));
     if (const std::size_t at = text.find("\"hunter2\""); at != std::string::npos)
       expect_none(text, std::string(text).replace(at, 9, "hunter2"));
@@ -144,6 +149,7 @@ BOOST_AUTO_TEST_CASE(a_secret_that_is_commented_out_stays_one) {
     const std::size_t start = old.rfind('\n', old.find(mark)) + 1;
     const std::string line = old.substr(start, old.find('\n', start) + 1 - start);
     for (const std::string& next : {std::string(text).insert(start, "# " + line),
+                                    std::string(text).replace(start, line.size(), "  # " + line),
                                     std::string("/*").append(old).append("*/\n").append(text)}) {
       const std::string all = messages_about(module_with(name, old), module_with(name, next));
       BOOST_TEST((has(all, "out of date") && !has(all, mark)), next << '\n' << all);
@@ -217,7 +223,8 @@ BOOST_AUTO_TEST_CASE(a_literal_that_is_passed_on_to_a_secret_is_one) {
 BOOST_AUTO_TEST_CASE(an_argument_that_is_passed_on_to_a_secret_is_one) {
   for (const char* value :
        {"terraform_data.r.output", "terraform_data.r.input", "t_u.s[0].c", "t_u.s[*].c",
-        "\"${t_u.s[0].c}-x\"", "one(t_u.s[*].c)", "t_u.s.*.c", "t_u.s.0.c", "t_u.s[var.i].c"}) {
+        "\"${t_u.s[0].c}-x\"", "one(t_u.s[*].c)", "t_u.s.*.c", "t_u.s.0.c", "t_u.s[var.i].c",
+        "[for s in t_u.s : s.c]", "{ for k, s in t_u.s : k => s.c }"}) {
     const auto files = [&](const std::string& secret, const std::string& other) {
       const bool is_built_in = std::string_view(value).starts_with("terraform_data");
       const std::string start =
@@ -249,8 +256,10 @@ BOOST_AUTO_TEST_CASE(no_excerpt_shows_an_argument_that_is_passed_on_to_a_secret)
 
 BOOST_AUTO_TEST_CASE(all_arguments_of_a_block_that_is_passed_on_whole_are_secrets) {
   const std::string far = "[for s in t_u.s : [" + std::string(500, ' ') + "s.c]]";
-  for (const std::string& value : {std::string("t_u.s"), std::string("one(t_u.s).c"), far,
-                                   std::string("t_u.s[0]"), std::string("t_u.s[0][var.k]")}) {
+  for (const std::string& value :
+       {std::string("t_u.s"), std::string("one(t_u.s).c"), far, std::string("t_u.s[0]"),
+        std::string("[for s in t_u.s : s]"), std::string("[for s in t_u.s : [for s in [s] : s.c]]"),
+        std::string("t_u.s[0][var.k]")}) {
     const auto files = [&](const std::string& secret) {
       Files out =
           module_with("a.tf", with_secret("resource t_u s {\ncount = 1\nc = \"#\"\n}\n", secret));
@@ -361,6 +370,46 @@ BOOST_AUTO_TEST_CASE(a_secret_stays_one_under_a_new_name) {
   project_of(files("a")).save(out.path());
   const std::string message = project_of(files("b")).is_current(out.path()).message();
   BOOST_TEST((has(message, "local.b") && !has(message, mark)), message);
+}
+
+BOOST_AUTO_TEST_CASE(a_slip_beside_a_value_that_is_passed_on_to_a_secret_shows_nothing) {
+  const auto files = [](const std::string& name, const std::string& text) {
+    Files out = module_with(name, text);
+    out["b.tf"] = "provider p { token = coalesce(local.a, var.a) }";
+    return out;
+  };
+  const Files before = files("a.tf", "locals { a = \"hunter1\" }");
+  constexpr std::pair<const char*, const char*> slips[] = {
+      {"a.tf", "locals {\n b = \"hunter2\"\n}\n"},
+      {"a.tf", "locals {\n a = \"hunter2\n}\n"},
+      {"a.tf", "locals {\n a = \"\\qhunter2\"\n}\n"},
+      {"a.tf", "locals {\n a sensitive(\"hunter2\")\n}\n"},
+      {"a.tf", "variable a {\n default = \"hunter2\n}\n"},
+      {"a.tf", "resource t r {\n passwodr = \"hunter2\"\n}\n"},
+      {"override.tf", "variable pw {\n defautl = \"hunter2\"\n}\n"},
+      {"a.tf.json", R"({"module": {"m": {"source": "./m", "pin": "a${hunter2"}}})"}};
+  for (const auto& [name, text] : slips) {
+    const std::string all = messages_about(before, files(name, text));
+    BOOST_TEST((has(all, "out of date") && !has(all, mark)), text << '\n' << all);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(the_command_knows_the_secrets_of_a_module_above_a_file) {
+  Files files = module_with("b.tf", "provider p { token = module.m.o }");
+  files["m/o.tf"] = "output o {\nvalue = \"hunter\"\n}\n";
+  files["env/a.tfvars"] = " pw = \"hunter1\"\n";
+  files["env/eu/b.tfvars"] = " pw = \"hunter2\"\n";
+  files["env/eu/c.tfvars"] = " pw = \"hunter3\"\n";
+  files["tests/a.tftest.hcl"] = "variables {\npw = \"hunter\"\n}\n";
+  for (const char* command :
+       {"tfpp fmt --diff -r .", "tfpp fmt --diff env/a.tfvars", "tfpp fmt --diff env/eu/b.tfvars",
+        "tfpp fmt --diff tests", "tfpp diff env/a.tfvars env/eu/b.tfvars",
+        "tfpp diff env/eu/b.tfvars env/eu/c.tfvars"}) {
+    const tfpp_test::ProcessResult run = tfpp_command_test::Sandbox(files).run(command);
+    BOOST_TEST((has(run.out, "sensitive value") && !has(run.out + run.err, mark)),
+               command << '\n'
+                       << run.out << run.err);
+  }
 }
 
 BOOST_AUTO_TEST_CASE(no_function_or_operator_quotes_a_secret) {

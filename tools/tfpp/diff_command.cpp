@@ -147,6 +147,8 @@ Exit diff(const DiffArguments& arguments) {
         is_directory_path(path) ? path : path.substr(0, path.rfind('/') + 1) + '.';
     options.secrets.add_file(folder + "/.", configuration);
     options.secrets.add_folder(tfpp::detail::filesystem_path(folder));
+    if (!is_directory_path(path))
+      options.secrets.add_module_of(tfpp::detail::filesystem_path(path));
   };
   add_secrets(arguments.before, before.configuration);
   add_secrets(arguments.after, after.configuration);

@@ -9,7 +9,6 @@
 
 #include <filesystem>
 #include <iostream>
-#include <map>
 #include <system_error>
 #include <utility>
 
@@ -48,10 +47,13 @@ bool is_native(const tfpp::LoadOptions& options) {
 /// Prints differences, unless the file may hold a secret.
 class DiffPrinter {
  public:
+  /// @param paths All files of the run. Any of them may pass a value of another to a secret.
+  explicit DiffPrinter(std::vector<std::string> paths) : unread_(std::move(paths)) {}
+
   void print(const std::string& name, const std::string& before, const std::string& after) {
     const std::string shown = tfpp::detail::text::printable(name);
     const bool is_secret = tfpp::detail::may_hold_secret(
-        tfpp::detail::FileName(name), before, is_native(load_options(name, before)), around(name));
+        tfpp::detail::FileName(name), before, is_native(load_options(name, before)), secrets());
     print_changes(std::cout,
                   "--- " + shown + "\n+++ " + shown + " (formatted)\n" +
                       (is_secret ? std::string(tfpp::detail::lines_not_shown)
@@ -59,16 +61,18 @@ class DiffPrinter {
   }
 
  private:
-  /// Returns the secrets that are declared in the directory of a file, or below it.
-  const tfpp::detail::SecretNames& around(const std::string& name) {
-    const std::string folder =
-        name == "-" ? "" : (files::path(".") / name).parent_path().generic_string() + '/';
-    const auto [known, is_new] = by_folder_.try_emplace(folder);
-    if (is_new && !folder.empty()) known->second = tfpp::detail::secret_names_in(folder, {});
-    return known->second;
+  const tfpp::detail::SecretNames& secrets() {
+    for (const std::string& path : std::exchange(unread_, {})) {
+      if (path == "-") continue;
+      search_.add_module_of(path);
+      if (!tfpp::detail::FileName(path).is_configuration())
+        search_.add_file(path, tfpp::load_file(path));
+    }
+    return search_.names();
   }
 
-  std::map<std::string, tfpp::detail::SecretNames> by_folder_{};
+  std::vector<std::string> unread_;
+  tfpp::detail::SecretSearch search_{};
 };
 
 /// Returns `text` in tfpp's layout if it is JSON, and otherwise in that of `terraform fmt`.
@@ -102,7 +106,7 @@ Exit format(const FormatArguments& arguments) {
   const std::vector<std::string> paths = files_of(arguments);
   bool has_changes = false;
   bool has_failure = false;
-  DiffPrinter differences;
+  DiffPrinter differences(paths);
   Progress progress("formatting", paths.size());
   for (const std::string& path : paths) {
     progress.next(path);

@@ -213,8 +213,10 @@ class CheckDiagnostics {
     // Most notes are about whole blocks, and the search for secrets costs a tenth of a check.
     if (quotes_only_header(diagnostic)) return false;
     for (const Document* document : std::exchange(unread_, {})) add_secrets(*document);
-    // An unknown argument may be a secret whose name is misspelled.
-    if (!secrets_.empty() && problem.violates(rules::unknown_module_argument)) return true;
+    // Either may be a secret whose name is misspelled.
+    if (!secrets_.empty() &&
+        (problem.violates(rules::unknown_module_argument) || problem.violates(rules::unused_local)))
+      return true;
     const std::string_view name =
         std::string_view(diagnostic.path).substr(0, text::identifier_end(diagnostic.path, 0));
     const bool is_local = diagnostic.address == grammar::locals_block.name;

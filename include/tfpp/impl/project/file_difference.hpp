@@ -6,6 +6,7 @@
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/files/places/secret_templates.hpp>
 #include <tfpp/impl/language/hcl/secret_defaults.hpp>
+#include <tfpp/impl/language/syntax/lexer.hpp>
 #include <tfpp/impl/meaning/compare/secret_changes.hpp>
 #include <tfpp/impl/project/assembly.hpp>
 #include <tfpp/impl/project/connection_text.hpp>
@@ -39,6 +40,10 @@ class SecretSearch {
     std::vector<BlockView> calls = file.blocks(grammar::module_block.name);
     for (const BlockView& run : file.blocks(grammar::run_block.name))
       calls.push_back(run.block(grammar::module_block.name));
+    if (file.kind() == FileKind::variables) {
+      for (const ArgumentView& value : DocumentAccess::header(file).arguments())
+        unread_inputs_.emplace(value.name);
+    }
     for (const BlockView& call : calls) {
       const std::string_view source = text_in(call.get("source"));
       if (!ModuleFolders::is_local(source)) continue;
@@ -55,6 +60,12 @@ class SecretSearch {
   void add_file(const std::string& path, const Loaded& file) {
     add_file(path, *file);
     if (!file) names_.add_damaged(DocumentAccess::source(*file).text);
+  }
+  /// Adds the module that a file belongs to. Values and tests may be in a folder below it.
+  void add_module_of(const std::filesystem::path& file) {
+    add_folder(file.parent_path() / ".");
+    if (!FileName(PathText(file.filename())).is_configuration())
+      add_folder(file.parent_path() / "..");
   }
   void add_folder(const std::filesystem::path& folder) {
     const std::string real = PathText(real_path(folder.lexically_normal()));
@@ -78,7 +89,7 @@ class SecretSearch {
  private:
   SecretNames names_{};
   SecretTemplates templates_{};
-  /// Those of the modules that this checkout lacks, unless the save writes them.
+  /// Names that get a value here, and may be declared in a module that has not been read.
   std::set<std::string> unread_inputs_{};
   std::set<std::string> seen_{};
   std::vector<std::string> pending_{};
@@ -108,12 +119,27 @@ inline SecretNames secret_names_in(const std::string& prefix, const FileContents
 inline constexpr std::string_view lines_not_shown =
     "its lines are not shown, because they may hold a sensitive value\n";
 
+/// Returns whether a comment may have a string, as an old secret does.
+inline bool quotes_in_comment(std::string_view source) {
+  bool is_found = false;
+  Lexer lexer(source, Lexer::Start::expression);
+  for (std::size_t end = 0; !is_found && lexer.next().type != TokenType::end;
+       end = lexer.token().end) {
+    // The lexer skips block comments.
+    const Token& token = lexer.token();
+    const std::size_t stop = token.type == TokenType::line_comment ? token.end : token.begin;
+    is_found = source.substr(end, stop - end).find('"') != std::string_view::npos;
+  }
+  return is_found;
+}
+
 /// Returns whether a file that Terraform reads may have a secret in its text.
 inline bool may_hold_secret(const FileName& name, std::string_view text, bool is_native,
                             const SecretNames& secrets) {
   const bool has_values = name.suffixes != nullptr && name.kind == FileKind::variables;
   return (has_values && (!secrets.empty() || secrets.are_in(text))) ||
-         secrets.have_default_in(text) ||
+         secrets.have_default_in(text) || has_password_in_url(text) ||
+         (is_native && !secrets.empty() && quotes_in_comment(text)) ||
          (name.is_override() && (!secrets.empty() || secrets.are_in(text))) ||
          secrets.are_set_in(text) || SecretDefaults(text, is_native).overlap(0, text.size());
 }

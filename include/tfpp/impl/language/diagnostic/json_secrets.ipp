@@ -25,7 +25,7 @@ TFPP_INLINE void SecretCollector::add(std::string_view block, bool is_own, std::
     add(span);
   if (!is_own || !may_be(block, "variable output")) return;
   if (may_be(name, "default") || resembles(name, "default") ||
-      (is_written && resembles(name, "value")) || (name == "type" && may_have_default(value)))
+      (is_written && resembles(name, "value")) || may_have_default(value))
     values_.push_back(span);
   if (may_be(name, "ephemeral") || resembles(name, "sensitive"))
     is_secret_ = is_secret_ || (value != "false" && value != "\"false\"" && value != "null");

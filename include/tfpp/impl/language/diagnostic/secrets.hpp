@@ -49,15 +49,20 @@ constexpr bool resembles(std::string_view name, std::string_view secret) {
   return name == secret || (secret.size() > 4 && edit_distance(name, secret, edits) <= edits);
 }
 
+/// @param words Separated by spaces.
+constexpr bool resembles_any(std::string_view name, std::string_view words) {
+  for (std::size_t at = 0; at < words.size();) {
+    const std::string_view word = words.substr(at, words.find(' ', at) - at);
+    if (resembles(name, word)) return true;
+    at += word.size() + 1;
+  }
+  return false;
+}
+
 /// Backends keep credentials under these names, and so do providers.
 inline constexpr auto names_credential = [](std::string_view name) noexcept {
-  for (const grammar::BackendRow& row : grammar::backend_rows) {
-    for (std::size_t at = 0; at < row.credentials.size();) {
-      const std::string_view word = row.credentials.substr(at, row.credentials.find(' ', at) - at);
-      if (resembles(name, word)) return true;
-      at += word.size() + 1;
-    }
-  }
+  for (const grammar::BackendRow& row : grammar::backend_rows)
+    if (resembles_any(name, row.credentials)) return true;
   return ends_like_credential(name) || grammar::has_word(grammar::credential_holders, name);
 };
 
@@ -68,7 +73,7 @@ inline constexpr auto names_provider_credential = [](std::string_view name) noex
 /// Returns whether `name` is that of a credential in a block of this type, or with this kind of
 /// address. The arguments of providers' resources are left to the rule `sensitive-literal`.
 inline bool names_credential_in(std::string_view block, std::string_view name) noexcept {
-  if (grammar::has_word(grammar::connection_credentials, name)) return true;
+  if (resembles_any(name, grammar::connection_credentials)) return true;
   if (resembles(block, "provider")) return names_provider_credential(name);
   return (resembles(block, "terraform") ||
           grammar::has_word("data local locals module run var variable variables", block)) &&

@@ -7,6 +7,7 @@
 
 #include <cstddef>
 #include <string_view>
+#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -44,20 +45,27 @@ class NativeSecrets {
     const TokenType type = token.type;
     const bool ends_line = type == line_break || type == line_comment;
     if (type > line_comment || !fits_body(type, ends_line)) return false;
-    if (last_.type == equals && !open_.empty() && open_.back().value == 0)
+    if (assigns(last_.type) && !open_.empty() && open_.back().value == 0)
       open_.back().value = token.begin;
     if (ends_line || type == comma || nesting_change(type) < 0) close_values();
     const std::string_view before = text_.substr(last_.begin, last_.end - last_.begin);
     if (block_.empty() && last_.type == identifier) block_ = before;
-    if (type == equals && open_.size() < most_open)
-      open_.push_back({before, last_.begin, 0, depth_});
+    if (assigns(type) && open_.size() < most_open) {
+      const Token& key = last_.type == close_quote ? before_last_ : last_;
+      open_.push_back({text_.substr(key.begin, key.end - key.begin), key.begin, 0, depth_});
+    }
     depth_ += nesting_change(type);
     if (depth_ == 0 && type == close_brace) {
       found_.end_block();
       block_ = {};
     }
-    last_ = token;
+    before_last_ = std::exchange(last_, token);
     return depth_ >= 0;
+  }
+
+  /// An object may have a colon after its key.
+  [[nodiscard]] bool assigns(TokenType type) const noexcept {
+    return type == TokenType::equals || (type == TokenType::colon && depth_ > 1);
   }
 
   /// A variable or an output has only arguments, and blocks without labels.
@@ -84,6 +92,7 @@ class NativeSecrets {
   std::string_view block_{};
   PlainArray<Open> open_{};
   Token last_{};
+  Token before_last_{};
   int depth_ = 0;
 };
 

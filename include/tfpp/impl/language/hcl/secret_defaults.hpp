@@ -26,17 +26,21 @@ class SecretDefaults {
   [[nodiscard]] bool overlap(std::size_t begin, std::size_t end) const noexcept;
   /// Returns whether `offset` may be in a block that gives values to the variables of another file.
   [[nodiscard]] bool may_be_input(std::size_t offset) const noexcept;
+  /// Returns whether `offset` may be among local values.
+  [[nodiscard]] bool may_be_local(std::size_t offset) const noexcept;
 
  private:
   static constexpr std::size_t none = std::string_view::npos;
 
-  void find_inputs(std::string_view source, bool is_native);
+  static PlainArray<SecretSpan> find_blocks(std::string_view source, bool is_native,
+                                            std::string_view types);
   static void add_guesses(std::string_view source, SecretCollector& found);
   /// Returns whether `flag` occurs anywhere without the value `false`.
   static bool may_set(std::string_view source, std::string_view flag) noexcept;
 
   PlainArray<SecretSpan> spans_{};
   PlainArray<SecretSpan> inputs_{};
+  PlainArray<SecretSpan> locals_{};
 };
 
 /// What the caller of `screen_excerpt` knows beyond the diagnostic.

@@ -21,25 +21,30 @@ TFPP_INLINE SecretDefaults::SecretDefaults(std::string_view source, bool is_nati
   if (!(is_native ? NativeSecrets::find(source, found) : JsonSecrets::find(source, found)))
     add_guesses(source, found);
   spans_ = std::move(found).spans();
-  find_inputs(source, is_native);
+  inputs_ = find_blocks(source, is_native, "module run variables");
+  locals_ = find_blocks(source, is_native, grammar::locals_block.name);
 }
 
 /// The text may be broken, so this goes by the words that start blocks.
-TFPP_INLINE void SecretDefaults::find_inputs(std::string_view source, bool is_native) {
+TFPP_INLINE PlainArray<SecretSpan> SecretDefaults::find_blocks(std::string_view source,
+                                                               bool is_native,
+                                                               std::string_view types) {
+  PlainArray<SecretSpan> out;
   bool is_inside = false;
   for (std::size_t at = 0, end = 0; at < source.size(); at = end + 1) {
     end = (std::min)(source.find(is_native ? '\n' : '"', at), source.size());
     const std::size_t first = (std::min)(source.find_first_not_of(" \t", at), end);
     const std::string_view word =
         source.substr(first, (is_native ? text::identifier_end(source, first) : end) - first);
-    if (grammar::has_word("module run variables", word)) {
-      inputs_.push_back({(std::min)(source.substr(0, end).find('=', at), end), end});
+    if (grammar::has_word(types, word)) {
+      out.push_back({(std::min)(source.substr(0, end).find('=', at), end), end});
       is_inside = true;
     } else if (first == at && grammar::find_block(grammar::module_file, word) != nullptr) {
       is_inside = false;
     }
-    if (is_inside) inputs_.back().end = end + 1;
+    if (is_inside) out.back().end = end + 1;
   }
+  return out;
 }
 
 TFPP_INLINE void SecretDefaults::add_guesses(std::string_view source, SecretCollector& found) {
@@ -75,6 +80,10 @@ TFPP_INLINE bool SecretDefaults::may_be_input(std::size_t offset) const noexcept
   return any_overlaps(inputs_, offset, offset + 1);
 }
 
+TFPP_INLINE bool SecretDefaults::may_be_local(std::size_t offset) const noexcept {
+  return any_overlaps(locals_, offset, offset + 1);
+}
+
 TFPP_INLINE bool SecretDefaults::may_set(std::string_view source, std::string_view flag) noexcept {
   for (std::size_t at = 0; (at = source.find(flag, at)) != none;) {
     at = source.find_first_not_of("\" \t=:", at + flag.size());
@@ -83,23 +92,42 @@ TFPP_INLINE bool SecretDefaults::may_set(std::string_view source, std::string_vi
   return false;
 }
 
+inline bool mentions_default(std::string_view line) {
+  const auto is_default = [](std::string_view name) { return resembles(name, "default"); };
+  return end_of_name(line, is_default, /*is_assigned=*/false) != 0;
+}
+
+/// `check` cannot look up where a value goes if its file does not load.
+inline bool may_be_malformed_secret(const Diagnostic& diagnostic, const SecretDefaults& file) {
+  if (!diagnostic.violates(rules::native_syntax, rules::json_syntax, rules::expression_syntax,
+                           rules::template_syntax, rules::duplicate_argument,
+                           rules::duplicate_attribute, rules::redefined_argument,
+                           rules::reference_in_test_variables))
+    return false;
+  const std::string_view line = diagnostic.snippet;
+  const std::size_t offset = diagnostic.range.start.offset;
+  const std::size_t first = (std::min)(line.find_first_not_of("\" \t"), line.size());
+  const bool has_plain_text =
+      line.find('"') < line.find('(') && line.find("${") == std::string_view::npos;
+  return file.may_be_input(offset) || marks_literal(line) ||
+         names_provider_credential(line.substr(first, text::identifier_end(line, first) - first)) ||
+         (has_plain_text && (file.may_be_local(offset) || mentions_default(line) ||
+                             end_of_name(line, names_credential, /*is_assigned=*/false) != 0));
+}
+
 TFPP_INLINE void screen_excerpt(Diagnostic& diagnostic, const KnownSecrets& known) {
   const std::size_t begin = diagnostic.snippet_offset;
   const FileKind kind = file_kind(diagnostic.range.file);
-  // `check` cannot look up the variable of an input that does not load.
-  const bool is_malformed_input =
-      diagnostic.violates(rules::native_syntax, rules::json_syntax, rules::expression_syntax,
-                          rules::duplicate_argument, rules::duplicate_attribute,
-                          rules::redefined_argument, rules::reference_in_test_variables) &&
-      known.in_file != nullptr && known.in_file->may_be_input(diagnostic.range.start.offset);
+  const bool is_malformed =
+      known.in_file != nullptr && may_be_malformed_secret(diagnostic, *known.in_file);
   // Another file says whether the variable is secret.
-  const bool is_new_default = FileName(diagnostic.range.file).is_override() &&
-                              diagnostic.snippet.find("default") != std::string::npos;
+  const bool is_new_default =
+      FileName(diagnostic.range.file).is_override() && mentions_default(diagnostic.snippet);
   // Likewise for a local value, which `check` cannot follow while it is declared twice.
   const bool is_repeated_local = diagnostic.violates(rules::duplicate_declaration) &&
                                  diagnostic.address == grammar::locals_block.name;
   const bool is_secret =
-      is_malformed_input || is_new_default || is_repeated_local ||
+      is_malformed || is_new_default || is_repeated_local ||
       has_password_in_url(diagnostic.snippet) || known.is_about_secret || holds_values(kind) ||
       diagnostic.violates(rules::sensitive_argument, rules::sensitive_literal) ||
       (known.in_file != nullptr &&

@@ -67,7 +67,7 @@ class SecretNames : public SecretSources {
 
   /// Returns whether `source` may give a literal to a secret variable or a credential.
   [[nodiscard]] bool are_set_in(std::string_view source) const {
-    if (calls_secret_template(source)) return true;
+    if (calls_secret_template(source) || may_declare_source(source)) return true;
     const auto iterated = addresses().lower_bound("for_each.");
     if (iterated != addresses().end() && iterated->starts_with("for_each.") &&
         source.find("for_each") != std::string_view::npos)
@@ -104,9 +104,7 @@ class SecretNames : public SecretSources {
       const auto shows_secret = [&](std::string_view value) {
         if (may_be_in_comment(change, value, kind)) return true;
         if (change.address.starts_with("local.") && has_source(change.address)) return true;
-        if (change.path == "type" && addresses().contains(change.address) &&
-            may_have_default(value))
-          return true;
+        if (addresses().contains(change.address) && may_have_default(value)) return true;
         if (end != 0 &&
             (change.address.empty() || change.address.starts_with("var.") || has_literal(value)))
           return true;
@@ -127,7 +125,18 @@ class SecretNames : public SecretSources {
       out.push_back(std::move(change));
     }
     // A secret may have moved to a name that nothing refers to yet.
+    const auto is_whole_value = [](const Change& change) {
+      return change.path.empty() &&
+             (change.address.starts_with("local.") || change.address.starts_with("var."));
+    };
+    const bool has_lost_secret = std::ranges::any_of(out, [&](const Change& change) {
+      return change.kind == ChangeKind::removed && is_whole_value(change) &&
+             change.before == hidden_text;
+    });
     for (Change& change : out) {
+      if (has_lost_secret && change.kind == ChangeKind::added && is_whole_value(change) &&
+          !is_read(change.address))
+        change.after = hidden_text;
       for (std::string* value : {&change.before, &change.after})
         if (has_any(*value, secrets)) *value = hidden_text;
     }
@@ -208,6 +217,21 @@ class SecretNames : public SecretSources {
     return out;
   }
 
+  /// Looks for a plain output that goes to a secret, and for a local value that may have been
+  /// renamed without its use.
+  [[nodiscard]] bool may_declare_source(std::string_view source) const {
+    const auto is_source = [&](std::string_view name) {
+      const std::string address = joined({"output.", name});
+      return addresses().contains(address) && is_plain(address);
+    };
+    if (source.find(grammar::output_block.name) != std::string_view::npos &&
+        end_of_name(source, is_source, /*is_assigned=*/false) != 0)
+      return true;
+    return source.find(grammar::locals_block.name) != std::string_view::npos &&
+           std::any_of(addresses().lower_bound("local."), addresses().lower_bound("local/"),
+                       [&](const std::string& local) { return !is_plain(local); });
+  }
+
   [[nodiscard]] bool calls_secret_template(std::string_view source) const {
     const auto has = [&](std::string_view part) {
       return source.find(part) != std::string_view::npos;
@@ -235,7 +259,7 @@ class SecretNames : public SecretSources {
     if (name == "for_each" && addresses().contains("for_each." + address)) return true;
     if (addresses().contains(joined({address, ".", name}))) return true;
     if (addresses().contains(address) && !address.starts_with("module."))
-      return name == "default" || name == "value";
+      return resembles_any(name, "default value");
     const std::string_view block = std::string_view(address).substr(0, address.find_first_of(".["));
     if ((address.empty() || grammar::has_word("module run variables", block)) &&
         (has_variable(name) || misspells_variable(name)))

@@ -34,7 +34,7 @@ class SecretSources {
  public:
   SecretSources& add(const Document& document) {
     for (const ArgumentView& local : document.locals())
-      add_sources(joined({"local.", local.name}), local.value.json());
+      add_sources(*others_.insert(joined({"local.", local.name})).first, local.value.json());
     for (const BlockView& block : document.blocks()) {
       const grammar::BlockType* row = &block.row();
       if (row == &grammar::variable_block || row == &grammar::output_block) {
@@ -78,9 +78,17 @@ class SecretSources {
   static constexpr const char* any_file = "file(";
 
   [[nodiscard]] const std::set<std::string>& addresses() const noexcept { return addresses_; }
-  /// Returns whether any module declares this variable or output without a mark.
+  /// Returns whether any module declares this local value, or this variable or output without a
+  /// mark.
   [[nodiscard]] bool is_plain(const std::string& address) const {
     return others_.contains(address);
+  }
+
+  /// @pre `address` is not secret.
+  [[nodiscard]] bool is_read(const std::string& address) const {
+    const std::string start = joined({open_url, address}) + '\0';
+    const auto next = sources_.lower_bound(start);
+    return next != sources_.end() && next->starts_with(start);
   }
 
   /// Adds the variables, local values, outputs, arguments and files that `value` reads.
@@ -92,8 +100,11 @@ class SecretSources {
       add_marked(value);
       add_urls_in(receiver, value);
     }
+    Loop loop;
     WrittenReference::for_each_in(value, [&](const WrittenReference& reference) {
-      add_reference(receiver, reference, block);
+      if (!loop.variable.empty() && reference[0] == loop.variable)
+        add_member(receiver, loop.block, reference[1], all_of_instance);
+      add_reference(receiver, reference, block, loop);
     });
   }
 
@@ -104,27 +115,40 @@ class SecretSources {
   static constexpr std::string_view all_of_block = ".*";
   static constexpr std::string_view all_of_instance = "[].*";
 
+  /// The first loop over the instances of a block in a value. Its variable stands for one of them.
+  struct Loop {
+    std::string_view variable{};
+    std::string block{};
+  };
+
+  /// @param all What to add if the member has no name.
+  void add_member(const std::string& receiver, std::string_view block, std::string_view name,
+                  std::string_view all) {
+    if (name.empty()) return add_flow(receiver, joined({block, all}));
+    add_flow(receiver, joined({block.starts_with("module.") ? grammar::output_block.name : block,
+                               ".", name}));
+  }
+
   void add_reference(const std::string& receiver, const WrittenReference& names,
-                     const std::string& block) {
+                     const std::string& block, Loop& loop) {
     const std::string_view root = names[0];
     if (names.is_call() && root.find("file") != std::string_view::npos)
       return add_source(receiver, any_file);
     if (root == "each" && names[1] != "key") return add_flow(receiver, "for_each." + block);
-    if (root == "self")
-      return add_flow(receiver, joined({block, ".", names[1].empty() ? "*" : names[1]}));
+    if (root == "self") return add_member(receiver, block, names[1], all_of_block);
     if (names[1].empty()) return;
     if (root == "var" || root == "local") return add_flow(receiver, joined({root, ".", names[1]}));
     const bool is_data = root == grammar::data_block.name;
     const std::size_t first = is_data || root == grammar::ephemeral_block.name ? 3 : 2;
     const std::string address =
         joined({root, ".", names[1], first == 3 ? "." : "", first == 3 ? names[2] : ""});
-    const std::string_view owner =
-        root == grammar::module_block.name ? grammar::output_block.name : std::string_view(address);
     // The first step is a member, or the key of an instance.
-    for (const std::size_t step : {first, first + 1})
-      add_flow(receiver, !names[step].empty()
-                             ? joined({owner, ".", names[step]})
-                             : joined({address, step == first ? all_of_block : all_of_instance}));
+    add_member(receiver, address, names[first], all_of_block);
+    if (loop.variable.empty() && names.size() == first && !names.loop_variable().empty()) {
+      loop = {names.loop_variable(), address};
+    } else {
+      add_member(receiver, address, names[first + 1], all_of_instance);
+    }
     if (is_data && reads_local_file(names[1])) add_source(receiver, any_file);
     if (!is_data || names[1] != grammar::remote_state_type) return;
     // The other root may be in the same project.
@@ -179,7 +203,7 @@ class SecretSources {
   void add_object(const BlockView& block) {
     const std::string address = block.address();
     const std::string all = all_members_of(block);
-    const auto add_member = [&](std::string_view name) {
+    const auto declare = [&](std::string_view name) {
       std::string member = joined({address, ".", name});
       add_source(member, joined({"argument.", name}));
       add_flow(all, member);
@@ -187,13 +211,13 @@ class SecretSources {
     };
     for (const ArgumentView& argument : block.arguments()) {
       if (!passes_value(block, argument)) continue;
-      const std::string member = add_member(argument.name);
+      const std::string member = declare(argument.name);
       add_urls(member, argument.value);
       add_argument(member, block, address, argument);
     }
     for (const BlockView& nested : block.blocks()) {
       const bool is_dynamic = &nested.row() == &grammar::dynamic_block;
-      add_nested(add_member(is_dynamic ? nested.label(0) : nested.type()), block, address, nested);
+      add_nested(declare(is_dynamic ? nested.label(0) : nested.type()), block, address, nested);
     }
     add_flow("for_each." + address, address + ".for_each");
     if (&block.row() == &grammar::data_block && reads_local_file(block.label(0)) &&

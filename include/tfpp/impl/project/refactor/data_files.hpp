@@ -51,7 +51,7 @@ class DataFiles {
       out += digest_of_matches(*next, all, /*is_guess=*/false);
       if (next->find('*') == std::string::npos) continue;
       if (!ways_) ways_.emplace(version_);
-      if (ways_->are_too_many()) return out + ValueSymbol::unseen;
+      if (!ways_->can_guess(*next)) return out + ValueSymbol::unseen;
       for (const std::string& guess : ways_->guesses(*next))
         out += digest_of_matches(guess, all, /*is_guess=*/true);
     }
@@ -90,8 +90,7 @@ class DataFiles {
     int error = 0;
     std::string text = read_file(path, error);
     if (error != 0) return {ValueSymbol::unseen};
-    for (const std::string_view decoded : {".json", ".yaml", ".yml", ".csv"})
-      if (path.ends_with(decoded)) std::erase(text, '\r');
+    if (is_decoded(path)) std::erase(text, '\r');
     add_reads(text, all.pending);
     return fingerprint(text);
   }
@@ -100,10 +99,9 @@ class DataFiles {
   std::string digest_of_matches(const std::string& pattern, Search& all, bool is_guess) const {
     // What is unknown may have any number of names, so `..` after it may lead anywhere.
     const std::size_t up = pattern.rfind("../");
-    const std::string path =
-        up != std::string::npos && pattern.find('*') < up
-            ? '*' + pattern.substr(up + 2)
-            : std::string(PathText(filesystem_path(pattern).lexically_normal()));
+    const bool climbs = up != std::string::npos && pattern.find('*') < up;
+    const std::string path = PathText(
+        filesystem_path(climbs ? '*' + pattern.substr(up + 2) : pattern).lexically_normal());
     if (filesystem_path(path).has_root_path()) return {};
     if (path.find('*') != std::string::npos) return digest_of_many(path, all, is_guess);
     if (version_.fetch) version_.fetch(path);

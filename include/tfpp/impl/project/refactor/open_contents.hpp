@@ -6,6 +6,7 @@
 #include <tfpp/impl/check/instances/addresses.hpp>
 #include <tfpp/impl/project/refactor/contents.hpp>
 #include <tfpp/impl/project/refactor/data_files.hpp>
+#include <tfpp/impl/project/refactor/path_pattern.hpp>
 
 #include <cstddef>
 #include <functional>
@@ -77,7 +78,7 @@ class OpenContents : protected BlockContents {
     with_syntax_of(value, false, [&](const SyntaxTree& tree) {
       same = referenced(tree.root(), symbols);
       visit(tree.root(), [&](const SyntaxNode& node) {
-        files += files_read_by(node, symbols);
+        files += files_read_by(node, scope);
         if (node.text() == "cwd" || node.text() == "abspath") files += version().path_in_project;
       });
     });
@@ -111,27 +112,39 @@ class OpenContents : protected BlockContents {
     return steps.is_whole() && found.steps + 1 == steps.size() ? found.value : EvaluatedValue();
   }
 
-  /// Returns the text of `node`, with `*` for each part that is not known.
-  static std::string pattern_of(const SyntaxNode& node, SymbolScope& symbols) {
-    if (node.kind() == SyntaxKind::text) return std::string(node.text());
-    if (node.kind() == SyntaxKind::call && node.text() == "abspath" && !node.empty())
-      return pattern_of(*node.begin(), symbols);
-    if (node.kind() != SyntaxKind::template_text) {
-      const EvaluatedValue value = referenced(node, symbols);
-      return value.has_content() && !ValueSymbol::is(value) ? text_of_value(value) : "*";
-    }
-    std::string out;
-    for (const SyntaxNode part : node) out += pattern_of(part, symbols);
-    return out;
+  /// Returns the text of `node`, with `*` for each part that is not known. Follows local values and
+  /// the inputs of modules.
+  std::string pattern_of(const SyntaxNode& node, Scope& scope, PathPattern& pattern) {
+    return pattern.of(node, [&](const SyntaxNode& reference) {
+      SymbolScope symbols(scope, cache());
+      const EvaluatedValue value = referenced(reference, symbols);
+      if (value.has_content() && !ValueSymbol::is(value)) return text_of_value(value);
+      std::string out = "*";
+      const auto follow = [&](const ValueReader& source, const Site& site) {
+        Scope there(*this, site);
+        with_syntax_of(source, false, [&](const SyntaxTree& tree) {
+          out = pattern_of(tree.root(), there, pattern);
+        });
+      };
+      const ReferenceSteps steps(reference);
+      if (!steps.is_whole() || steps.size() != 2) return out;
+      ModuleInstance& module = scope.module();
+      if (steps.starts_with(AddressKind::local))
+        follow(module.facts.scope.local_source(steps[1]), module.site({}));
+      if (steps.starts_with(AddressKind::variable) && module.call != nullptr)
+        follow(module.call->block.get(steps[1]), module.call->site(module.index));
+      return out;
+    });
   }
 
-  std::string files_read_by(const SyntaxNode& call, SymbolScope& symbols) {
+  std::string files_read_by(const SyntaxNode& call, Scope& scope) {
     if (call.kind() != SyntaxKind::call || call.empty() ||
         call.text().find("file") == std::string_view::npos)
       return {};
-    std::string pattern = pattern_of(*call.begin(), symbols);
+    PathPattern parts;
+    std::string pattern = pattern_of(*call.begin(), scope, parts);
     if (call.text() == "fileset" && ++call.begin() != call.end()) {
-      const std::string names = pattern_of(*++call.begin(), symbols);
+      const std::string names = pattern_of(*++call.begin(), scope, parts);
       const std::size_t wildcard = names.find_first_of("*?[{\\");
       pattern += '/' + names.substr(0, wildcard);
       if (wildcard != std::string::npos)

@@ -8,7 +8,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <functional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -18,15 +17,21 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+/// Returns whether a file has a format that Terraform has a function to decode.
+inline bool is_decoded(std::string_view path) noexcept {
+  return grammar::has_word("csv json yaml yml", path.substr(path.rfind('.') + 1));
+}
+
 /// Where the unknown part of a path may lead: to each module that a root calls, and along each
-/// `..` in the root, those modules and its variable files. In a pattern, `*` stands for any text.
+/// `..` in the files of the root and those modules. In a pattern, `*` stands for any text.
 class WaysOut {
  public:
   explicit WaysOut(const RootVersion& version) : is_in_project_(version.shared_files) {
     const OfferedValues offered(version);
     for (const auto& file : offered.by_file())
-      for (const auto& [name, value] : file.second) add_ways(value ? value.json() : "", {});
+      for (const auto& [name, value] : file.second) ways_.merge(ways_in(value ? value.json() : ""));
     add_module(*version.directory, {});
+    add_data(version.directory->path() + '/');
     // Links can give a folder any number of paths.
     for (std::size_t next = 0; next < modules_.size() && next < most_guesses; ++next) {
       const std::string module = modules_[next];
@@ -36,9 +41,12 @@ class WaysOut {
     }
   }
 
-  /// Returns whether `guesses` would return too much.
-  [[nodiscard]] bool are_too_many() const noexcept {
-    return modules_.size() > most_guesses || starts_.size() * ways_.size() > most_guesses;
+  /// Returns false if `guesses` would miss a way, or return too many.
+  [[nodiscard]] bool can_guess(const std::string& pattern) const noexcept {
+    if (adds_steps_up_ && !is_in_project_ && pattern.starts_with('*') &&
+        pattern.find("../") == std::string::npos)
+      return false;
+    return modules_.size() <= most_guesses && starts_.size() * ways_.size() <= most_guesses;
   }
 
   /// Returns patterns for the files that `pattern` names if its first `*` leads elsewhere.
@@ -51,13 +59,20 @@ class WaysOut {
     if (!before.empty() && !before.ends_with('/')) return out;
     for (const std::string& start : before.empty() ? starts_ : std::set{before}) {
       if (before.empty() && !start.empty()) out.insert(start + pattern);
+      if (before.empty()) out.insert(joined({start, ".", after}));
       for (const std::string& way : ways_) {
         // A way that only climbs takes in a whole tree. A project is compared as one anyway.
         const bool only_climbs = way.find_first_not_of("./*") == std::string::npos;
         if (only_climbs && (is_in_project_ || !is_anywhere) && (after.empty() || way.back() == '*'))
           continue;
         out.insert(joined({start, way, after}));
-        if (matches_glob('*' + after, way)) out.insert(start + way);
+        if (matches_glob('*' + after, way) || (before.empty() && way.back() == '*'))
+          out.insert(start + way);
+        // A function may replace a part of the name.
+        if (const std::size_t dot = way.rfind('.'); pattern == "*" && !is_in_project_ &&
+                                                    way.find('/', dot) == std::string::npos &&
+                                                    !only_climbs)
+          out.insert(joined({start, way.substr(0, way.rfind('/')), "/*", way.substr(dot)}));
         if (is_anywhere && !(only_climbs && is_in_project_))
           out.insert(joined({start, way, "/*", after}));
       }
@@ -70,7 +85,7 @@ class WaysOut {
 
   /// @param path Its path from the root, with a final `/`.
   void add_module(const LoadedDirectory& module, const std::string& path) {
-    std::set<std::string, std::less<>> sources;
+    std::set<std::string> sources;
     for (const BlockView& call : module->modules()) {
       const std::string_view source = *sources.emplace(text_in(call.get("source"))).first;
       const std::string called =
@@ -81,24 +96,41 @@ class WaysOut {
     for (const LoadedFile& file : module.files()) {
       const std::string& text = DocumentAccess::source(file.document).text;
       if (text.find("path.module") != std::string::npos) starts_.insert(path);
-      add_ways(text, sources);
+      if (text.find("dirname(") != std::string::npos) ways_.emplace("..");
+      adds_steps_up_ = adds_steps_up_ || text.find("dirname(dirname(") != std::string::npos ||
+                       text.find("\"..\"") != text.rfind("\"..\"");
+      for (const std::string& way : ways_in(text))
+        if (!sources.contains(way)) ways_.insert(way);
     }
   }
 
-  void add_ways(std::string_view text, const std::set<std::string, std::less<>>& except) {
-    if (text.find("dirname(") != std::string_view::npos) ways_.emplace("..");
+  /// A data file may list others.
+  void add_data(const std::string& root) {
+    for (const std::string& file : files_below(root)) {
+      int error = 0;
+      if (!is_decoded(file)) continue;
+      for (const std::string& way : ways_in(read_file(root + file, error)))
+        if (is_decoded(way)) ways_.insert(way);
+    }
+  }
+
+  /// Returns the paths in a text from their first step up.
+  static std::set<std::string> ways_in(std::string_view text) {
+    std::set<std::string> out;
     for (std::size_t at = 0, end = 0; (at = text.find("..", end)) != std::string_view::npos;) {
-      end = (std::min)(text.find_first_of("\"$%\\ \n", at), text.size());
+      end = (std::min)(text.find_first_of("\"'$%\\, \r\n", at), text.size());
       const std::string way(text.substr(at, end - at));
       const bool is_open = text.substr(end).starts_with('$') || text.substr(end).starts_with('%');
       const bool is_step = way.starts_with("../") ||
                            (way == ".." && at != 0 && (text[at - 1] == '"' || text[at - 1] == '/'));
-      if (is_step && !except.contains(way) && !belongs_to_tool(way))
-        ways_.insert(is_open ? way + '*' : way);
+      if (is_step && !belongs_to_tool(way)) out.insert(is_open ? way + '*' : way);
     }
+    return out;
   }
 
   bool is_in_project_;
+  /// Whether a path may be put together from several steps up.
+  bool adds_steps_up_ = false;
   std::vector<std::string> modules_{};
   std::set<std::string> seen_{};
   /// The root, and the modules that use their own path.
