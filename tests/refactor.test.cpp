@@ -110,10 +110,11 @@ BOOST_AUTO_TEST_CASE(the_guard_follows_a_computed_path_out_of_a_called_module) {
     const tfpp_test::ScratchDirectory top;
     for (const std::string version : {"old", "new"}) {
       top.write({{version + "/env/a/main.tf",
-                  "variable f {}\nmodule m {\n source = \"../../lib/m\"\n f = var.f\n}\n"},
+                  "variable f {}\nvariable d { default = \"../../lib/values\" }\n"
+                  "module m {\n source = \"../../lib/m\"\n f = var.f\n d = var.d\n}\n"},
                  {version + "/env/a/prod.tfvars", "f = \"../values/prod.csv\""},
                  {version + "/lib/m/main.tf",
-                  "variable f {}\nlocals { w = terraform.workspace }\n"
+                  "variable f {}\nvariable d {}\nlocals { w = terraform.workspace }\n"
                   "locals { d = \"${path.module}/../shared/${local.w}\" }\n"
                   "resource terraform_data r { for_each = { for r in csvdecode(file(" +
                       path + ")) : r.k => r } }"}});
@@ -136,6 +137,7 @@ BOOST_AUTO_TEST_CASE(the_guard_follows_a_computed_path_out_of_a_called_module) {
       {R"("${dirname(dirname(abspath(path.root)))}/lib/shared/prod.csv")", "lib/shared"},
       {R"(replace("${path.module}/../shared/W.csv", "W", local.w))", "lib/shared"},
       {R"("${local.d}.csv")", "lib/shared"},
+      {R"("${var.d}/prod.csv")", "lib/shared"},
       {R"(format("%s/%s", path.module, var.f))", "lib/values"}};
   for (const auto& [path, changed] : cases) {
     BOOST_TEST(guard(path, "other"), path);

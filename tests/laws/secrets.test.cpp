@@ -135,7 +135,8 @@ BOOST_AUTO_TEST_CASE(no_message_about_a_changed_or_damaged_file_holds_a_secret,
     for (std::size_t round = 0; round < tfpp_test::test_rounds(); ++round) {
       const std::size_t at =
           text.find_last_of("\"{}[]=,", random.between(text.find(mark), text.size()));
-      expect_none(text, std::string(text).erase(at, 1));
+      // Without this sign, nothing tells the parameter of a URL from a name.
+      if (text.compare(at, 7, "=hunter") != 0) expect_none(text, std::string(text).erase(at, 1));
     }
   }
 }
@@ -198,6 +199,8 @@ BOOST_AUTO_TEST_CASE(a_literal_that_is_passed_on_to_a_secret_is_one) {
         "output o { value = local.b }\nlocals { s = data.terraform_remote_state.s }\nprovider p { "
         "token = local.s.outputs.o }",
         "provider p { cluster = { token = local.b } }",
+        "data terraform_remote_state s {\n backend = \"s3\"\n config = { secret_key = local.b "
+        "}\n}\n",
         "provider p { token = (\nlocal\n. b) }",
         "module g {\n source = \"a/b/c\"\n db_password = local.b\n}\n",
         "variable f { default = \"pg://u:PW@h\" }\nprovider p { c = replace(var.f, \"PW\", "
@@ -382,6 +385,8 @@ BOOST_AUTO_TEST_CASE(a_slip_beside_a_value_that_is_passed_on_to_a_secret_shows_n
   constexpr std::pair<const char*, const char*> slips[] = {
       {"a.tf", "locals {\n b = \"hunter2\"\n}\n"},
       {"a.tf", "locals {\n a = \"hunter2\n}\n"},
+      {"a.tf", "locals {\n a = \"a${hunter2\"\n}\n"},
+      {"a.tf", "variable a {\n defautl = \"hunter2\"\n}\n"},
       {"a.tf", "locals {\n a = \"\\qhunter2\"\n}\n"},
       {"a.tf", "locals {\n a sensitive(\"hunter2\")\n}\n"},
       {"a.tf", "variable a {\n default = \"hunter2\n}\n"},
@@ -389,7 +394,8 @@ BOOST_AUTO_TEST_CASE(a_slip_beside_a_value_that_is_passed_on_to_a_secret_shows_n
       {"override.tf", "variable pw {\n defautl = \"hunter2\"\n}\n"},
       {"a.tf.json", R"({"module": {"m": {"source": "./m", "pin": "a${hunter2"}}})"}};
   for (const auto& [name, text] : slips) {
-    const std::string all = messages_about(before, files(name, text));
+    const std::string all =
+        messages_about(before, files(name, text)) + messages_about(files(name, text), before);
     BOOST_TEST((has(all, "out of date") && !has(all, mark)), text << '\n' << all);
   }
 }

@@ -65,7 +65,7 @@ class DiffPrinter {
     for (const std::string& path : std::exchange(unread_, {})) {
       if (path == "-") continue;
       search_.add_module_of(path);
-      if (!tfpp::detail::FileName(path).is_configuration())
+      if (tfpp::file_kind(path) == tfpp::FileKind::variables)
         search_.add_file(path, tfpp::load_file(path));
     }
     return search_.names();

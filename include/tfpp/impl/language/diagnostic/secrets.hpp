@@ -153,6 +153,12 @@ inline bool marks_literal(std::string_view source) noexcept {
   return false;
 }
 
+/// Returns whether `source` has the word `default`, or a misspelling of it.
+inline bool mentions_default(std::string_view source) {
+  const auto is_default = [](std::string_view name) { return resembles(name, "default"); };
+  return end_of_name(source, is_default, /*is_assigned=*/false) != 0;
+}
+
 /// Returns whether the source of a type may give a default to an attribute.
 inline bool may_have_default(std::string_view type) noexcept {
   return type.find(',', type.find("optional(")) != std::string_view::npos;

@@ -92,11 +92,6 @@ TFPP_INLINE bool SecretDefaults::may_set(std::string_view source, std::string_vi
   return false;
 }
 
-inline bool mentions_default(std::string_view line) {
-  const auto is_default = [](std::string_view name) { return resembles(name, "default"); };
-  return end_of_name(line, is_default, /*is_assigned=*/false) != 0;
-}
-
 /// `check` cannot look up where a value goes if its file does not load.
 inline bool may_be_malformed_secret(const Diagnostic& diagnostic, const SecretDefaults& file) {
   if (!diagnostic.violates(rules::native_syntax, rules::json_syntax, rules::expression_syntax,
@@ -107,8 +102,9 @@ inline bool may_be_malformed_secret(const Diagnostic& diagnostic, const SecretDe
   const std::string_view line = diagnostic.snippet;
   const std::size_t offset = diagnostic.range.start.offset;
   const std::size_t first = (std::min)(line.find_first_not_of("\" \t"), line.size());
-  const bool has_plain_text =
-      line.find('"') < line.find('(') && line.find("${") == std::string_view::npos;
+  // A password may have `${` by chance.
+  const bool has_plain_text = line.find('"') < line.find('(') &&
+                              line.find_first_of(".(", line.find("${")) == std::string_view::npos;
   return file.may_be_input(offset) || marks_literal(line) ||
          names_provider_credential(line.substr(first, text::identifier_end(line, first) - first)) ||
          (has_plain_text && (file.may_be_local(offset) || mentions_default(line) ||
@@ -121,8 +117,9 @@ TFPP_INLINE void screen_excerpt(Diagnostic& diagnostic, const KnownSecrets& know
   const bool is_malformed =
       known.in_file != nullptr && may_be_malformed_secret(diagnostic, *known.in_file);
   // Another file says whether the variable is secret.
-  const bool is_new_default =
-      FileName(diagnostic.range.file).is_override() && mentions_default(diagnostic.snippet);
+  const bool is_new_default = (FileName(diagnostic.range.file).is_override() ||
+                               diagnostic.violates(rules::unknown_property)) &&
+                              mentions_default(diagnostic.snippet);
   // Likewise for a local value, which `check` cannot follow while it is declared twice.
   const bool is_repeated_local = diagnostic.violates(rules::duplicate_declaration) &&
                                  diagnostic.address == grammar::locals_block.name;

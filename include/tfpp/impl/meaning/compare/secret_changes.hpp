@@ -59,10 +59,11 @@ class SecretNames : public SecretSources {
   /// Returns whether `source` may have the default of a variable that any file makes secret.
   [[nodiscard]] bool have_default_in(std::string_view source) const {
     const auto has_one = [&](std::string_view name) {
-      return addresses().contains(joined({"default.", name}));
+      const std::string address = joined({"var.", name});
+      return addresses().contains(joined({"default.", name})) ||
+             (addresses().contains(address) && is_plain(address));
     };
-    return source.find("default") != std::string_view::npos &&
-           end_of_name(source, has_one, /*is_assigned=*/false) != 0;
+    return mentions_default(source) && end_of_name(source, has_one, /*is_assigned=*/false) != 0;
   }
 
   /// Returns whether `source` may give a literal to a secret variable or a credential.
@@ -125,18 +126,16 @@ class SecretNames : public SecretSources {
       out.push_back(std::move(change));
     }
     // A secret may have moved to a name that nothing refers to yet.
-    const auto is_whole_value = [](const Change& change) {
-      return change.path.empty() &&
+    const auto comes_or_goes = [](const Change& change) {
+      return change.kind != ChangeKind::changed && change.path.empty() &&
              (change.address.starts_with("local.") || change.address.starts_with("var."));
     };
-    const bool has_lost_secret = std::ranges::any_of(out, [&](const Change& change) {
-      return change.kind == ChangeKind::removed && is_whole_value(change) &&
-             change.before == hidden_text;
+    const bool may_be_renamed = std::ranges::any_of(out, [&](const Change& change) {
+      return comes_or_goes(change) && (change.before == hidden_text || change.after == hidden_text);
     });
     for (Change& change : out) {
-      if (has_lost_secret && change.kind == ChangeKind::added && is_whole_value(change) &&
-          !is_read(change.address))
-        change.after = hidden_text;
+      if (may_be_renamed && comes_or_goes(change) && !is_read(change.address))
+        (change.kind == ChangeKind::added ? change.after : change.before) = hidden_text;
       for (std::string* value : {&change.before, &change.after})
         if (has_any(*value, secrets)) *value = hidden_text;
     }

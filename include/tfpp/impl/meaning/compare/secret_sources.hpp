@@ -84,7 +84,7 @@ class SecretSources {
     return others_.contains(address);
   }
 
-  /// @pre `address` is not secret.
+  /// Returns whether a value that is not secret has a reader.
   [[nodiscard]] bool is_read(const std::string& address) const {
     const std::string start = joined({open_url, address}) + '\0';
     const auto next = sources_.lower_bound(start);
@@ -250,12 +250,16 @@ class SecretSources {
     const std::string value = given.json();
     add_sources(member, value, address);
     const bool is_provider = &block.row() == &grammar::provider_block;
+    const bool has_backend =
+        &block.row() == &grammar::terraform_block || block.label(0) == grammar::remote_state_type;
     const auto is_credential = [&](std::string_view name) {
-      return is_provider ? names_provider_credential(name)
+      if (is_provider) return names_provider_credential(name);
+      return has_backend ? names_credential(name)
                          : grammar::has_word(grammar::connection_credentials, name);
     };
     if (!is_credential(argument.name) &&
-        (!is_provider || end_of_name(value, is_credential, /*is_assigned=*/true) == 0))
+        ((!is_provider && !has_backend) ||
+         end_of_name(value, is_credential, /*is_assigned=*/true) == 0))
       return false;
     add_sources({}, value, address);
     return may_iterate(value);

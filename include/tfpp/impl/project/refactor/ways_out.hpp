@@ -54,34 +54,43 @@ class WaysOut {
     const std::size_t star = pattern.find('*');
     const std::string before = pattern.substr(0, star);
     const std::string after = pattern.substr(star + 1);
-    const bool is_anywhere = before.empty() || before == "./";
     std::set<std::string> out;
     if (!before.empty() && !before.ends_with('/')) return out;
     for (const std::string& start : before.empty() ? starts_ : std::set{before}) {
       if (before.empty() && !start.empty()) out.insert(start + pattern);
       if (before.empty()) out.insert(joined({start, ".", after}));
-      for (const std::string& way : ways_) {
-        // A way that only climbs takes in a whole tree. A project is compared as one anyway.
-        const bool only_climbs = way.find_first_not_of("./*") == std::string::npos;
-        if (only_climbs && (is_in_project_ || !is_anywhere) && (after.empty() || way.back() == '*'))
-          continue;
-        out.insert(joined({start, way, after}));
-        if (matches_glob('*' + after, way) || (before.empty() && way.back() == '*'))
-          out.insert(start + way);
-        // A function may replace a part of the name.
-        if (const std::size_t dot = way.rfind('.'); pattern == "*" && !is_in_project_ &&
-                                                    way.find('/', dot) == std::string::npos &&
-                                                    !only_climbs)
-          out.insert(joined({start, way.substr(0, way.rfind('/')), "/*", way.substr(dot)}));
-        if (is_anywhere && !(only_climbs && is_in_project_))
-          out.insert(joined({start, way, "/*", after}));
-      }
+      for (const std::string& way : ways_) add_guesses(out, start, way, before, after);
     }
     return out;
   }
 
  private:
   static constexpr std::size_t most_guesses = 10'000;
+
+  static bool only_climbs(std::string_view way) noexcept {
+    return way.find_first_not_of("./*") == std::string_view::npos;
+  }
+
+  /// @param before The part of the pattern before its first `*`.
+  /// @param after The rest after it.
+  void add_guesses(std::set<std::string>& out, const std::string& start, const std::string& way,
+                   std::string_view before, const std::string& after) const {
+    const bool is_anywhere = before.empty() || before == "./";
+    // A way that only climbs takes in a whole tree. A project is compared as one anyway.
+    if (only_climbs(way) && (is_in_project_ || !is_anywhere) &&
+        (after.empty() || way.back() == '*'))
+      return;
+    out.insert(joined({start, way, after}));
+    if (matches_glob('*' + after, way) || (before.empty() && way.back() == '*'))
+      out.insert(start + way);
+    if (is_anywhere && !(only_climbs(way) && is_in_project_))
+      out.insert(joined({start, way, "/*", after}));
+    // Another value, or a function, may replace the last name.
+    const std::string folder = way.substr(0, way.rfind('/'));
+    if (!before.empty() || only_climbs(folder)) return;
+    out.insert(joined({start, folder, "/*",
+                       after.empty() && is_decoded(way) ? way.substr(way.rfind('.')) : after}));
+  }
 
   /// @param path Its path from the root, with a final `/`.
   void add_module(const LoadedDirectory& module, const std::string& path) {
