@@ -145,6 +145,24 @@ BOOST_AUTO_TEST_CASE(the_guard_follows_a_computed_path_out_of_a_called_module) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(the_guard_follows_a_path_that_a_template_computes) {
+  const auto guard = [](const std::string& keys) {
+    const tfpp_test::ScratchDirectory top;
+    for (const std::string version : {"old", "new"}) {
+      top.write({{version + "/a/main.tf",
+                  "resource terraform_data r {\nfor_each = jsondecode(templatefile(\"t.tpl\", { w "
+                  "= terraform.workspace }))\n}"},
+                 {version + "/a/t.tpl", R"(${file(format("../data/%s.json", w))})"},
+                 {version + "/data/default.json", "{}"},
+                 {version + "/data/prod.json", version == "old" ? R"({"a": 1})" : keys}});
+    }
+    return keeps_addresses(load_directory(top.path() / "old/a"),
+                           load_directory(top.path() / "new/a"), resources("*"));
+  };
+  BOOST_TEST(guard(R"({"a": 1})"));
+  BOOST_TEST(guard("{}").undecided());
+}
+
 BOOST_AUTO_TEST_CASE(the_guard_names_a_variable_file_with_which_terraform_rejects_a_move) {
   const auto guard = [](const std::string& keys) {
     const tfpp_test::ScratchDirectory top;

@@ -73,13 +73,17 @@ class DataFiles {
 
   /// Adds a pattern for each file that `text` reads if it is a template.
   static void add_reads(std::string_view text, std::set<std::string>& patterns) {
+    bool has_unknown_start = false;
     for (const std::string_view call : {"file(", "fileset(", "fileexists("}) {
       for (std::size_t at = 0; (at = text.find(call, at)) != std::string_view::npos;) {
         at += call.size();
         const std::string_view rest = text.substr(at).starts_with('"') ? text.substr(at + 1) : "";
-        patterns.insert(pattern_in(rest));
+        const std::string pattern = pattern_in(rest);
+        has_unknown_start = has_unknown_start || pattern == "*";
+        patterns.insert(pattern);
       }
     }
+    if (has_unknown_start) patterns.merge(ways_in(text));
   }
 
   /// Returns nothing for a missing file, or for a guess that has been read.

@@ -22,6 +22,20 @@ inline bool is_decoded(std::string_view path) noexcept {
   return grammar::has_word("csv json yaml yml", path.substr(path.rfind('.') + 1));
 }
 
+/// Returns the paths in a text from their first step up.
+inline std::set<std::string> ways_in(std::string_view text) {
+  std::set<std::string> out;
+  for (std::size_t at = 0, end = 0; (at = text.find("..", end)) != std::string_view::npos;) {
+    end = (std::min)(text.find_first_of("\"'$%\\, \r\n", at), text.size());
+    const std::string way(text.substr(at, end - at));
+    const bool is_open = text.substr(end).starts_with('$') || text.substr(end).starts_with('%');
+    const bool is_step = way.starts_with("../") ||
+                         (way == ".." && at != 0 && (text[at - 1] == '"' || text[at - 1] == '/'));
+    if (is_step && !belongs_to_tool(way)) out.insert(is_open ? way + '*' : way);
+  }
+  return out;
+}
+
 /// Where the unknown part of a path may lead: to each module that a root calls, and along each
 /// `..` in the files of the root and those modules. In a pattern, `*` stands for any text.
 class WaysOut {
@@ -121,20 +135,6 @@ class WaysOut {
       for (const std::string& way : ways_in(read_file(root + file, error)))
         if (is_decoded(way)) ways_.insert(way);
     }
-  }
-
-  /// Returns the paths in a text from their first step up.
-  static std::set<std::string> ways_in(std::string_view text) {
-    std::set<std::string> out;
-    for (std::size_t at = 0, end = 0; (at = text.find("..", end)) != std::string_view::npos;) {
-      end = (std::min)(text.find_first_of("\"'$%\\, \r\n", at), text.size());
-      const std::string way(text.substr(at, end - at));
-      const bool is_open = text.substr(end).starts_with('$') || text.substr(end).starts_with('%');
-      const bool is_step = way.starts_with("../") ||
-                           (way == ".." && at != 0 && (text[at - 1] == '"' || text[at - 1] == '/'));
-      if (is_step && !belongs_to_tool(way)) out.insert(is_open ? way + '*' : way);
-    }
-    return out;
   }
 
   bool is_in_project_;
