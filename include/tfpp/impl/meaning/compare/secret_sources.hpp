@@ -29,7 +29,7 @@ inline bool may_be_true(const ValueReader& flag) {
 /// values and arguments that are passed to them. A name counts in every module.
 ///
 /// Secrecy spreads from a value to all that it reads. It also spreads from a URL with a literal
-/// password to all that reads it, because that password may be a place for the real one.
+/// password to all that reads it, because that password may be a placeholder.
 class SecretSources {
  public:
   SecretSources& add(const Document& document) {
@@ -109,7 +109,7 @@ class SecretSources {
   }
 
  private:
-  /// Precedes the address of a value that may have a URL with a place for a password.
+  /// Precedes the address of a value that may have a URL with a placeholder for its password.
   static constexpr std::string_view open_url = "url ";
   /// Follow the address of a block, and stand for all members of it or of one of its instances.
   static constexpr std::string_view all_of_block = ".*";
@@ -156,7 +156,7 @@ class SecretSources {
     add_flow(receiver, joined({"output.", output.empty() ? "*" : output}));
   }
 
-  /// Of Terraform's own arguments, only `for_each` does.
+  /// Returns whether an argument passes a value on. Of the meta-arguments, only `for_each` does.
   static bool passes_value(const BlockView& block, const ArgumentView& argument) {
     return argument.name == "for_each" ||
            grammar::find_argument(block.row(), argument.name) == nullptr;

@@ -17,12 +17,12 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns whether a file has a format that Terraform has a function to decode.
+/// Returns whether a path has the suffix of a format that Terraform can decode.
 inline bool is_decoded(std::string_view path) noexcept {
   return grammar::has_word("csv json yaml yml", path.substr(path.rfind('.') + 1));
 }
 
-/// Returns the paths in a text from their first step up.
+/// Returns each path in `text` that has `..`, starting at the first `..`.
 inline std::set<std::string> ways_in(std::string_view text) {
   std::set<std::string> out;
   for (std::size_t at = 0, end = 0; (at = text.find("..", end)) != std::string_view::npos;) {
