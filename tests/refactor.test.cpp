@@ -145,6 +145,85 @@ BOOST_AUTO_TEST_CASE(the_guard_follows_a_computed_path_out_of_a_called_module) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(the_guard_follows_a_path_through_any_function_and_passes_if_nothing_changes) {
+  constexpr std::pair<const char*, const char*> cases[] = {
+      {R"(lower("../../my data/${var.e}.json"))", "my data/prod.json"},
+      {R"(lower("../../a,b's/${var.e}.json"))", "a,b's/prod.json"},
+      {R"(lower("../../keys-${var.e}.json"))", "keys-prod.json"},
+      {R"(lower("${local.start}${var.e}.json"))", "keys_prod.json"},
+      {R"(lower("../../caf\u00e9/${var.e}.json"))", "caf\xc3\xa9/prod.json"},
+      {R"(jsondecode(file("list.json"))[var.e])", "caf\xc3\xa9 2/prod.json"},
+      {R"(lower("${local.up}/${local.up}/data/${var.e}.json"))", "data/prod.json"},
+      {R"(lower("${local.up}/../data/${var.e}.json"))", "data/prod.json"},
+      {R"(trimspace("${dirname(local.parent)}/data/${var.e}.json"))", "data/prod.json"},
+      {R"(trimspace("${module.m.parent}/data/${var.e}.json"))", "data/prod.json"},
+      {R"("${trimsuffix(abspath(path.root), "/env/a")}/${var.e}/keys.json")", "prod/keys.json"},
+      {R"("${replace(local.here, "/env/a", "")}/data/prod.json")", "data/prod.json"},
+      {R"("${module.m.top}/data/prod.json")", "data/prod.json"},
+      {R"("../../${var.e}/${var.e}.json")", "prod/prod.json"},
+      {R"(jsondecode(file("../../lists/${var.e}.json")).keys)", "listed/keys.json"},
+      {R"(trimspace(file("${var.e}.path")))", "named/keys.json"},
+      {R"(jsondecode(templatefile("t.json", { e = var.e })).keys)", "rendered/prod.json"},
+      {R"("${jsondecode(file("${var.e}.json")).folder}/${var.e}.json")", "set/prod.json"},
+      {R"("../../up/${var.e}/../keys-${var.e}.json")", "up/keys-prod.json"},
+      {R"(var.e == "prod" ? "../../a.json" : "../../b.json")", "b.json"},
+      {R"(local.paths[var.e])", "b.json"},
+      {R"(join("/", concat([".."], ["..", "data", "${var.e}.json"])))", "data/prod.json"}};
+  for (const auto& [path, file] : cases) {
+    const auto guard = [&, read = path, changed = std::string(file)](const std::string& keys) {
+      const tfpp_test::ScratchDirectory top;
+      std::string root = "variable e {}\nresource terraform_data r {\nfor_each = jsondecode(file(";
+      root.append(read).append("))\n}\n");
+      const auto add = [&](std::string_view name, std::string_view definition) {
+        if (root.find(name) != std::string::npos) root.append(definition) += '\n';
+      };
+      add("local.start", R"(locals { start = "../../keys_" })");
+      add("local.here", "locals { here = abspath(path.root) }");
+      add("local.paths", R"(locals { paths = { a = "../../a.json", b = "../../b.json" } })");
+      add("local.up", R"(locals { up = ".." })");
+      add("module.m", "module m {\nsource = \"./m\"\nchild = local.parent\n}");
+      add("local.parent", "locals { parent = dirname(abspath(path.root)) }");
+      for (const std::string version : {"old/", "new/"}) {
+        top.write({{version + "env/a/main.tf", root},
+                   {version + "env/a/m/main.tf",
+                    "variable child {}\noutput parent { value = dirname(var.child) }\n"
+                    R"(output top { value = abspath("${path.module}/../../..") })"},
+                   {version + "env/a/prod.path", "../../named/keys.json\n"},
+                   {version + "env/a/prod.json", R"({"folder": "../../set"})"},
+                   {version + "env/a/t.json", R"({"keys": "../../rendered/${e}.json"})"},
+                   {version + "lists/prod.json", R"({"keys": "../../listed/keys.json"})"},
+                   {version + "env/a/list.json", R"({"prod": "..\/..\/caf\u00e9 2\/prod.json"})"},
+                   {version + changed, version == "old/" ? R"({"a": 1})" : keys}});
+      }
+      return keeps_addresses(load_directory(top.path() / "old/env/a"),
+                             load_directory(top.path() / "new/env/a"), resources("*"));
+    };
+    BOOST_TEST(guard(R"({"a": 1})"), path);
+    BOOST_TEST(guard("{}").undecided(), path);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(the_guard_ignores_other_files_if_a_path_is_one_of_a_few) {
+  for (const std::string path :
+       {R"(var.e == "prod" ? "prod.json" : "dev.json")", "local.paths[var.e]"}) {
+    const auto guard = [&](const std::string& changed) {
+      const tfpp_test::ScratchDirectory top;
+      std::string root =
+          "variable e {}\nlocals { paths = { a = \"prod.json\", b = \"dev.json\" } }\n";
+      root.append("resource terraform_data r { for_each = jsondecode(file(").append(path) += ")) }";
+      for (const std::string version : {"old/", "new/"})
+        top.write({{version + "main.tf", root},
+                   {version + "prod.json", R"({"a": 1})"},
+                   {version + "dev.json", R"({"a": 1})"}});
+      top.write({{"new/" + changed, "{}"}});
+      return keeps_addresses(load_directory(top.path() / "old"), load_directory(top.path() / "new"),
+                             resources("*"));
+    };
+    BOOST_TEST(guard("other.json"), path);
+    for (const char* file : {"prod.json", "dev.json"}) BOOST_TEST(!guard(file), path);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(the_guard_follows_a_path_that_a_template_computes) {
   const auto guard = [](const std::string& keys) {
     const tfpp_test::ScratchDirectory top;

@@ -8,6 +8,7 @@
 #include <tfpp/impl/language/grammar/function_table.hpp>
 #include <tfpp/plan.hpp>
 #include <tfpp/project.hpp>
+#include <tfpp/schema.hpp>
 #include <tfpp/testing.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -68,6 +69,10 @@ constexpr std::pair<const char*, const char*> places[] = {
     {"a.tf", "resource t r {\n  connection {\n    password = \"#${var.none}\"\n  }\n}\n"},
     {"a.tf", "module g {\n  source = \"git::ssh://git@h.test/x.git?sshkey=#\"\n}\n"},
     {"backend.hcl", "secret_key = \"#\"\n"},
+    {"a.tf", "resource t r {\n  c = \"u:#@tcp(h)/db${var.none}\"\n}\n"},
+    {"a.tf", "module g {\n  version = \"1.0\"\n  source = \"git::https://u:#@h.test/x.git\"\n}\n"},
+    {"a.tf", "resource t r {\n  master_password = \"#${var.none}\"\n}\n"},
+    {"a.tf", "resource t r {\n  c = \"Server=${var.none}; Password=#;\"\n}\n"},
     {"a.tf", "module m {\n  source = \"./m\"\n  pin = \"#\"\n  pin = \"#\"\n}\n"},
     {"a.tf", "resource t r {\n  for_each = toset([sensitive(\"#\")])\n}\n"},
     {"tests/b.tftest.hcl",
@@ -159,6 +164,7 @@ BOOST_AUTO_TEST_CASE(a_secret_that_is_commented_out_stays_one) {
   for (const auto& [name, pattern] :
        Files{{"terraform.tfvars", "pw = 1 // was #\n"},
              {"a.tf", "provider p {\n token = 1 // was #\n}\n"},
+             {"c.tf", "locals {\n password = 1 // was #\n}\n"},
              {"b.tf", "variable v {\n sensitive = true\n default = 1 // was #\n}\n"}}) {
     const std::string all = messages_about(module_with(name, with_secret(pattern, "")),
                                            module_with(name, with_secret(pattern, "hunter1")));
@@ -171,6 +177,9 @@ BOOST_AUTO_TEST_CASE(a_literal_that_is_passed_on_to_a_secret_is_one) {
        {"module m {\n source = \"./m\"\n pin = local.b\n}\n",
         "resource t r { c = sensitive(upper(local.b)) }",
         "provider p { api_key = local.b }",
+        "resource t r { c = \"Server=h;Password=${local.b};\" }",
+        "resource t r { c = \"host=h password=${local.b}\" }",
+        "resource t r { c = \"u:${local.b}@tcp(h)/db\" }",
         "resource t r { c = \"pg://u:${local.b}@h\" }",
         "module m {\n source = \"./m\"\n for_each = local.b\n pin = each.value\n}\n",
         "resource t r {\n for_each = local.b\n c = sensitive(each.value)\n}\n",
@@ -331,6 +340,100 @@ BOOST_AUTO_TEST_CASE(a_literal_that_a_template_marks_is_a_secret) {
     const std::string all = messages_about(files("hunter1"), files("hunter2"));
     BOOST_TEST((has(all, "out of date") && !has(all, mark)), call << '\n' << all);
   }
+}
+
+constexpr const char* secret_schemas = R"({"format_version": "1.0",
+  "provider_schemas": {"registry.terraform.io/hashicorp/t": {
+    "provider": {"block": {"attributes": {
+      "login": {"type": "string", "optional": true, "sensitive": true}}}},
+    "data_source_schemas": {"t_d": {"block": {"attributes": {
+      "body": {"type": "string", "optional": true, "sensitive": true}}}}},
+    "resource_schemas": {"t_thing": {"block": {
+      "attributes": {
+        "size": {"type": "string", "optional": true},
+        "content": {"type": "dynamic", "optional": true, "sensitive": true},
+        "once": {"type": "string", "optional": true, "write_only": true},
+        "users": {"optional": true, "nested_type": {"nesting_mode": "map", "attributes": {
+          "name": {"type": "string", "optional": true},
+          "code": {"type": "string", "optional": true, "sensitive": true}}}}},
+      "block_types": {"gate": {"nesting_mode": "list", "block": {"attributes": {
+        "code": {"type": "dynamic", "optional": true, "sensitive": true}}}}}}}}}}})";
+
+/// Returns what is said about a change from `before` to `after` by all that takes schemas.
+std::string messages_with_schemas(const Files& before, const Files& after) {
+  const Schemas schemas = *parse_schemas(secret_schemas);
+  Files both{{"t.json", secret_schemas}};
+  for (const auto& [name, text] : before) both["old/" + name] = text;
+  for (const auto& [name, text] : after) both["new/" + name] = text;
+  const tfpp_test::ScratchDirectory top;
+  top.write(both);
+  project_of(before).save(top.path() / "out");
+  const Project project = project_of(after);
+  std::string all =
+      project.is_current(top.path() / "out", {.write = {.schemas = &schemas}}).message();
+  all += project.save(top.path() / "out", {.write = {.schemas = &schemas}, .moves = MoveHistory{}})
+             .text();
+  all += check(project, {.schemas = &schemas}).text();
+  all += plan_offline(project, {.schemas = &schemas}).at("r").diagnostics.text();
+  const LoadedDirectory old_module = load_directory(top.path() / "old");
+  all += diff(*old_module, *load_directory(top.path() / "new"), {.schemas = &schemas}).text();
+  all += diff(*old_module, *load_directory(top.path() / "new", {.schemas = &schemas})).text();
+  if (old_module)
+    all += matches_golden(*old_module, top.path() / "new" / after.begin()->first,
+                          {.schemas = &schemas})
+               .message();
+  const tfpp_test::ProcessResult run = tfpp_command_test::Sandbox(both).run(
+      "tfpp diff --schemas t.json old new; tfpp check --schemas t.json new");
+  return all + run.out + run.err;
+}
+
+BOOST_AUTO_TEST_CASE(an_argument_that_its_schema_calls_sensitive_is_a_secret) {
+  for (
+      const std::string_view pattern :
+      {"resource t_thing a { content = \"#${var.none}\" }",
+       "resource t_thing a { contnet = \"#\" }",
+       "resource t_thing a { once = \"#\" }",
+       "resource t_thing a { content = { # = 1 } }",
+       "resource t_thing a { users = { name = { code = \"#\" } } }",
+       "resource t_thing a {\n gate {\n code = [\n\"#\", var.none]\n}\n}\n",
+       "resource t_thing a {\n for_each = { k = \"#\" }\n content = each.value\n}\n",
+       "resource t_thing a {\n dynamic gate {\n for_each = [\"#\"]\n content { code = gate.value "
+       "}\n}\n}\n",
+       "locals { u = { a = { code = \"#\" } } }\nresource t_thing a { users = local.u }",
+       "variable v { default = \"#\" }\nresource t_thing a { content = var.v }",
+       "provider t { login = \"#\" }",
+       "resource t_thing a { onc = \"#\" }",
+       "resource t_thing a {\n gate { once = \"#\" }\n}\n",
+       "resource t_thnig a { content = \"#${var.none}\" }",
+       "resource t_thing a {\n content = \"#\",\n}\n",
+       "resource t_thing a {\n content = \"#\"\n content = \"#\"\n}\n",
+       "resource t_thing a { content = file(\"#\") }",
+       "resource t_thing a { content = parseint(\"#\", 10) }",
+       "resource t_thing a {\n content = var.none // was #\n}\n",
+       "resource t_thing a {\n content {\n k = \"#\"\n}\n}\n",
+       R"({"resource": {"t_thing": {"a": {"//": "was #", "content": "${var.none}"}}}})",
+       R"({"outputs": {}, "resource": {"t_thing": {"a": {"content": "#"}}}})",
+       "check c {\n data t_d d { body = \"#\" }\n assert {\n condition = data.t_d.d.body != null\n "
+       "error_message = \"m\"\n}\n}\n",
+       R"({"resource": {"t_thing": {"a": {"gate": [{"code": "#"}], "size": "${var.none}"}}}})",
+       R"({"resource": {"t_thing": {"a": {"dynamic": {"gate": {"for_each": ["#"], "content": {"code": "${gate.value}"}}}}}}})"}) {
+    const bool is_json = pattern.starts_with('{');
+    const auto files = [&](const std::string& text) {
+      return Files{{is_json ? "a.tf.json" : "a.tf", text}};
+    };
+    const std::string text = with_secret(pattern, "hunter2");
+    for (const std::string& old :
+         {with_secret(pattern, "hunter1"), std::string(is_json ? "{}" : ""), ' ' + text}) {
+      const std::string all = messages_with_schemas(files(old), files(text));
+      BOOST_TEST((has(all, "out of date") && !has(all, mark)), text << '\n' << all);
+    }
+  }
+  const auto files = [](const std::string& secret, const std::string& size) {
+    return Files{{"a.tf", with_secret("resource t_thing a {\ncontent = \"#\"\n", secret) +
+                              with_secret("size = \"#\"\n}\n", size)}};
+  };
+  BOOST_TEST(
+      has(messages_with_schemas(files("hunter1", "old"), files("hunter2", "shown")), "\"shown\""));
 }
 
 BOOST_AUTO_TEST_CASE(the_elements_of_for_each_may_be_secrets) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/offline_plans.hpp"
 #include "support/written.hpp"
+#include <tfpp/project.hpp>
 #include <tfpp/test_file.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -68,6 +69,108 @@ BOOST_AUTO_TEST_CASE(give_each_attribute_its_most_specific_value) {
   BOOST_TEST(!plan.find("a_new.db")->after["key"]);
   BOOST_TEST(says(creates(plan, "a_vm.web[0]", with("key", "x")).message(), {"(sensitive)"}));
   BOOST_TEST(output_is(plan, "port", 5432));
+}
+
+BOOST_AUTO_TEST_CASE(inside_a_mocked_module_get_a_warning) {
+  const auto problems = [](const Mocks& mocks) {
+    const Plan plan = plan_of_files(
+        {{"main.tf", "module m {\nsource = \"./m\"\ncount = 2\n}\n"},
+         {"m/main.tf", "resource t_a r {}\ndata t_b d {}\nmodule n { source = \"./n\" }"},
+         {"m/n/main.tf", "resource t_c r {}"}},
+        {.mocks = mocks});
+    BOOST_TEST(!plan.diagnostics.has_errors());
+    return plan.diagnostics.text();
+  };
+  const Object id{{"id", "x"}};
+  const auto whole = [] { return Mocks().module("module.m", {}); };
+  for (const Mocks& mocks :
+       {Mocks(whole().resource("module.m.t_a.r", id)), Mocks(whole().resource("t_c", id)),
+        Mocks(whole().data("t_b", id)), Mocks(whole().module("module.m.module.n", {}))})
+    BOOST_TEST(says(problems(mocks), {"has no effect, because module.m is mocked"}));
+  BOOST_TEST(!says(problems(Mocks().module("module.m[0]", {}).resource("t_a", id)), {"no effect"}));
+}
+
+BOOST_AUTO_TEST_CASE(that_never_apply_get_a_warning) {
+  const auto problems = [](const Mocks& mocks) { return mocked(mocks).diagnostics.text(); };
+  const Object id{{"id", "x"}};
+  BOOST_TEST(says(problems(zones().resource("a_vm.web", id).resource("*.web[*]", id)),
+                  {"the earlier mock of a_vm.web wins"}));
+  BOOST_TEST(says(problems(zones().resource("a_vm.*[5]", id)), {"no instance has these keys"}));
+  BOOST_TEST(says(problems(zones().function("provider::a::twice", List{2}, 4)),
+                  {"no call has its arguments"}));
+  BOOST_TEST(!says(problems(zones()
+                                .resource("*.web[*]", id)
+                                .resource("a_vm.web", id)
+                                .resource("a_vm.off[0]", id)
+                                .function("provider::a::twice", List{1}, 2)),
+                   {"no effect"}));
+  BOOST_TEST(says(plan_of_files({{"main.tf", ""}}, {.directory = "other"}).diagnostics.text(),
+                  {"directory has no effect"}));
+}
+
+BOOST_AUTO_TEST_CASE(do_not_hide_an_invalid_count_in_their_module) {
+  const Plan plan =
+      plan_of_files({{"main.tf", "module m {\nsource = \"./m\"\nn = -1\n}\n"},
+                     {"m/main.tf", "variable n {}\nresource terraform_data r { count = var.n }"}},
+                    {.mocks = Mocks().module("module.m", {})});
+  BOOST_TEST(says(plan.diagnostics.text(), {"Only its mocks let the plan pass", "Invalid count"}));
+}
+
+BOOST_AUTO_TEST_CASE(do_not_hide_that_another_root_lacks_an_output) {
+  const auto problems = [](const std::string& name) {
+    const Root first = Root("a").add(Output("id").value("real"));
+    Root second("b");
+    const Expr read = second.read(first).attr(name);
+    second.add(Output("o").value(read));
+    return plan_offline(Project().add(first, second),
+                        {.mocks = Mocks().data("terraform_remote_state",
+                                               {{"outputs", Object{{name, "x"}}}})})
+        .at("b")
+        .diagnostics.text();
+  };
+  BOOST_TEST(says(problems("idd"), {"Only its mocks let the plan pass"}));
+  BOOST_TEST(!says(problems("id"), {"mock"}));
+}
+
+BOOST_AUTO_TEST_CASE(leave_the_other_outputs_of_a_root_as_they_are) {
+  const Root first = Root("a").add(Output("id").value("real"), Output("n").value(2));
+  Root second("b");
+  const Expr outputs = second.read(first);
+  second.add(Output("id").value(outputs.attr("id")), Output("n").value(outputs.attr("n")));
+  const Mocks mocks = Mocks().data("terraform_remote_state", {{"outputs", Object{{"id", "x"}}}});
+  const Plan plan = plan_offline(Project().add(first, second), {.mocks = mocks}).at("b");
+  BOOST_TEST(output_is(plan, "id", "x"));
+  BOOST_TEST(output_is(plan, "n", 2));
+}
+
+BOOST_AUTO_TEST_CASE(leave_the_other_attributes_of_an_output_unknown) {
+  const Plan plan = plan_of_files(
+      {{"main.tf",
+        "module m { source = \"./m\" }\noutput port { value = try(module.m.o.port, 80) }\n"
+        "output id { value = module.m.o.id }"},
+       {"m/main.tf", "output o { value = { id = \"real\", port = 5432 } }"}},
+      {.mocks = Mocks().module("module.m", {{"o", Object{{"id", "x"}}}})});
+  BOOST_TEST(output_is(plan, "id", "x"));
+  BOOST_TEST(says(output_is(plan, "port", 80).message(), {"cannot tell", "module.m.o"}));
+}
+
+BOOST_AUTO_TEST_CASE(get_the_type_of_an_output_that_a_module_passes_on) {
+  const auto plan = [](const Object& outputs) {
+    return plan_of_files(
+        {{"main.tf",
+          "module m { source = \"./m\" }\nresource terraform_data r { for_each = module.m.names }\n"
+          "output same { value = module.m.list == tolist([\"a\"]) }"},
+         {"m/main.tf",
+          "module n { source = \"./n\" }\noutput names { value = module.n.names }\n"
+          "output list { value = tolist([\"a\"]) }\noutput size { value = 1 }"},
+         {"m/n/main.tf", "output names { value = toset([\"a\"]) }"}},
+        {.mocks = Mocks().module("module.m", outputs)});
+  };
+  const Plan right = plan({{"names", List{"b"}}, {"list", List{"a"}}});
+  BOOST_TEST(creates(right, "terraform_data.r[\"b\"]"));
+  BOOST_TEST(output_is(right, "same", true));
+  BOOST_TEST(says(plan({{"names", "b"}}).diagnostics.text(), {"gives a list"}));
+  BOOST_TEST(says(plan({{"size", "big"}}).diagnostics.text(), {"gives a number"}));
 }
 
 BOOST_AUTO_TEST_CASE(reach_into_nested_objects) {

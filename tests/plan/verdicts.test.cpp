@@ -535,7 +535,9 @@ BOOST_AUTO_TEST_CASE(the_mock_of_an_output_needs_the_shape_that_the_module_gives
   BOOST_TEST(!fits("terraform_data.r[*].id", "a"));
   BOOST_TEST(!fits("terraform_data.r[0].id", List{"a"}));
   BOOST_TEST(fits("terraform_data.r[0].id", nullptr));
-  BOOST_TEST(fits("{ a = [1], b = 2 }", Object{{"b", "x"}}));
+  BOOST_TEST(fits("{ a = [1], b = 2 }", Object{{"b", "3"}}));
+  BOOST_TEST(!fits("{ a = [1], b = 2 }", Object{{"b", "x"}}));
+  BOOST_TEST(!fits("{ a = [1], b = 2 }", Object{{"c", 3}}));
   BOOST_TEST(!fits("{ a = [1], b = 2 }", Object{{"a", "x"}}));
   BOOST_TEST(fits("var.v", List{"a"}));
   BOOST_TEST(fits("[for r in terraform_data.r : r.id]", List{"a"}));
@@ -548,7 +550,7 @@ BOOST_AUTO_TEST_CASE(a_mocked_module_does_not_hide_that_instances_wait_for_its_r
     const Plan plan = plan_of_files(
         {{"main.tf", "module net { source = \"./net\" }\n" + rest},
          {"net/main.tf",
-          "resource a_vm s { count = 1 }\nresource a_vm late { for_each = toset(a_vm.s[*].id) }\n"
+          "resource a_vm s { count = 1 }\n"
           "data a_zones own {}\noutput ids { value = a_vm.s[*].id }\n"
           "output zones { value = data.a_zones.own.names }"}},
         {.schemas = tfpp_test::plan_schemas(),

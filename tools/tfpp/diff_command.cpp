@@ -36,9 +36,10 @@ struct ComparedSide {
   bool has_files = true;
 };
 
-ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>& target) {
-  if (!is_directory_path(path)) return {valid_file(path, target)};
-  tfpp::LoadedDirectory loaded = valid_module(path, target);
+ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>& target,
+                     const tfpp::Schemas* schemas) {
+  if (!is_directory_path(path)) return {valid_file(path, target, schemas)};
+  tfpp::LoadedDirectory loaded = valid_module(path, target, schemas);
   std::set<std::string> read;
   for (const tfpp::LoadedFile& file : loaded.files()) read.insert(file.path);
   std::set<std::string> all = read;
@@ -65,7 +66,7 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
 /// How to compare, and what to hide.
 struct Comparison : tfpp::DiffOptions {
   /// Reads its modules only once there is a change to show.
-  tfpp::detail::SecretSearch secrets{};
+  tfpp::detail::SecretSearch secrets{schemas.get()};
 };
 
 /// Returns the lines that describe the changes, or nothing if there are none.
@@ -86,8 +87,8 @@ std::string changes_between(const SeparateFile& before, const SeparateFile& afte
                             Comparison& options) {
   // A file that the module does not need may be invalid without harm.
   if (before.name == after.name && read_text(before.path) == read_text(after.path)) return {};
-  const tfpp::Document old_file = valid_file(before.path, {});
-  const tfpp::Document new_file = valid_file(after.path, {});
+  const tfpp::Document old_file = valid_file(before.path, {}, options.schemas.get());
+  const tfpp::Document new_file = valid_file(after.path, {}, options.schemas.get());
   // The modules of a test are relative to the directory that it tests.
   if (after.path.ends_with(after.name))
     options.secrets.add_file(after.path.substr(0, after.path.size() - after.name.size()) + '.',
@@ -133,15 +134,15 @@ Exit diff(const DiffArguments& arguments) {
   if (arguments.before == "-" && arguments.after == "-")
     throw CommandError("only one of the two paths can be - (standard input)");
   const std::optional<tfpp::Target> target = parse_target(arguments.target);
-  ComparedSide before = side_at(arguments.before, target);
-  ComparedSide after = side_at(arguments.after, target);
+  const tfpp::Schemas schemas = read_schemas(arguments.schemas);
+  const tfpp::Schemas* const given = arguments.schemas.empty() ? nullptr : &schemas;
+  ComparedSide before = side_at(arguments.before, target, given);
+  ComparedSide after = side_at(arguments.after, target, given);
   if (!before.has_files && !after.has_files) {
     print_failure(CommandError(no_module_text(arguments.before)));
     throw CommandError(no_module_text(arguments.after));
   }
-  const tfpp::Schemas schemas = read_schemas(arguments.schemas);
-  Comparison options{{.comments = !arguments.without_comments,
-                      .schemas = arguments.schemas.empty() ? nullptr : &schemas}};
+  Comparison options{{.comments = !arguments.without_comments, .schemas = given}};
   const auto add_secrets = [&](const std::string& path, const tfpp::Document& configuration) {
     const std::string folder =
         is_directory_path(path) ? path : path.substr(0, path.rfind('/') + 1) + '.';

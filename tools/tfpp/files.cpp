@@ -7,6 +7,7 @@
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/replacement_file.hpp>
 #include <tfpp/impl/base/utf8.hpp>
+#include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/hcl/text.hpp>
 #include <tfpp/save.hpp>
 
@@ -75,16 +76,23 @@ tfpp::Loaded load_path(const std::string& path, const std::optional<tfpp::Target
   return tfpp::load(std::move(text), options);
 }
 
-tfpp::Document valid_file(const std::string& path, const std::optional<tfpp::Target>& target) {
+tfpp::Document valid_file(const std::string& path, const std::optional<tfpp::Target>& target,
+                          const tfpp::Schemas* schemas) {
   tfpp::Loaded loaded = load_path(path, target);
   if (loaded) return *std::move(loaded);
-  print(std::cerr, loaded.diagnostics());
+  const std::string& text = tfpp::detail::DocumentAccess::source(*loaded).text;
+  print(std::cerr, tfpp::detail::ModuleSchemas(*loaded, schemas, target)
+                       .screened(loaded.diagnostics(),
+                                 [&](const std::string&) { return std::string_view(text); }));
   throw CommandError(load_options(path, {}).name + " has errors");
 }
 
 tfpp::LoadedDirectory valid_module(const std::string& directory,
-                                   const std::optional<tfpp::Target>& target) {
+                                   const std::optional<tfpp::Target>& target,
+                                   const tfpp::Schemas* schemas) {
   tfpp::LoadedDirectory loaded = tfpp::load_directory(directory, {.target = target});
+  if (!loaded && schemas != nullptr)
+    loaded = tfpp::load_directory(directory, {.target = target, .schemas = schemas});
   print(std::cerr, loaded ? ignored_files(loaded.diagnostics()) : loaded.diagnostics());
   if (!loaded) throw CommandError(directory + " has errors");
   return loaded;

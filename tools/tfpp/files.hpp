@@ -27,13 +27,17 @@ void write_text(const std::string& path, std::string_view text);
 
 /// Loads a file or standard input that must have no errors.
 /// @throws CommandError after printing the diagnostics, if there are errors.
+/// @param schemas If not null, the errors do not quote what these call sensitive.
 [[nodiscard]] tfpp::Document valid_file(const std::string& path,
-                                        const std::optional<tfpp::Target>& target);
+                                        const std::optional<tfpp::Target>& target,
+                                        const tfpp::Schemas* schemas = nullptr);
 
 /// Loads a module that must have no errors, and prints a warning for each file that it leaves out.
 /// @throws CommandError after printing the diagnostics, if there are errors.
+/// @param schemas If not null, the errors do not quote what these call sensitive.
 [[nodiscard]] tfpp::LoadedDirectory valid_module(const std::string& directory,
-                                                 const std::optional<tfpp::Target>& target);
+                                                 const std::optional<tfpp::Target>& target,
+                                                 const tfpp::Schemas* schemas = nullptr);
 
 /// Returns the warnings about files that were left out.
 [[nodiscard]] tfpp::Diagnostics ignored_files(const tfpp::Diagnostics& diagnostics);

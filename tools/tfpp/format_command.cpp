@@ -72,7 +72,7 @@ class DiffPrinter {
   }
 
   std::vector<std::string> unread_;
-  tfpp::detail::SecretSearch search_{};
+  tfpp::detail::SecretSearch search_{nullptr};
 };
 
 /// Returns `text` in tfpp's layout if it is JSON, and otherwise in that of `terraform fmt`.

@@ -283,7 +283,7 @@ class BuiltLint {
   /// The addresses that the program can have printed, including those that a scope has prefixed.
   std::set<std::string, std::less<>> printed_{"count.index", "each.key",  "each.value",
                                               "path.module", "path.root", "terraform.workspace"};
-  CheckDiagnostics comments_{std::vector<const Document*>()};
+  CheckDiagnostics comments_{std::vector<const Document*>(), nullptr};
   Diagnostics found_{};
   std::string file_{};
   BlockRef block_{};

@@ -54,7 +54,7 @@ class ConfigurationCheck {
       });
       if (problems_.empty()) return out;
     }
-    CheckDiagnostics diagnostics(documents_);
+    CheckDiagnostics diagnostics(documents_, &root_.schemas());
     out.add(diagnostics.report(problems_));
     out.add(diagnostics.report(notes_));
     return has_copies_ ? without_repeats(out) : out;

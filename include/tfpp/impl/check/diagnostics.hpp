@@ -63,7 +63,9 @@ inline CheckPhase phase_of(const Finding& finding) noexcept {
 /// Converts problems to diagnostics: filters, locates and sorts them.
 class CheckDiagnostics {
  public:
-  explicit CheckDiagnostics(const std::vector<const Document*>& documents) : unread_(documents) {
+  /// @param schemas May be null, and must outlive this object.
+  CheckDiagnostics(const std::vector<const Document*>& documents, const SensitiveArguments* schemas)
+      : unread_(documents), schemas_(schemas) {
     for (const Document* document : documents) documents_.add(*document);
   }
 
@@ -198,8 +200,14 @@ class CheckDiagnostics {
   [[nodiscard]] Diagnostic report(CheckProblem& problem) {
     Diagnostic diagnostic = to_diagnostic(problem);
     if (!locate(diagnostic, problem.part)) return diagnostic;
-    screen_excerpt(diagnostic, {.is_about_secret =
-                                    problem.hides_source || may_quote_secret(problem, diagnostic)});
+    const bool may_quote = may_quote_secret(problem, diagnostic);
+    const auto is_sensitive = [&](std::string_view name) {
+      return secrets_.is_sensitive(diagnostic.address, diagnostic.path, name);
+    };
+    screen_excerpt(diagnostic, {.is_about_secret = problem.hides_source || may_quote,
+                                .is_in_secret = end_of_name(diagnostic.path, is_sensitive,
+                                                            /*is_assigned=*/false) != 0 ||
+                                                is_source(diagnostic)});
     if (problem.related.node) {
       Diagnostic there;
       locate(there, problem.related);
@@ -217,13 +225,21 @@ class CheckDiagnostics {
     if (!secrets_.empty() &&
         (problem.violates(rules::unknown_module_argument) || problem.violates(rules::unused_local)))
       return true;
-    const std::string_view name =
-        std::string_view(diagnostic.path).substr(0, text::identifier_end(diagnostic.path, 0));
+    return is_source(diagnostic) || secrets_.has_source_in(diagnostic.snippet) ||
+           quotes_secret_template(diagnostic);
+  }
+
+  /// Returns whether the value that a diagnostic is about is passed on to a secret.
+  [[nodiscard]] bool is_source(const Diagnostic& diagnostic) const {
     const bool is_local = diagnostic.address == grammar::locals_block.name;
+    const auto has_source = [&](std::string_view name) {
+      return secrets_.has_source(
+                 joined({is_local ? "local" : std::string_view(diagnostic.address), ".", name})) ||
+             (secrets_.is_sensitive(diagnostic.address, diagnostic.path, name) &&
+              secrets_.has_literal_for(name));
+    };
     return secrets_.has_source(diagnostic.address) ||
-           secrets_.has_source(
-               joined({is_local ? "local" : std::string_view(diagnostic.address), ".", name})) ||
-           secrets_.has_source_in(diagnostic.snippet) || quotes_secret_template(diagnostic);
+           end_of_name(diagnostic.path, has_source, /*is_assigned=*/false) != 0;
   }
 
   static bool quotes_only_header(const Diagnostic& diagnostic) {
@@ -235,7 +251,7 @@ class CheckDiagnostics {
   }
 
   void add_secrets(const Document& document) {
-    secrets_.add(document);
+    secrets_.add(document, schemas_);
     const Source& source = DocumentAccess::source(document);
     for (const auto& call : templates_.calls_in(source.name, source.text, /*if_missing=*/false)) {
       secrets_.add_template_call(call.key, call.source);
@@ -304,6 +320,7 @@ class CheckDiagnostics {
   DocumentIndex documents_{};
   /// The documents that are not in `secrets_` yet.
   std::vector<const Document*> unread_;
+  const SensitiveArguments* schemas_;
   SecretNames secrets_{};
   SecretTemplates templates_{};
   /// For each file, the start of each call of a template with secrets, by its end.

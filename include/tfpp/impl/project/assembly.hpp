@@ -105,12 +105,18 @@ class Assembly {
     return documents_;
   }
 
-  /// Returns `options` with the schemas that a document was loaded or conformed with, unless they
-  /// have others.
+  /// Returns `given`, or else the schemas that a document was loaded or conformed with, or null.
+  [[nodiscard]] const Schemas* schemas_for(const Schemas* given) const {
+    if (given != nullptr) return given;
+    for (const auto& entry : documents_)
+      if (const Schemas* const schemas = supplied_schemas(entry.second)) return schemas;
+    return nullptr;
+  }
+
+  /// Returns `options` with `schemas_for` theirs.
   template <class Options>
   [[nodiscard]] Options with_own_schemas(Options options) const {
-    for (const auto& entry : documents_)
-      if (options.schemas == nullptr) options.schemas = supplied_schemas(entry.second);
+    options.schemas = schemas_for(options.schemas);
     return options;
   }
 

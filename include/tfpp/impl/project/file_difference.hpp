@@ -30,10 +30,17 @@ namespace detail {
 /// Collects the secrets of files, and of the local modules that they call at any depth.
 class SecretSearch {
  public:
+  /// @param schemas May be null, and must outlive this object.
+  explicit SecretSearch(const Schemas* schemas) noexcept : schemas_(schemas) {}
   /// Adds a file that is about to be written, which may be a template.
   void add_data(const std::string& path, std::string_view text) { templates_.add_file(path, text); }
   void add_file(const std::string& path, const Document& file) {
-    names_.add(file);
+    if (schemas_ == nullptr) {
+      names_.add(file);
+    } else {
+      const ModuleSchemas described(file, schemas_, {});
+      names_.add(file, &described);
+    }
     for (const auto& call :
          templates_.calls_in(path, DocumentAccess::source(file).text, /*if_missing=*/true))
       names_.add_template_call(call.key, call.source);
@@ -87,6 +94,7 @@ class SecretSearch {
   }
 
  private:
+  const Schemas* schemas_;
   SecretNames names_{};
   SecretTemplates templates_{};
   /// Names that get a value here, and may be declared in a module that has not been read.
@@ -96,16 +104,19 @@ class SecretSearch {
 };
 
 /// Returns the secrets of the new files, and of all files in and below the folder.
-inline SecretNames secret_names_in(const std::string& prefix, const FileContents& files) {
-  SecretSearch search;
+inline SecretNames secret_names_in(const std::string& prefix, const FileContents& files,
+                                   const Schemas* schemas) {
+  SecretSearch search(schemas);
   for (const auto& [path, content] : files)
     if (!FileName(path).is_configuration()) search.add_data(prefix + path, content.text);
+  const auto may_declare = [](const std::string& path) {
+    return FileName(path).is_configuration() || file_kind(path) == FileKind::test;
+  };
   for (const auto& [path, content] : files) {
-    if (FileName(path).is_configuration())
-      search.add_file(prefix + path, load(content.text, {.name = path}));
+    if (may_declare(path)) search.add_file(prefix + path, load(content.text, {.name = path}));
   }
   for (const std::string& path : files_below(prefix))
-    if (FileName(path).is_configuration()) search.add_file(prefix + path, load_file(prefix + path));
+    if (may_declare(path)) search.add_file(prefix + path, load_file(prefix + path));
   SecretNames names = search.names();
   for (const auto& [path, content] : files) {
     if (file_kind(path) != FileKind::variables) continue;

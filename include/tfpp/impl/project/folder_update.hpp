@@ -30,12 +30,14 @@ class FolderUpdate {
  public:
   /// Compares the files with the folder, and changes nothing.
   /// @param saved Its manifest has the moves to record. Must outlive this object.
-  FolderUpdate(SavedFolder& saved, FileContents files, bool with_diff)
+  /// @param schemas Those that say which arguments the differences must hide, or null.
+  FolderUpdate(SavedFolder& saved, FileContents files, bool with_diff, const Schemas* schemas)
       : saved_(saved),
         prefix_(saved.path_of("")),
         files_(std::move(files)),
         manifest_(saved.manifest()),
-        with_diff_(with_diff) {
+        with_diff_(with_diff),
+        schemas_(schemas) {
     FolderBoundary boundary(saved.folder());
     boundary.claim(std::string(journal_file));
     boundary.claim(std::string(manifest_file));
@@ -145,7 +147,7 @@ class FolderUpdate {
                             path, "\n"});
     // The difference would show the contents of a private file.
     if (!existing || content == nullptr || content->mode.withheld != 0) return;
-    if (!secrets_) secrets_ = secret_names_in(prefix_, files_);
+    if (!secrets_) secrets_ = secret_names_in(prefix_, files_, schemas_);
     append_lines(report_.diff, file_difference(path, *existing, content->text, *secrets_));
   }
 
@@ -218,6 +220,7 @@ class FolderUpdate {
   FileContents files_;
   Manifest& manifest_;
   bool with_diff_;
+  const Schemas* schemas_;
   std::optional<SecretNames> secrets_{};
   SaveReport report_{};
 };

@@ -96,6 +96,12 @@ class MoveRecorder {
   [[nodiscard]] const std::set<std::string>& unrecorded() const noexcept { return unrecorded_; }
 
  private:
+  /// Returns the diagnostics of a root, without the excerpts that schemas call sensitive.
+  [[nodiscard]] Diagnostics errors_of(const LoadedDirectory& root) const {
+    const Schemas* const schemas = assembly_.schemas_for(options_.write.schemas.get());
+    if (schemas == nullptr) return root.diagnostics();
+    return with_schemas(root, {.target = options_.write.target, .schemas = schemas}).diagnostics();
+  }
   using Deletions = std::map<std::string, unsigned>;
 
   /// A state may keep the version of a save without moves, even if a later save undoes it.
@@ -257,7 +263,7 @@ class MoveRecorder {
         AddressRecord(recorded->second).changed_in(AddressRecord(next)).empty())
       last.borrow_values(*next.directory, /*over_defaults=*/true);
     if (!*next.directory) {
-      MoveSuggestions failed{.diagnostics = after_.files().located(next.directory->diagnostics())};
+      MoveSuggestions failed{.diagnostics = after_.files().located(errors_of(*next.directory))};
       if (options_.moves && change_.rewrites_configuration())
         failed.unknown.push_back(
             {"the root " + root,
@@ -277,7 +283,7 @@ class MoveRecorder {
         options_.moves && old ? finder.suggestions() : MoveSuggestions{.moves = finder.moves()};
     // Before the first save, a hand-written override file has nothing to override.
     if (options_.moves && !previous && !previous.files().empty() && !manifest_.files.empty())
-      news.diagnostics = before_.files().located(previous.diagnostics());
+      news.diagnostics = before_.files().located(errors_of(previous));
 
     const std::vector<MoveStatement> written = without(before.declarations().moves, known);
     const std::vector<MoveStatement> earlier = statements_of(moves);

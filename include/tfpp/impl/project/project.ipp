@@ -244,7 +244,8 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
     files = assembly.render(options.write, options.source_map);
     saved.spare_sources(files);
   }
-  FolderUpdate update(saved, std::move(files), options.dry_run);
+  FolderUpdate update(saved, std::move(files), options.dry_run,
+                      assembly.schemas_for(options.write.schemas.get()));
   SaveReport& report = update.report();
   report.unchanged.insert(report.unchanged.end(), spared.begin(), spared.end());
   std::sort(report.unchanged.begin(), report.unchanged.end());

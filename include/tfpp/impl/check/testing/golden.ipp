@@ -9,6 +9,7 @@
 #include <tfpp/impl/base/text/line_diff.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
 #include <tfpp/impl/language/hcl/secret_defaults.hpp>
+#include <tfpp/impl/meaning/compare/secret_changes.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/testing/golden.hpp>
 
@@ -43,8 +44,9 @@ class GoldenFile {
                                          const WriteOptions& options) const {
     const std::string text = text_in_syntax(document, options, file_syntax(path_));
     if (error_ == 0 && text == expected_) return {true, joined({path_, " matches"})};
-    std::string message = error_ != 0 ? joined({"cannot read ", path_, ": ", std::strerror(error_)})
-                                      : joined({path_, " differs:\n", difference(document, text)});
+    std::string message =
+        error_ != 0 ? joined({"cannot read ", path_, ": ", std::strerror(error_)})
+                    : joined({path_, " differs:\n", difference(document, text, options.schemas)});
     if (!is_env_flag_set(update)) {
       return {false,
               message += joined({"\nset ", update, "=1 in the environment to write the file"})};
@@ -63,38 +65,50 @@ class GoldenFile {
   static constexpr const char* update = "TFPP_UPDATE_GOLDEN";
 
   /// Describes the semantic differences, or the first differing line if there are none.
-  [[nodiscard]] std::string difference(const Document& document, const std::string& text) const {
+  [[nodiscard]] std::string difference(const Document& document, const std::string& text,
+                                       const SchemasOption& schemas) const {
     const Loaded golden = load(expected_, {.name = path_, .override_file = true});
     if (golden) {
-      if (const Difference changes = diff(*golden, document); !changes.empty()) {
+      if (const Difference changes = diff(*golden, document, {.schemas = schemas});
+          !changes.empty()) {
         std::string out = changes.text();
         out.pop_back();
         return out;
       }
     }
-    return joined(
-        {golden ? "the meaning is the same; " : "the file does not load; ", different_line(text)});
+    SecretNames secrets;
+    for (const Document* one : {&*golden, &document})
+      schemas.with(*one, [&](const Document& described) { secrets.add(described); });
+    return joined({golden ? "the meaning is the same; " : "the file does not load; ",
+                   different_line(text, secrets)});
   }
 
-  [[nodiscard]] std::string different_line(const std::string& text) const {
+  [[nodiscard]] std::string different_line(const std::string& text,
+                                           const SecretNames& secrets) const {
     const text::LineDiff lines(expected_, text);
     const std::size_t at = lines.changes().front().removed.begin;
     const std::string start =
         joined({"line ", std::to_string(at + 1), " is the first that differs"});
-    if (is_secret_line(expected_, lines.before(), at) || is_secret_line(text, lines.after(), at))
+    if (is_secret_line(expected_, lines.before(), at, secrets) ||
+        is_secret_line(text, lines.after(), at, secrets))
       return start + "; it is not shown, because it may hold a sensitive value";
     return joined({start, ":\n  expected ", quoted_line(lines.before(), at), "\n  found    ",
                    quoted_line(lines.after(), at)});
   }
 
   [[nodiscard]] bool is_secret_line(const std::string& text, const text::Lines& lines,
-                                    std::size_t at) const {
+                                    std::size_t at, const SecretNames& secrets) const {
     TextSpan line{text.size(), text.size()};
     if (at < lines.size()) {
       line.begin = static_cast<std::size_t>(lines[at].data() - text.data());
       line.end = line.begin + text::without_newline(lines[at]).size();
     }
-    return SecretDefaults(text, file_syntax(path_) == Syntax::native).overlap(line.begin, line.end);
+    // A value may take any number of lines.
+    const std::string_view so_far = std::string_view(text).substr(0, line.end);
+    const auto has_literal = [&](std::string_view name) { return secrets.has_literal_for(name); };
+    return secrets.has_source_in(so_far) || secrets.have_default_in(so_far) ||
+           end_of_name(so_far, has_literal, /*is_assigned=*/false) != 0 ||
+           SecretDefaults(text, file_syntax(path_) == Syntax::native).overlap(line.begin, line.end);
   }
 
   static std::string quoted_line(const text::Lines& lines, std::size_t at) {

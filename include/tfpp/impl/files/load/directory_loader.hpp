@@ -7,8 +7,10 @@
 #include <tfpp/load.hpp>
 #include <tfpp/load/loaded_directory.hpp>
 
+#include <map>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <system_error>
 #include <utility>
 #include <vector>
@@ -113,6 +115,13 @@ class DirectoryLoader {
 
   LoadedDirectory result(std::string path, Document module) {
     if (schemas_) set_schemas(DocumentAccess::source(module), schemas_);
+    if (schemas_ && !diagnostics_.empty()) {
+      std::map<std::string, std::string_view> texts;
+      for (const LoadedFile& file : files_)
+        texts[file.path] = DocumentAccess::source(file.document).text;
+      diagnostics_ =
+          schemas_->screened(diagnostics_, [&](const std::string& file) { return texts[file]; });
+    }
     return {std::move(path), std::move(module), std::move(files_), std::move(diagnostics_)};
   }
 

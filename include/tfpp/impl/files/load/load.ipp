@@ -76,17 +76,28 @@ inline Loaded with_blocks_of_schemas(Loaded first, const LoadOptions& options) {
   return load_json_source(std::move(source), first->kind(), is_override_file(options));
 }
 
+/// @pre The document has been given schemas.
+inline Loaded without_sensitive_excerpts(Loaded loaded) {
+  if (loaded.diagnostics().empty()) return loaded;
+  const Source& source = DocumentAccess::source(*loaded);
+  Diagnostics screened = SensitiveArguments::of(source)->screened(
+      loaded.diagnostics(), [&](const std::string&) { return std::string_view(source.text); });
+  return {*std::move(loaded), std::move(screened)};
+}
+
 TFPP_INLINE Loaded load_with_schemas(std::string text, const LoadOptions& options) {
   Loaded first = load_without_schemas(std::move(text), options, load_source);
-  if (!bind_schemas(*first, options.schemas)) return first;
-  return with_blocks_of_schemas(std::move(first), options);
+  if (bind_schemas(*first, options.schemas))
+    first = with_blocks_of_schemas(std::move(first), options);
+  return without_sensitive_excerpts(std::move(first));
 }
 
 TFPP_INLINE Loaded load_json(std::string text, const LoadOptions& options,
                              const SchemasOption& schemas) {
   Loaded first = load_without_schemas(std::move(text), options, load_json_source);
-  if (!schemas.attach_to(*first)) return first;
-  return with_blocks_of_schemas(std::move(first), options);
+  if (schemas.get() == nullptr) return first;
+  if (schemas.attach_to(*first)) first = with_blocks_of_schemas(std::move(first), options);
+  return without_sensitive_excerpts(std::move(first));
 }
 
 }  // namespace detail

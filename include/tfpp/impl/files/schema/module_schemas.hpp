@@ -3,9 +3,11 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/impl/language/syntax/version_constraint.hpp>
+#include <tfpp/impl/meaning/compare/sensitive_arguments.hpp>
 #include <tfpp/schema/built_in.hpp>
 #include <tfpp/schema/schemas.hpp>
 
+#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -55,7 +57,7 @@ void for_each_provider_block(const Document& document, const F& f) {
 /// Decides which schema describes each block of a module. It does not refer to the documents.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/providers/requirements#local-names
-class ModuleSchemas {
+class ModuleSchemas final : public SensitiveArguments {
  public:
   enum class Versions : std::uint8_t { enforced, ignored };
 
@@ -64,9 +66,6 @@ class ModuleSchemas {
   /// @param versions whether to withhold the schemas of a version that the module rules out
   ModuleSchemas(const Document& module, const Schemas* schemas, const std::optional<Target>& target,
                 Versions versions = Versions::enforced);
-  ModuleSchemas(const ModuleSchemas&) = delete;
-  ModuleSchemas& operator=(const ModuleSchemas&) = delete;
-  ~ModuleSchemas() = default;
 
   /// Records the `provider` arguments in a file that is not part of the configuration: a query
   /// file.
@@ -106,6 +105,10 @@ class ModuleSchemas {
   /// Returns whether any block of the file has a schema.
   [[nodiscard]] bool describes(const Document& file) const;
 
+  /// The block may be in any module, and the schemas of any version count.
+  void for_each_in(const BlockView& block, Found found) const override;
+  [[nodiscard]] std::size_t first_in(std::string_view text) const override;
+
  private:
   /// Without a `source`, a local name means `hashicorp/NAME`. If that provider is not among the
   /// schemas, another namespace is used, because a document is often only part of a module.
@@ -132,7 +135,7 @@ class ModuleSchemas {
 
 /// Records the schemas with which a text is loaded.
 inline void set_schemas(Source& source, const std::shared_ptr<const ModuleSchemas>& schemas) {
-  source.schemas = Opaque::of(schemas);
+  source.schemas = Opaque::of(std::shared_ptr<const SensitiveArguments>(schemas));
 }
 
 /// Binds schemas to a loaded document, and returns whether they describe any of its blocks.

@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/files/schema/provider_source.hpp>
+#include <tfpp/impl/files/schema/sensitive_search.hpp>
 #include <tfpp/impl/language/syntax/version_matching.hpp>
 
 #include <memory>
@@ -84,6 +85,46 @@ TFPP_INLINE bool ModuleSchemas::describes(const Document& file) const {
   return any;
 }
 
+TFPP_INLINE void ModuleSchemas::for_each_in(const BlockView& block, Found found) const {
+  if (!schemas_) return;
+  if (&block.row() == &grammar::check_block)
+    for (const BlockView& data : block.blocks(grammar::scoped_data_block.name))
+      for_each_in(data, found);
+  SchemaItem schema = of(block);
+  if (const std::optional<SchemaKind> kind = schema_kind_of(block.row()); kind && !schema) {
+    schema = schemas_->find(*kind, block.label(0));
+    // The type may be misspelled.
+    if (const ProviderSchema* const own = schema ? nullptr : offered(local_name(block))) {
+      for (const SchemaItem type : own->all(*kind))
+        if (resembles(block.label(0), type.name())) SensitiveSearch(found).in_block(block, type);
+    }
+  }
+  // Test files configure providers too.
+  if (block.type() == grammar::provider_block.name && offered(block.label(0)) != nullptr)
+    schema = offered(block.label(0))->configuration();
+  if (schema) SensitiveSearch(found).in_block(block, schema);
+}
+
+TFPP_INLINE std::size_t ModuleSchemas::first_in(std::string_view text) const {
+  if (!schemas_) return 0;
+  SensitiveSearch::Names words;
+  const auto collect = [&](std::string_view word) {
+    words.insert(word);
+    return false;
+  };
+  end_of_name(text, collect, /*is_assigned=*/false);
+  SensitiveSearch::Names names;
+  for (const std::string_view word : words) {
+    for (const SchemaKind kind :
+         {SchemaKind::resource, SchemaKind::data_source, SchemaKind::ephemeral})
+      SensitiveSearch::add_names(schemas_->find(kind, word), words, names);
+    if (const ProviderSchema* const named = offered(word))
+      SensitiveSearch::add_names(named->configuration(), words, names);
+  }
+  return end_of_name(
+      text, [&](std::string_view name) { return names.contains(name); }, /*is_assigned=*/false);
+}
+
 TFPP_INLINE void ModuleSchemas::add_implied_names(const Schemas& schemas) {
   for (const ProviderSchema& each : schemas.providers()) {
     const ProviderSchema*& entry = providers_[std::string(each.name())];
@@ -112,8 +153,8 @@ TFPP_INLINE std::string_view ModuleSchemas::local_name(const grammar::BlockType&
 }
 
 TFPP_INLINE const ModuleSchemas* schemas_of(const Source& source) noexcept {
-  const auto* stored = source.schemas.get<std::shared_ptr<const ModuleSchemas>>();
-  return stored == nullptr ? nullptr : stored->get();
+  // NOLINTNEXTLINE(cppcoreguidelines-pro-type-static-cast-downcast): only `set_schemas` stores one
+  return static_cast<const ModuleSchemas*>(SensitiveArguments::of(source));
 }
 
 TFPP_INLINE const Schemas* supplied_schemas(const Document& document) noexcept {

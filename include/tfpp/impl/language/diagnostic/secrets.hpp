@@ -71,9 +71,10 @@ inline constexpr auto names_provider_credential = [](std::string_view name) noex
 };
 
 /// Returns whether `name` is that of a credential in a block of this type, or with this kind of
-/// address. The arguments of providers' resources are left to the rule `sensitive-literal`.
+/// address. Only a schema knows the other secrets of a resource.
 inline bool names_credential_in(std::string_view block, std::string_view name) noexcept {
-  if (resembles_any(name, grammar::connection_credentials)) return true;
+  if (resembles_any(name, grammar::connection_credentials) || ends_like_credential(name))
+    return true;
   if (resembles(block, "provider")) return names_provider_credential(name);
   return (resembles(block, "terraform") ||
           grammar::has_word("data local locals module run var variable variables", block)) &&
@@ -110,8 +111,36 @@ inline std::string_view password_in_url(std::string_view source) noexcept {
   return {};
 }
 
+/// Returns the rest of `source` after the first `=` that gives a secret to a connection string such
+/// as `Server=db;Password=x` or `host=db password=x`, or an empty view.
+inline std::string_view password_in_settings(std::string_view source) noexcept {
+  for (std::size_t at = 0, from = 0; (at = source.find('=', from)) != std::string_view::npos;
+       from = at + 1) {
+    const std::string_view before = source.substr(from, at - from);
+    const std::size_t start = before.find_last_of("; \"\n") + 1;
+    const std::string_view rest = source.substr(at + 1);
+    // Unlike an argument, it is not the first word of its line.
+    const bool is_in_string = start != 0 &&
+                              before.find_last_not_of(' ', start - 1) != std::string_view::npos &&
+                              before[before.find_last_not_of(' ', start - 1)] != '\n';
+    if (is_in_string && start != before.size() && !rest.empty() && rest[0] != '"' &&
+        rest[0] != ' ' && grammar::has_word(connection_string_credentials, before.substr(start)))
+      return rest;
+  }
+  return {};
+}
+
+/// Returns whether `source` has a connection string with a literal password that is not a URL.
+inline bool has_password_in_settings(std::string_view source) noexcept {
+  if (has_credentials_of_driver(source)) return true;
+  while (!(source = password_in_settings(source)).empty())
+    if (!source.starts_with("${")) return true;
+  return false;
+}
+
+/// Returns whether `source` has a password in a URL or in another kind of connection string.
 inline bool has_password_in_url(std::string_view source) {
-  if (!password_in_url(source).empty()) return true;
+  if (!password_in_url(source).empty() || has_password_in_settings(source)) return true;
   // JSON may escape slashes.
   if (source.find(R"(:\/\/)") == std::string_view::npos) return false;
   std::string plain(source);

@@ -43,6 +43,18 @@ constexpr bool ends_like_credential(std::string_view name) noexcept {
   return false;
 }
 
+/// The secret settings in the connection strings of databases and of Azure's services.
+inline constexpr std::string_view connection_string_credentials =
+    "AccountKey PWD Password Pwd SharedAccessKey SharedAccessSignature password pwd";
+
+/// Returns whether `text` may have a user and a password for Go's MySQL driver or for Oracle's.
+constexpr bool has_credentials_of_driver(std::string_view text) noexcept {
+  constexpr std::string_view oracle = "jdbc:oracle:thin:";
+  const std::size_t at = text.find(oracle);
+  return text.find("@tcp(") != std::string_view::npos ||
+         (at != std::string_view::npos && !text.substr(at + oracle.size()).starts_with('@'));
+}
+
 /// Returns whether a data source of this type has the content of a file.
 constexpr bool reads_local_file(std::string_view type) noexcept {
   return type == "local_file" || type == "local_sensitive_file";

@@ -51,6 +51,8 @@ struct KnownSecrets {
   const NameTest* variables = nullptr;
   /// Whether the diagnostic is about a secret value, or about text that may be one.
   bool is_about_secret = false;
+  /// Whether it is about a value that has no mark, but that becomes a secret.
+  bool is_in_secret = false;
 };
 
 /// Removes what a diagnostic quotes from the source if that may show a secret. No other code does.

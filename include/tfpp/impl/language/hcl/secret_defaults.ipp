@@ -105,13 +105,31 @@ inline bool may_be_malformed_secret(const Diagnostic& diagnostic, const SecretDe
   // A password may have `${` by chance.
   const bool has_plain_text = line.find('"') < line.find('(') &&
                               line.find_first_of(".(", line.find("${")) == std::string_view::npos;
-  return file.may_be_input(offset) || marks_literal(line) ||
-         names_provider_credential(line.substr(first, text::identifier_end(line, first) - first)) ||
+  const std::string_view name = line.substr(first, text::identifier_end(line, first) - first);
+  return file.may_be_input(offset) || marks_literal(line) || names_provider_credential(name) ||
+         name.starts_with("secret") || name.starts_with("password") ||
          (has_plain_text && (file.may_be_local(offset) || mentions_default(line) ||
                              end_of_name(line, names_credential, /*is_assigned=*/false) != 0));
 }
 
+/// Returns the reason why an evaluation fails without the values that it quotes. Those follow the
+/// colon, if there is one.
+inline std::string without_quoted_values(std::string_view detail) {
+  const std::string_view line = detail.substr(0, detail.find('\n'));
+  const std::string_view start = line.substr(0, line.find(": "));
+  const bool has_start = start.size() != line.size() && std::ranges::count(start, '"') % 2 == 0;
+  const std::size_t first = line.find('"', has_start ? start.size() : 0);
+  if (first == std::string_view::npos) return std::string(detail);
+  return joined({line.substr(0, first), hidden_text, detail.substr(line.rfind('"') + 1)});
+}
+
 TFPP_INLINE void screen_excerpt(Diagnostic& diagnostic, const KnownSecrets& known) {
+  if (known.is_in_secret &&
+      diagnostic.violates(rules::invalid_function_argument, rules::function_error,
+                          rules::duplicate_object_key, rules::planned_value))
+    diagnostic.detail = without_quoted_values(diagnostic.detail);
+  if (!password_in_url(diagnostic.detail).empty())
+    diagnostic.detail = without_passwords(diagnostic.detail);
   const std::size_t begin = diagnostic.snippet_offset;
   const FileKind kind = file_kind(diagnostic.range.file);
   const bool is_malformed =

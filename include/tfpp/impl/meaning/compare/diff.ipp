@@ -47,7 +47,9 @@ TFPP_INLINE Difference difference_between(const Document& before, const Document
   DocumentComparison<DifferenceRecorder>(with_comments, recorder).documents(before, after);
   std::vector<Change> changes = recorder.take();
   SecretNames secrets;
-  if (!changes.empty()) secrets.add(before).add(after);
+  const SensitiveArguments* schemas = SensitiveArguments::of(DocumentAccess::source(after));
+  if (schemas == nullptr) schemas = SensitiveArguments::of(DocumentAccess::source(before));
+  if (!changes.empty()) secrets.add(before, schemas).add(after, schemas);
   return Difference(secrets.hidden_in(std::move(changes), after.kind()));
 }
 

@@ -39,11 +39,21 @@ class SecretNames : public SecretSources {
            (!address.starts_with("var.") || is_plain(address));
   }
 
+  /// Returns whether some argument with this name gives a literal to a secret.
+  [[nodiscard]] bool has_literal_for(std::string_view name) const {
+    return addresses().contains(joined({"argument.", name}));
+  }
+
   /// Returns whether a line sets a local value or an argument that is passed on to a secret.
   [[nodiscard]] bool has_source_in(std::string_view line) const {
+    // A comment may have the old value of a secret.
+    const bool has_comment = line.find('#') != std::string_view::npos ||
+                             line.find("//") != std::string_view::npos ||
+                             line.find("/*") != std::string_view::npos;
     const auto is_source = [&](std::string_view name) {
       return addresses().contains(joined({"local.", name})) ||
-             addresses().contains(joined({"argument.", name}));
+             addresses().contains(joined({"argument.", name})) ||
+             (has_comment && (has_sensitive(name) || names_credential_in({}, name)));
     };
     return end_of_name(line, is_source, /*is_assigned=*/true) != 0;
   }
@@ -99,7 +109,8 @@ class SecretNames : public SecretSources {
     Literals secrets;
     for (Change& change : changes) {
       const auto is_secret = [&](std::string_view name) {
-        return is_secret_in(change.address, name);
+        return is_secret_in(change.address, name) ||
+               is_sensitive(change.address, change.path, name);
       };
       const std::size_t end = end_of_name(change.path, is_secret, /*is_assigned=*/false);
       const auto shows_secret = [&](std::string_view value) {
@@ -194,7 +205,8 @@ class SecretNames : public SecretSources {
       return comments.find(part) != std::string::npos;
     };
     return kind == FileKind::variables || addresses().contains(change.address) ||
-           block == grammar::provider_block.name ||
+           has_sensitive(change.address) || block == grammar::provider_block.name ||
+           (block == grammar::locals_block.name && has_secret_local()) ||
            (has(R"(\")") && (!empty() || has("sensitive")));
   }
 

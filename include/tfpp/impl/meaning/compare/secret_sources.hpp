@@ -5,10 +5,12 @@
 #include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
+#include <tfpp/impl/meaning/compare/sensitive_arguments.hpp>
 #include <tfpp/impl/meaning/compare/written_reference.hpp>
 
 #include <algorithm>
 #include <cstddef>
+#include <functional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -25,16 +27,21 @@ inline bool may_be_true(const ValueReader& flag) {
   return json != "false" && json != "\"false\"";
 }
 
-/// The sensitive and ephemeral variables and outputs of some documents, and the variables, local
-/// values and arguments that are passed to them. A name counts in every module.
+/// The sensitive and ephemeral variables, outputs and arguments of some documents, and the
+/// variables, local values and arguments that are passed to them. A name counts in every module.
 ///
 /// Secrecy spreads from a value to all that it reads. It also spreads from a URL with a literal
 /// password to all that reads it, because that password may be a placeholder.
 class SecretSources {
  public:
-  SecretSources& add(const Document& document) {
-    for (const ArgumentView& local : document.locals())
-      add_sources(*others_.insert(joined({"local.", local.name})).first, local.value.json());
+  /// @param schemas By default, the document's own.
+  SecretSources& add(const Document& document, const SensitiveArguments* schemas = nullptr) {
+    if (schemas == nullptr) schemas = SensitiveArguments::of(DocumentAccess::source(document));
+    for (const ArgumentView& local : document.locals()) {
+      const std::string value = local.value.json();
+      add_sources(*others_.insert(joined({"local.", local.name})).first, value);
+      has_secret_local_ = has_secret_local_ || names_credential(local.name) || marks_literal(value);
+    }
     for (const BlockView& block : document.blocks()) {
       const grammar::BlockType* row = &block.row();
       if (row == &grammar::variable_block || row == &grammar::output_block) {
@@ -44,13 +51,26 @@ class SecretSources {
       } else if (row != &grammar::locals_block) {
         add_object(block);
       }
-      if (block.node().may_hold_text("sensitive(") || block.node().may_hold_text("://"))
+      if (block.node().may_hold_text("sensitive(") || block.node().may_hold_text("://") ||
+          block.node().may_hold_text("=${") || block.node().may_hold_text("@tcp("))
         add_marks(block, block.address());
+      if (schemas != nullptr) add_sensitive(block, *schemas);
     }
     const std::string& source = DocumentAccess::source(document).text;
     add_marked(source);
     add_passwords(source);
     return *this;
+  }
+
+  /// Returns whether schemas call the argument `name` sensitive, at or in `path` of a block.
+  [[nodiscard]] bool is_sensitive(std::string_view address, std::string_view path,
+                                  std::string_view name) const {
+    if (sensitive_.empty()) return false;
+    std::string_view member = path.substr(0, text::identifier_end(path, 0));
+    if (member == grammar::dynamic_block.name || member == grammar::data_block.name) member = {};
+    // A `dynamic` block that is stored as a value may generate any member.
+    return sensitive_.contains(joined({address, ".", member, ".", name})) ||
+           sensitive_.contains(joined({address, ".", grammar::dynamic_block.name, ".", name}));
   }
 
   /// Adds a name from a file of values. If nothing declares it, it may be sensitive in a root
@@ -82,6 +102,15 @@ class SecretSources {
   /// mark.
   [[nodiscard]] bool is_plain(const std::string& address) const {
     return others_.contains(address);
+  }
+
+  /// Returns whether a block has a sensitive argument, given its address; or whether any has one
+  /// with this name.
+  [[nodiscard]] bool has_sensitive(std::string_view key) const { return sensitive_.contains(key); }
+
+  [[nodiscard]] bool has_secret_local() const {
+    const auto first = addresses_.lower_bound("local.");
+    return has_secret_local_ || (first != addresses_.end() && first->starts_with("local."));
   }
 
   /// Returns whether a value that is not secret has a reader.
@@ -199,6 +228,20 @@ class SecretSources {
     }
   }
 
+  void add_sensitive(const BlockView& block, const SensitiveArguments& schemas) {
+    schemas.for_each_in(
+        block, [&](std::string_view member, std::string_view name, const ValueReader& given) {
+          const std::string address = block.address();
+          const std::string value = given.json();
+          add_sources({}, value, address);
+          for (const std::string_view part : {std::string_view(), member})
+            sensitive_.insert(joined({address, ".", part, ".", name}));
+          sensitive_.insert(address);
+          sensitive_.emplace(name);
+          if (has_literal(value)) mark(joined({"argument.", name}));
+        });
+  }
+
   /// Adds what the arguments of any other block come from.
   void add_object(const BlockView& block) {
     const std::string address = block.address();
@@ -291,12 +334,21 @@ class SecretSources {
 
   /// Returns whether there is any.
   bool add_passwords(std::string_view source) {
+    bool has_setting = false;
+    for (std::string_view rest = source; !(rest = password_in_settings(rest)).empty();
+         has_setting = true)
+      add_sources({}, rest.substr(0, rest.find_first_of(";=\n")));
+    for (std::size_t at = 0, from = 0; (at = source.find("@tcp(", from)) != std::string_view::npos;
+         from = at + 1) {
+      const std::string_view before = source.substr(from, at - from);
+      add_sources({}, before.substr(before.rfind(':') + 1));
+    }
     const std::size_t size = source.size();
     for (std::string_view found; !(found = password_in_url(source)).empty();) {
       add_sources({}, found.substr(found.find(':') + 1));
       source.remove_prefix(static_cast<std::size_t>(found.data() - source.data()));
     }
-    return source.size() != size;
+    return has_setting || source.size() != size;
   }
 
   /// Adds what the calls of `sensitive` and the URLs in `body` get their secrets from. Returns
@@ -360,6 +412,11 @@ class SecretSources {
 
   std::set<std::string> addresses_{};
   std::set<std::string> others_{};
+  /// Whether a local value is a secret by its name or by a call of `sensitive`.
+  bool has_secret_local_ = false;
+  /// For each argument that schemas call sensitive: its name, the address of its block, and that
+  /// address with the name, once with the member that has it between them and once without.
+  std::set<std::string, std::less<>> sensitive_{};
   /// Each address that is not secret so far, a zero, and one thing that is passed to it.
   std::set<std::string> sources_{};
 };

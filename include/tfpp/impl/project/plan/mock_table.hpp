@@ -51,6 +51,8 @@ class MockTable {
     /// Whether the target lets the values in a test call functions.
     bool allows_calls = true;
     bool has_schema = false;
+    /// False for a block that is only declared.
+    bool is_instance = false;
   };
   using Misfit = FunctionRef<MockMisfit(const Mock&, std::string_view, const EvaluatedValue&)>;
 
@@ -59,7 +61,8 @@ class MockTable {
     none,
     early,     ///< Those of each mock that `is_early`.
     untyped,   ///< Collections, to which only a schema could give their types.
-    computed,  ///< Those of each mock that `gives_computed`, unless its module cannot be read.
+    computed,  ///< Those of states, and of each mock that `gives_computed` unless its module is
+               ///< unread.
   };
 
   /// @param mocks must outlive this object
@@ -143,18 +146,21 @@ class MockTable {
     std::vector<Entry*> found = entries_for(subject, budget);
     if (hiding_ == Hiding::computed &&
         (subject.kind != Mock::Kind::module || subject.called != nullptr))
-      std::erase_if(found, [](const Entry* entry) { return gives_computed(entry->mock); });
+      std::erase_if(found, [&](const Entry* entry) {
+        return gives_computed(entry->mock) ||
+               (!entry->is_block() && subject.type == grammar::remote_state_type);
+      });
     if (found.empty()) return {};
     // Of the blocks of a test, only the strongest counts, and the outputs that it lacks are null.
     const Entry* const strongest = strongest_block(found);
     std::vector<EvaluatedValue::Member> members;
+    std::unordered_map<std::string, Entry*> winners;
     if (strongest != nullptr && subject.called != nullptr) {
       for (const BlockView& output : subject.called->merged().outputs())
         members.push_back({std::string(output.label(0)), EvaluatedValue::null()});
     }
     for (Entry* entry : found) {
-      entry->is_matched = true;
-      if (entry->is_block()) entry->note_product(subject);
+      entry->note_match(subject);
       if (!entry->problem.empty() || !budget.spend(entry->values.weight())) continue;
       for (std::size_t i = 0; i < entry->values.size(); ++i) {
         const EvaluatedValue::Member member{entry->values.key(i), entry->values.elements()[i]};
@@ -164,8 +170,11 @@ class MockTable {
         // A value for the apply still hides those of weaker mocks.
         const bool waits = !entry->mock.applies_to_plan || hides(*entry, subject, member.value);
         members.push_back({member.name, waits ? EvaluatedValue() : member.value});
+        if (subject.is_instance && found.size() > 1) entry->take(winners[member.name]);
       }
     }
+    for (const auto& winner : winners) winner.second->has_won = true;
+    if (subject.is_instance && found.size() == 1) found.front()->has_won = true;
     return EvaluatedValue::object(std::move(members));
   }
 
@@ -233,6 +242,14 @@ class MockTable {
     excused_.push_back(address);
   }
 
+  /// Notes that the block at `address` has instances.
+  void note_instances(const std::string& address) {
+    if (has_keys_) with_instances_.insert(block_address_of(address));
+  }
+
+  /// Notes that a mock replaces the module instance at `address`.
+  void note_replaced(const std::string& address) { replaced_.insert(block_address_of(address)); }
+
   /// Accepts the unused defaults for the types that `is_type` knows, as Terraform does.
   void excuse_defaults(FunctionRef<bool(const Mock&)> is_type) {
     for (Entry& entry : entries_)
@@ -253,6 +270,8 @@ class MockTable {
       const bool is_tolerated = is_loaded || (entry.is_block() && is_declared(entry));
       if (!entry.is_matched && !is_excused(entry))
         out.add(error(entry.mock, unmatched_text(entry.mock, out.size()), is_tolerated));
+      if (const std::string cause = why_without_effect(entry); !cause.empty())
+        out.add(error(entry.mock, "has no effect, because " + cause, true));
       if (!entry.fits_call.value_or(true))
         out.add(error(entry.mock, "is invalid. No call has arguments of this number and kind."));
       if (entry.lacks_key)
@@ -350,6 +369,19 @@ class MockTable {
       return out;
     }
 
+    void note_match(const Subject& subject) {
+      is_matched = true;
+      is_applied = is_applied || subject.is_instance;
+      if (is_block()) return note_product(subject);
+      if (!subject.is_instance) blocks.push_back(subject.address);
+    }
+
+    /// Takes an attribute from the weaker mock that has given it so far.
+    void take(Entry*& giver) {
+      if (giver != nullptr && std::get<2>(giver->rank) > std::get<2>(rank)) giver->loses_to = this;
+      giver = this;
+    }
+
     /// Applies the rules in which the test commands of the two products differ.
     void note_product(const Subject& subject) {
       if (has_call && !subject.allows_calls)
@@ -372,6 +404,8 @@ class MockTable {
       };
       fits_call = fits_call.value_or(false) || arguments.is_null() ||
                   std::ranges::equal(arguments.elements(), given.elements(), is_alike);
+      is_applied = is_applied || arguments.is_null() || !given.is_wholly_known() ||
+                   are_equal(arguments, given);
     }
 
     /// Returns whether the attribute fits.
@@ -392,6 +426,13 @@ class MockTable {
     EvaluatedValue arguments;
     std::vector<Use> uses;
     bool is_matched = false;
+    /// Whether it matches an instance, or may match a call of its function.
+    bool is_applied = false;
+    bool has_won = false;
+    /// An earlier mock that wins over it.
+    const Entry* loses_to = nullptr;
+    /// The addresses of the blocks that a call of `Mocks` matches.
+    std::vector<std::string> blocks{};
     /// Empty until a call of its function is seen.
     std::optional<bool> fits_call{};
     bool lacks_key = false;
@@ -485,6 +526,36 @@ class MockTable {
     return !entry.lacks_key;
   }
 
+  /// Returns why a call of `Mocks` that is no error changes nothing, if that may be a mistake.
+  [[nodiscard]] std::string why_without_effect(const Entry& entry) const {
+    if (entry.is_block() || !entry.problem.empty()) return {};
+    if (const std::string_view module = replaced_around(entry); !module.empty())
+      return joined({module, " is mocked as a whole. Remove one of the two mocks."});
+    if (entry.loses_to != nullptr && !entry.has_won)
+      return joined({"the earlier mock of ", entry.loses_to->mock.pattern,
+                     " wins. Name the instances by their address."});
+    if (entry.fits_call.value_or(false) && !entry.is_applied)
+      return "no call has its arguments. Write them as the call does, in the same order.";
+    if (entry.is_matched || !is_excused(entry)) return {};
+    const bool has_others = entry.pattern.has_wildcards()
+                                ? std::ranges::any_of(with_instances_,
+                                                      [&](const std::string& one) {
+                                                        return entry.pattern.may_select_in(one);
+                                                      })
+                                : with_instances_.contains(block_address_of(entry.mock.pattern));
+    return has_others ? "no instance has these keys." : "";
+  }
+
+  /// Returns the mocked module that keeps a mock from applying, if there is one.
+  [[nodiscard]] std::string_view replaced_around(const Entry& entry) const {
+    if (entry.is_applied || replaced_.empty()) return {};
+    for (const std::string_view block : entry.blocks) {
+      for (std::size_t end = 0; (end = block.find('.', end + 1)) != std::string_view::npos;)
+        if (replaced_.contains(block.substr(0, end))) return block.substr(0, end);
+    }
+    return {};
+  }
+
   [[nodiscard]] bool is_declared(const Entry& entry) const {
     return names_.contains({entry.mock.kind, block_address_of(entry.mock.pattern)});
   }
@@ -570,8 +641,11 @@ class MockTable {
   std::unordered_map<std::string, bool> is_mocked_{};
   std::set<std::string, std::less<>> used_providers_{};
   bool has_unread_module_ = false;
+  /// The module calls that have a mocked instance.
+  std::set<std::string, std::less<>> replaced_{};
   AddressTree without_instances_{};
   std::vector<std::string> excused_{};
+  std::set<std::string> with_instances_{};
   /// What could be mocked, for suggestions.
   std::set<std::pair<Mock::Kind, std::string>> names_{};
 };

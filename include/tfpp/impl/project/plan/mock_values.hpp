@@ -146,9 +146,16 @@ inline std::string shape_misfit(const EvaluatedValue& value, const EvaluatedType
   if (shape_of(value.type()) != shape_of(real))
     return joined({"The module gives ", shape_of(real), " for its output ", path,
                    ", but the mock has ", shape_of(value.type()), "."});
+  if (real.is_primitive() && !convert(value, real).ok())
+    return joined({"The module gives ",
+                   real.is(EvaluatedKind::number) ? "a number" : "true or false",
+                   " for its output ", path, ", but the mock has something else."});
   for (std::size_t i = 0; i < value.size(); ++i) {
     const std::size_t at = real.is(EvaluatedKind::object) ? real.find(value.key(i)) : 0;
     const bool is_attribute = at < real.attributes().size();
+    if (real.is(EvaluatedKind::object) && !is_attribute)
+      return joined(
+          {"The module's output ", path, " has no attribute ", quoted_text(value.key(i)), "."});
     std::string problem =
         shape_misfit(value.elements()[i],
                      is_attribute           ? real.attributes()[at].type
@@ -158,6 +165,28 @@ inline std::string shape_misfit(const EvaluatedValue& value, const EvaluatedType
     if (!problem.empty()) return problem;
   }
   return {};
+}
+
+/// Returns the mock of an output with an unknown value for each attribute that it lacks.
+/// @pre It has no `shape_misfit`.
+inline EvaluatedValue with_all_attributes(const EvaluatedValue& mock, const EvaluatedType& real) {
+  if (!mock.has_content()) return mock;
+  if (real.is(EvaluatedKind::object)) {
+    std::vector<EvaluatedValue::Member> members;
+    for (const auto& attribute : real.attributes()) {
+      const EvaluatedValue* const given = evaluated_member(mock, attribute.name);
+      members.push_back({std::string(attribute.name),
+                         given == nullptr ? EvaluatedValue::unknown(attribute.type)
+                                          : with_all_attributes(*given, attribute.type)});
+    }
+    return EvaluatedValue::object(std::move(members)).with_marks(mock.marks());
+  }
+  if (!real.is_collection() || !real.element().is(EvaluatedKind::object)) return mock;
+  std::vector<EvaluatedValue> elements;
+  elements.reserve(mock.size());
+  for (const EvaluatedValue& element : mock.elements())
+    elements.push_back(with_all_attributes(element, real.element()));
+  return shaped_like(mock, std::move(elements)).with_marks(mock.marks());
 }
 
 /// Returns the part of a mock for one of several nested objects: its own, or the one for all.

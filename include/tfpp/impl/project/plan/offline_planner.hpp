@@ -99,7 +99,12 @@ class OfflinePlanner {
     if (!plan_.findings.has_stack(block.module.depth, block.site())) return;
     if (block.module.call == nullptr) warn_of_missing_providers(block);
     const bool is_known = block.list.is_known;
-    if (!block.list.has_any()) plan_.inputs.mocks.excuse(block.site().address());
+    if (!block.list.has_any()) {
+      plan_.inputs.mocks.excuse(block.site().address());
+    } else if (!plan_.inputs.mocks.empty() &&
+               (block.block.get("count") || block.block.get("for_each")) && !block.is_call()) {
+      plan_.inputs.mocks.note_instances(block.site().address());
+    }
     if (block.is_data()) {
       if (!is_known && !block.causes.has(Causes::error | Causes::offline))
         warn(block, "Terraform may not know its instances: " + block.causes.text() + ".",
@@ -120,6 +125,7 @@ class OfflinePlanner {
       const PlannedObject& object = plan_.planned(block).objects[i];
       if (object.mock.is_known()) {
         mocked_modules_.push_back(block.site(i).address());
+        plan_.inputs.mocks.note_replaced(mocked_modules_.back());
         if (const auto address = InstanceAddress::parse(mocked_modules_.back()))
           mocked_.add(*address);
       }

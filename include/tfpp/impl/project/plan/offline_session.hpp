@@ -64,6 +64,7 @@ class OfflineSession {
 
   /// Checks and plans a document.
   Plan plan(const Document& document) {
+    has_document_ = true;
     const Schemas* const schemas = schemas_for(document);
     CheckOptions checked = check_options(schemas);
     checked.TFPP_RENAMED(directory, folder) = options_.directory;
@@ -118,6 +119,13 @@ class OfflineSession {
           {rules::unplanned, "Invalid workspace name",
            joined({"OfflineOptions::workspace is ", quoted_text(options_.workspace),
                    ", but a name needs to be safe in a URL. Use letters, digits, - and _."})}));
+    }
+    if (!options_.directory.empty() && !has_document_) {
+      Diagnostic warning = to_diagnostic({rules::unplanned, "Unused option",
+                                          "OfflineOptions::directory has no effect, because only a "
+                                          "document needs it. Remove it."});
+      warning.severity = Severity::warning;
+      problems.add(std::move(warning));
     }
     for (const auto& given : inputs_.variables) {
       if (!has_seen_all_ || declared_.contains(given.first)) continue;
@@ -232,6 +240,7 @@ class OfflineSession {
   std::set<std::string, std::less<>> declared_{};
   bool has_seen_all_ = true;
   bool allows_missing_modules_ = false;
+  bool has_document_ = false;
   /// Those of the last plan, unless it failed.
   std::optional<std::vector<std::pair<std::string, Traced>>> outputs_{};
 };

@@ -53,7 +53,27 @@ class PlanContext : public RootFolders, public InstanceTree {
       if (!type.is_dynamic()) return;
       if (syntax.root().kind() == SyntaxKind::for_tuple) type = EvaluatedType::list({});
       if (syntax.root().kind() == SyntaxKind::for_object) type = EvaluatedType::map({});
+      if (syntax.root().kind() == SyntaxKind::reference)
+        type = forwarded_type(module, syntax.root());
     });
+    return type;
+  }
+
+  /// Returns the type of `module.NAME.OUTPUT`, and no type for any other reference.
+  EvaluatedType forwarded_type(const CheckedModule& module, const SyntaxNode& reference) {
+    const ReferenceSteps steps(reference);
+    if (!steps.starts_with(AddressKind::module) || !steps.is_whole() || steps.size() != 3 ||
+        forwards_ == InstanceTree::deepest_call)
+      return {};
+    const BlockView call = module.find(grammar::module_block.name, {steps[1]});
+    if (!call || call.get("count") || call.get("for_each")) return {};
+    const CheckedModule* const called = folders().child_of(module, call);
+    const BlockView output =
+        called == nullptr ? BlockView() : called->find(grammar::output_block.name, {steps[2]});
+    if (!output) return {};
+    ++forwards_;
+    EvaluatedType type = output_type(*called, output);
+    --forwards_;
     return type;
   }
 
@@ -85,6 +105,8 @@ class PlanContext : public RootFolders, public InstanceTree {
   CheckProblems ignored_{};
   std::map<const CheckedModule*, TypedValues> typed_{};
   std::unordered_map<NodeRef, EvaluatedType, NodeHash> output_types_{};
+  /// How many outputs `forwarded_type` is following.
+  std::size_t forwards_ = 0;
 };
 
 }  // namespace detail

@@ -97,6 +97,7 @@ class PlanMocks {
     const Site site = block.site(index);
     MockTable::Subject own = subject(site);
     own.called = block.called;
+    own.is_instance = true;
     own.has_schema = static_cast<bool>(block.schema);
     return table_.values(own, misfit_of, plan_.findings.budget());
   }

@@ -132,6 +132,7 @@ class PlanObject {
       });
       PlannedBody::merge(given, body.mocked(given, block_.schema, object_.mock));
     } else if (ObjectShape::is_built_in(block_)) {
+      if (block_.is_data()) add_unmocked_outputs(given);
       PlannedBody::merge(given, built_in(given));
       if (block_.is_data() && !object_.is_made_up) add_default_outputs(given);
       if (block_.is_data() && object_.is_made_up) warn_of_null_outputs(given);
@@ -175,12 +176,10 @@ class PlanObject {
   /// Returns what the built-in provider adds.
   [[nodiscard]] PlannedBody::Attributes built_in(const PlannedBody::Attributes& given) const {
     if (block_.is_data()) {
-      const auto state = plan_.remote_states.find(block_.block.label(1));
-      if (block_.module.call != nullptr || state == plan_.remote_states.end() ||
-          find_attribute(given, grammar::remote_state_outputs) != nullptr)
+      const Traced* const state = known_state();
+      if (state == nullptr || find_attribute(given, grammar::remote_state_outputs) != nullptr)
         return {};
-      return {{grammar::remote_state_outputs, state->second.value, state->second.value,
-               state->second.causes}};
+      return {{grammar::remote_state_outputs, state->value, state->value, state->causes}};
     }
     if (find_attribute(given, grammar::data_resource_output) != nullptr) return {};
     // A test makes up null for an attribute of any type.
@@ -195,18 +194,40 @@ class PlanObject {
     return {{name, output, output, output.is_known() ? Causes() : cause(name)}};
   }
 
-  /// A state's outputs go over the `defaults` of its reader.
-  static void add_default_outputs(PlannedBody::Attributes& given) {
-    const PlannedAttribute* const defaults = find_attribute(given, grammar::remote_state_defaults);
+  /// Returns the outputs of the project's root that this data source reads, or null.
+  [[nodiscard]] const Traced* known_state() const {
+    const auto state = plan_.remote_states.find(block_.block.label(1));
+    return block_.module.call != nullptr || state == plan_.remote_states.end() ? nullptr
+                                                                               : &state->second;
+  }
+
+  /// Adds the members of `weaker` that the outputs of a state lack.
+  static void add_outputs(PlannedBody::Attributes& given, const EvaluatedValue& weaker,
+                          const Causes& causes) {
     const auto outputs =
         std::ranges::find(given, grammar::remote_state_outputs, &PlannedAttribute::name);
-    if (defaults == nullptr || outputs == given.end() || !outputs->referenced.has_content()) return;
+    if (outputs == given.end() || !outputs->referenced.has_content()) return;
     std::vector<EvaluatedValue::Member> members;
-    for (const EvaluatedValue* all : {&defaults->referenced, &std::as_const(outputs->referenced)}) {
+    for (const EvaluatedValue* all : {&weaker, &std::as_const(outputs->referenced)}) {
       for (std::size_t i = 0; i < all->size() && grammar::has_keys(all->kind()); ++i)
         members.push_back({all->key(i), all->elements()[i]});
     }
     outputs->shown = outputs->referenced = EvaluatedValue::object(std::move(members));
+    if (!outputs->referenced.is_wholly_known()) outputs->causes.add(causes);
+  }
+
+  /// A mock goes over the outputs of another root, but the override of a test replaces them.
+  void add_unmocked_outputs(PlannedBody::Attributes& given) const {
+    const Traced* const state = known_state();
+    if (state != nullptr && object_.mock.is_known() && !PlanMocks(plan_).overrides(site()))
+      add_outputs(given, state->value, state->causes);
+  }
+
+  /// A state's outputs go over the `defaults` of its reader.
+  static void add_default_outputs(PlannedBody::Attributes& given) {
+    if (const PlannedAttribute* const defaults =
+            find_attribute(given, grammar::remote_state_defaults))
+      add_outputs(given, defaults->referenced, defaults->causes);
   }
 
   [[nodiscard]] Causes why_it_waits(unsigned flags, const std::string& what) const {
@@ -282,9 +303,12 @@ class PlanObject {
       return {mocked->with_marks(declared_marks(declared)), result.causes};
     if (mocked != nullptr && declared) {
       const EvaluatedType type = plan_.output_type(*block_.called, declared);
+      result.value = with_all_attributes(result.value, type);
+      if (!result.value.is_wholly_known())
+        result.causes.add(unmocked(joined({"a part of ", site().address(), ".", name})).causes);
       if (type.is(EvaluatedKind::set))
         result.value = convert(result.value, EvaluatedType::set({})).value;
-      if (type.is_primitive()) {
+      if (type.is_primitive() || (type.is(EvaluatedKind::list) && type.element().is_primitive())) {
         if (const Converted same = convert(result.value, type); same.ok())
           result.value = same.value;
       }

@@ -97,7 +97,7 @@ class PlanReport {
     for (std::size_t i = 0; i < called.size(); ++i)
       for (const LoadedFile& file : called[i].directory().files())
         documents.push_back(&file.document);
-    CheckDiagnostics places(documents);
+    CheckDiagnostics places(documents, &root.schemas());
     Diagnostics out;
     for (Found& found : found_) {
       std::vector<CheckProblem> one{std::move(found.problem)};

@@ -116,7 +116,11 @@ class TestComparison {
   /// Names the instances that a real plan may not know, and the errors that it has, because it
   /// lacks the mocks of resources, modules and functions.
   void plan_without_computed(Plan& plan) const {
-    if (std::ranges::none_of(options_.mocks.all(), MockTable::gives_computed)) return;
+    const auto may_hide = [&](const Mock& mock) {
+      return MockTable::gives_computed(mock) ||
+             (mock.origin == Mock::Origin::call && !states_.empty());
+    };
+    if (std::ranges::none_of(options_.mocks.all(), may_hide)) return;
     const auto is_late = [](const Diagnostic& one) {
       return one.cause == Cause::late_instances || one.cause == Cause::late_reads;
     };
@@ -139,7 +143,8 @@ class TestComparison {
       const bool is_certain =
           problem.severity == Severity::error &&
           problem.violates(rules::invalid_for_each_argument, rules::invalid_count_argument);
-      if (problem.severity == Severity::error && !is_certain &&
+      // Nobody is told of the instances in a mocked module.
+      if (problem.severity == Severity::error && (!is_certain || is_excused(problem.address)) &&
           !problem.violates(rules::unplanned)) {
         warn(plan, joined({"Only its mocks let the plan pass. Without them, ", problem.address,
                            " fails: ", problem.summary, "."}));

@@ -37,12 +37,18 @@ class DataFiles {
   struct Search {
     /// The patterns that remain, including those of the files that templates read.
     std::set<std::string> pending{};
-    std::set<std::string> read{};
+    /// The digest of each file that has been read, by its normal path.
+    std::map<std::string, std::string> read{};
+    /// The files that a pattern names without a guess.
+    std::set<std::string> named{};
+    /// Whether the current guess has found another file than those.
+    bool has_other = false;
   };
 
   std::string search(const std::string& pattern) {
     Search all{{pattern}};
     std::set<std::string> done;
+    std::set<std::string> guessed;
     std::string out;
     while (!all.pending.empty()) {
       const auto [next, is_new] = done.insert(*all.pending.begin());
@@ -51,10 +57,14 @@ class DataFiles {
       out += digest_of_matches(*next, all, /*is_guess=*/false);
       if (next->find('*') == std::string::npos) continue;
       if (!ways_) ways_.emplace(version_);
-      if (!ways_->can_guess(*next)) return out + ValueSymbol::unseen;
-      for (const std::string& guess : ways_->guesses(*next))
-        out += digest_of_matches(guess, all, /*is_guess=*/true);
+      if (!ways_->can_guess()) return out + ValueSymbol::unseen;
+      for (const std::string& guess : ways_->guesses(*next)) {
+        all.has_other = false;
+        std::string digest = digest_of_matches(guess, all, /*is_guess=*/true);
+        if (all.has_other) guessed.insert(std::move(digest));
+      }
     }
+    for (const std::string& digest : guessed) out += digest;
     return out;
   }
 
@@ -86,17 +96,20 @@ class DataFiles {
     if (has_unknown_start) patterns.merge(ways_in(text));
   }
 
-  /// Returns nothing for a missing file, or for a guess that has been read.
+  /// Returns nothing for a missing file.
   static std::string digest_of_file(const std::string& path, Search& all, bool is_guess) {
     if (system::type_of(path) != system::FileType::regular) return {};
-    const bool is_new = all.read.emplace(PathText(filesystem_path(path).lexically_normal())).second;
-    if (is_guess && !is_new) return {};
+    const auto [known, is_new] =
+        all.read.try_emplace(PathText(filesystem_path(path).lexically_normal()));
+    if (!is_guess) all.named.insert(known->first);
+    all.has_other = all.has_other || !all.named.contains(known->first);
+    if (!is_new) return known->second;
     int error = 0;
     std::string text = read_file(path, error);
-    if (error != 0) return {ValueSymbol::unseen};
+    if (error != 0) return known->second = {ValueSymbol::unseen};
     if (is_decoded(path)) std::erase(text, '\r');
     add_reads(text, all.pending);
-    return fingerprint(text);
+    return known->second = fingerprint(text);
   }
 
   /// @param is_guess If so, only the data files that exist add to the result.
@@ -106,6 +119,8 @@ class DataFiles {
     const bool climbs = up != std::string::npos && pattern.find('*') < up;
     const std::string path = PathText(
         filesystem_path(climbs ? '*' + pattern.substr(up + 2) : pattern).lexically_normal());
+    if (climbs && !is_guess && !pattern.starts_with('*'))
+      all.pending.emplace(PathText(filesystem_path(pattern).lexically_normal()));
     if (filesystem_path(path).has_root_path()) return {};
     if (path.find('*') != std::string::npos) return digest_of_many(path, all, is_guess);
     if (version_.fetch) version_.fetch(path);
@@ -147,7 +162,10 @@ class DataFiles {
             !matches_glob(path.substr(fixed), is_anywhere ? "./" + file : file))
           continue;
         const std::string digest = is_data ? digest_of_file(folder + file, all, is_guess) : "";
-        if (!is_guess || !digest.empty()) out.append(file).append(digest);
+        // A guess may climb above the folder whose name differs between the two versions.
+        const std::size_t name =
+            is_guess && only_climbs(path.substr(0, fixed)) ? file.rfind('/') + 1 : 0;
+        if (!is_guess || !digest.empty()) out.append(file, name).append(digest);
       }
     };
     add(start, files_below(start));

@@ -127,7 +127,8 @@ class OpenContents : protected BlockContents {
         });
       };
       const ReferenceSteps steps(reference);
-      if (!steps.is_whole() || steps.size() != 2) return out;
+      if (!steps.is_whole()) return one_of(scope.value_of(reference).value, pattern);
+      if (steps.size() != 2) return out;
       ModuleInstance& module = scope.module();
       if (steps.starts_with(AddressKind::local))
         follow(module.facts.scope.local_source(steps[1]), module.site({}));
@@ -137,11 +138,27 @@ class OpenContents : protected BlockContents {
     });
   }
 
+  /// Returns one of the texts in a collection, or `*` unless it is known.
+  static std::string one_of(const EvaluatedValue& all, PathPattern& pattern) {
+    if (!all.is_wholly_known() || has_mark(all.deep_marks(), ValueSymbol::mark) || all.is_null())
+      return "*";
+    if (all.type().is_primitive()) return text_of_value(all);
+    const std::optional<std::size_t> chosen = pattern.choose(all.size());
+    return chosen ? one_of(all.elements()[*chosen], pattern) : "*";
+  }
+
   std::string files_read_by(const SyntaxNode& call, Scope& scope) {
     if (call.kind() != SyntaxKind::call || call.empty() ||
         call.text().find("file") == std::string_view::npos)
       return {};
-    PathPattern parts;
+    std::string out;
+    for (const std::string& pattern :
+         PathPattern::all([&](PathPattern& parts) { return pattern_read_by(call, scope, parts); }))
+      out += files_.digest_of(pattern);
+    return out;
+  }
+
+  std::string pattern_read_by(const SyntaxNode& call, Scope& scope, PathPattern& parts) {
     std::string pattern = pattern_of(*call.begin(), scope, parts);
     if (call.text() == "fileset" && ++call.begin() != call.end()) {
       const std::string names = pattern_of(*++call.begin(), scope, parts);
@@ -150,7 +167,7 @@ class OpenContents : protected BlockContents {
       if (wildcard != std::string::npos)
         pattern += '*' + names.substr(names.find_last_of("*?]}/\\") + 1);
     }
-    return files_.digest_of(pattern);
+    return pattern;
   }
 
   std::optional<Traced> root_value(const Site& site) override {
