@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include <tfpp/diff.hpp>
+#include <tfpp/load.hpp>
 #include <tfpp/test_file.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -257,6 +258,13 @@ BOOST_AUTO_TEST_CASE(prints_kinds_and_single_changes) {
   BOOST_TEST(printed(Change{ChangeKind::added, "t.a", "tags.x", "", "2"}) == "+ t.a, tags.x: 2");
   BOOST_TEST(printed(Change{ChangeKind::removed, "t.a", "", "{}", ""}) == "- t.a");
   BOOST_TEST(printed(Change{ChangeKind::added, "", "//", "", "1"}) == "+ file, //: 1");
+}
+
+BOOST_AUTO_TEST_CASE(a_block_with_a_misplaced_expression_can_be_added) {
+  const Loaded file = load("variable v { default = var.w }", {.name = "a.tf"});
+  const Difference changes = diff(Document(), *file);
+  BOOST_TEST_REQUIRE(changes.size() == 1U);
+  BOOST_TEST(changes[0].after.find("${var.w}") != std::string::npos);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -224,6 +224,24 @@ BOOST_AUTO_TEST_CASE(the_guard_ignores_other_files_if_a_path_is_one_of_a_few) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(the_guard_guesses_no_path_above_the_repository) {
+  const auto guard = [](const std::string& changed) {
+    const tfpp_test::ScratchDirectory top;
+    for (const std::string version : {"old/", "new/"}) {
+      top.write(
+          {{version + "repo/.git/HEAD", ""},
+           {version + "repo/a/main.tf",
+            "variable f {}\nlocals { refused = [\"..\", \"../..\", \"../../../../../../../..\"] }\n"
+            "resource terraform_data r { for_each = jsondecode(file(var.f)) }"}});
+    }
+    top.write({{"new/" + changed, "{}"}});
+    return keeps_addresses(load_directory(top.path() / "old/repo/a"),
+                           load_directory(top.path() / "new/repo/a"), resources("*"));
+  };
+  BOOST_TEST(guard("other.json"));
+  BOOST_TEST(guard("repo/keys.json").undecided());
+}
+
 BOOST_AUTO_TEST_CASE(the_guard_follows_a_path_that_a_template_computes) {
   const auto guard = [](const std::string& keys) {
     const tfpp_test::ScratchDirectory top;

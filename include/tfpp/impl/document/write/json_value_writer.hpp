@@ -52,8 +52,8 @@ class JsonValueWriter {
   void keep_native_spelling() noexcept { is_from_native_ = true; }
   [[nodiscard]] bool is_from_native() const noexcept { return is_from_native_; }
 
-  /// Uses `decision` for all positions whose form is undecided because no target is set.
-  void read_undecided_as(TextForm decision) noexcept;
+  /// Writes an expression in any position, instead of failing: the text is only displayed.
+  void write_for_display() noexcept;
 
   [[nodiscard]] static TextForm form_of(grammar::Reading reading,
                                         const std::optional<Target>& target);
@@ -98,6 +98,7 @@ class JsonValueWriter {
   std::size_t line_;
   bool sorts_;
   bool is_from_native_ = false;
+  bool is_for_display_ = false;
   /// The result of `node_to_mark` for the current argument, until it is written.
   ValueRef marked_{};
   TextForms forms_ = {};

@@ -121,8 +121,8 @@ TFPP_INLINE void JsonValueWriter::write_text(ValueRef value, TextForm form) {
 TFPP_INLINE void JsonValueWriter::write_expression(ValueRef value, TextForm form) {
   const std::string_view text = value.text();
   if (form == TextForm::undecided) fail_without_target(block_, argument_, text);
-  if (form == TextForm::literal) fail_for_target(block_, argument_, text);
-  const bool wrap = form == TextForm::live && !value.is_template();
+  if (form == TextForm::literal && !is_for_display_) fail_for_target(block_, argument_, text);
+  const bool wrap = (form == TextForm::live || form == TextForm::literal) && !value.is_template();
   out_.append(wrap ? "\"${" : "\"");
   if (value.needs_json_escape()) {
     append_escaped(text);
@@ -155,8 +155,9 @@ TFPP_NOINLINE TFPP_INLINE void JsonValueWriter::append_escaped(std::string_view 
   }
 }
 
-TFPP_INLINE void JsonValueWriter::read_undecided_as(TextForm decision) noexcept {
-  for (TextForm& form : forms_) form = form == TextForm::undecided ? decision : form;
+TFPP_INLINE void JsonValueWriter::write_for_display() noexcept {
+  is_for_display_ = true;
+  for (TextForm& form : forms_) form = form == TextForm::undecided ? TextForm::live : form;
 }
 
 TFPP_INLINE void JsonValueWriter::write_marked() {

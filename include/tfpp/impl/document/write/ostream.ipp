@@ -16,8 +16,7 @@ namespace detail {
 TFPP_INLINE std::string body_text(const BodyStore& body) {
   StringOutput out(256);
   JsonWriter writer(out, {});
-  // This output is for humans, so version-dependent arguments do not need a target.
-  writer.values().read_undecided_as(TextForm::live);
+  writer.values().write_for_display();
   // The writer takes only blocks, and requires no arguments of one that a provider defines.
   BodyStore outer(grammar::provider_nested_block);
   if (const BlockRef block = body.node()) {

@@ -94,10 +94,12 @@ class SensitiveSearch {
     for (const ValueReader element : value) iterates = in_value(name, element, item) || iterates;
     for (const ObjectMember& member : value.members()) {
       // The key of a map may be any name.
-      if (item.nesting() == NestingMode::map)
-        iterates = in_value(name, member.value, item) || iterates;
-      if (item.nesting() != NestingMode::map || !member.value.is_object())
-        iterates = in_member(member.name, member.value, item) || iterates;
+      const bool is_entry =
+          item.nesting() == NestingMode::map &&
+          (member.value.is_object() || (member.value.is_expr() && !item[member.name]));
+      iterates = (is_entry ? in_value(name, member.value, item)
+                           : in_member(member.name, member.value, item)) ||
+                 iterates;
     }
     if (iterates && value["for_each"]) found_(member_, "for_each", value["for_each"]);
     return iterates;

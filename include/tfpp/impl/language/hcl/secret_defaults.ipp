@@ -94,16 +94,19 @@ TFPP_INLINE bool SecretDefaults::may_set(std::string_view source, std::string_vi
 
 /// `check` cannot look up where a value goes if its file does not load.
 inline bool may_be_malformed_secret(const Diagnostic& diagnostic, const SecretDefaults& file) {
+  const std::string_view line = diagnostic.snippet;
+  if (diagnostic.violates(rules::not_constant) && mentions_default(line))
+    return has_literal(
+        line.substr((std::min)(line.find_first_not_of("= ", line.find('=')), line.size())));
   if (!diagnostic.violates(rules::native_syntax, rules::json_syntax, rules::expression_syntax,
                            rules::template_syntax, rules::duplicate_argument,
                            rules::duplicate_attribute, rules::redefined_argument,
                            rules::reference_in_test_variables))
     return false;
-  const std::string_view line = diagnostic.snippet;
   const std::size_t offset = diagnostic.range.start.offset;
   const std::size_t first = (std::min)(line.find_first_not_of("\" \t"), line.size());
   // A password may have `${` by chance.
-  const bool has_plain_text = line.find('"') < line.find('(') &&
+  const bool has_plain_text = line.find_first_of("\"'") < line.find('(') &&
                               line.find_first_of(".(", line.find("${")) == std::string_view::npos;
   const std::string_view name = line.substr(first, text::identifier_end(line, first) - first);
   return file.may_be_input(offset) || marks_literal(line) || names_provider_credential(name) ||

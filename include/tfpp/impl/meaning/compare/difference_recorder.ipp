@@ -21,8 +21,7 @@ TFPP_INLINE std::string CompactText::of(const Fragment& fragment) {
   StringOutput out(64);
   JsonWriter writer(out, {.layout = Layout::compact, .override_file = true});
   JsonValueWriter& json = writer.values();
-  // The text is only displayed, so version-dependent strings need not be rejected.
-  json.read_undecided_as(TextForm::live);
+  json.write_for_display();
   const NodeRef node = fragment.at;
   switch (fragment.kind) {
     case Fragment::Kind::value: {

@@ -3,15 +3,19 @@
 
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/project/real_path.hpp>
 #include <tfpp/impl/project/refactor/symbols.hpp>
 #include <tfpp/impl/project/refactor/ways_out.hpp>
 
 #include <cstddef>
+#include <filesystem>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
+#include <system_error>
+#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -143,6 +147,21 @@ class DataFiles {
     version_.path_in_project == "." ? version_.fetch("*") : version_.fetch_below("./", "*");
   }
 
+  /// Returns false for a folder above the root that is too high to hold its data. Any string may
+  /// climb that far, and a search would read the whole machine.
+  [[nodiscard]] bool may_be_in_repository(const std::string& folder) const {
+    const auto is_checked_out = [](std::filesystem::path at) {
+      std::error_code error;
+      for (; at.has_relative_path(); at = at.parent_path())
+        if (std::filesystem::exists(at / ".git", error)) return true;
+      return false;
+    };
+    const std::filesystem::path real = real_path(filesystem_path(folder + '.'));
+    if (is_checked_out(real_path(filesystem_path(version_.directory->path()))))
+      return is_checked_out(real);
+    return (real / "").parent_path().parent_path().has_relative_path();
+  }
+
   std::string digest_of_many(const std::string& path, Search& all, bool is_guess) const {
     const std::size_t fixed = path.rfind('/', path.find('*')) + 1;
     fetch_many(path, fixed);
@@ -150,6 +169,8 @@ class DataFiles {
     const std::string start =
         is_anywhere ? version_.top + '/'
                     : joined({version_.directory->path(), "/", path.substr(0, fixed)});
+    const bool only_guesses_depth = is_guess && only_climbs(path.substr(0, fixed));
+    if (only_guesses_depth && !may_be_in_repository(start)) return {};
     // A wide pattern also matches the configuration, which changes with each save.
     const bool seeks_configuration = path.find(".tf", fixed) != std::string::npos;
     const bool is_elsewhere = !is_guess && path.find_first_not_of("./") < fixed;
@@ -163,8 +184,7 @@ class DataFiles {
           continue;
         const std::string digest = is_data ? digest_of_file(folder + file, all, is_guess) : "";
         // A guess may climb above the folder whose name differs between the two versions.
-        const std::size_t name =
-            is_guess && only_climbs(path.substr(0, fixed)) ? file.rfind('/') + 1 : 0;
+        const std::size_t name = only_guesses_depth ? file.rfind('/') + 1 : 0;
         if (!is_guess || !digest.empty()) out.append(file, name).append(digest);
       }
     };
