@@ -148,8 +148,8 @@ class WaysOut {
         if (!done.insert(way).second || only_climbs(way)) continue;
         const std::string folder = way.back() == '*' ? way.substr(0, way.rfind('/')) : way;
         for (const std::string& start : starts_) {
-          if (system::type_of(root + start + way) == system::FileType::regular)
-            add_list(root + start + way);
+          const std::string file = joined({root, start, way});
+          if (system::type_of(file) == system::FileType::regular) add_list(file);
           if (!only_climbs(folder)) add_data(joined({root, start, folder, "/"}));
         }
       }
