@@ -3,7 +3,6 @@
 
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/read_file.hpp>
-#include <tfpp/impl/project/real_path.hpp>
 #include <tfpp/impl/project/refactor/symbols.hpp>
 #include <tfpp/impl/project/refactor/ways_out.hpp>
 
@@ -150,16 +149,17 @@ class DataFiles {
   /// Returns false for a folder above the root that is too high to hold its data. Any string may
   /// climb that far, and a search would read the whole machine.
   [[nodiscard]] bool may_be_in_repository(const std::string& folder) const {
-    const auto is_checked_out = [](std::filesystem::path at) {
-      std::error_code error;
+    std::error_code error;
+    const auto is_checked_out = [&](std::filesystem::path at) {
       for (; at.has_relative_path(); at = at.parent_path())
         if (std::filesystem::exists(at / ".git", error)) return true;
       return false;
     };
-    const std::filesystem::path real = real_path(filesystem_path(folder + '.'));
-    if (is_checked_out(real_path(filesystem_path(version_.directory->path()))))
+    const std::filesystem::path real = std::filesystem::canonical(filesystem_path(folder), error);
+    if (is_checked_out(
+            std::filesystem::canonical(filesystem_path(version_.directory->path()), error)))
       return is_checked_out(real);
-    return (real / "").parent_path().parent_path().has_relative_path();
+    return real.parent_path().has_relative_path();
   }
 
   std::string digest_of_many(const std::string& path, Search& all, bool is_guess) const {
