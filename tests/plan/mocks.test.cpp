@@ -154,6 +154,17 @@ BOOST_AUTO_TEST_CASE(leave_the_other_attributes_of_an_output_unknown) {
   BOOST_TEST(says(output_is(plan, "port", 80).message(), {"cannot tell", "module.m.o"}));
 }
 
+BOOST_AUTO_TEST_CASE(stay_tuples_where_a_module_lists_its_instances) {
+  const Plan plan = plan_of_files(
+      {{"main.tf",
+        "module m { source = \"./m\" }\noutput same { value = module.m.ids == [\"a\"] }"},
+       {"m/main.tf",
+        "variable n { default = 1 }\nresource terraform_data r { count = var.n }\n"
+        "output ids { value = terraform_data.r[*].id }"}},
+      {.mocks = Mocks().module("module.m", {{"ids", List{"a"}}})});
+  BOOST_TEST(output_is(plan, "same", true));
+}
+
 BOOST_AUTO_TEST_CASE(get_the_type_of_an_output_that_a_module_passes_on) {
   const auto plan = [](const Object& outputs) {
     return plan_of_files(

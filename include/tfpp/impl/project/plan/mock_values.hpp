@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/check/module/schema_types.hpp>
+#include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
 
@@ -165,6 +166,20 @@ inline std::string shape_misfit(const EvaluatedValue& value, const EvaluatedType
     if (!problem.empty()) return problem;
   }
   return {};
+}
+
+/// Returns whether a value with the type of a list is one in a plan too. Whatever comes from the
+/// instances of a block has that type only while their number is unknown, and becomes a tuple.
+inline bool is_surely_list(const ValueReader& value) {
+  bool is_list = false;
+  with_syntax_of(value, false, [&](const SyntaxTree& tree) {
+    const SyntaxNode root = tree.root();
+    is_list = root.kind() == SyntaxKind::call
+                  ? grammar::has_word("compact distinct sort split tolist", root.text())
+                  : root.kind() == SyntaxKind::reference &&
+                        ReferenceSteps(root).starts_with(AddressKind::variable);
+  });
+  return is_list;
 }
 
 /// Returns the mock of an output with an unknown value for each attribute that it lacks.

@@ -308,7 +308,8 @@ class PlanObject {
         result.causes.add(unmocked(joined({"a part of ", site().address(), ".", name})).causes);
       if (type.is(EvaluatedKind::set))
         result.value = convert(result.value, EvaluatedType::set({})).value;
-      if (type.is_primitive() || (type.is(EvaluatedKind::list) && type.element().is_primitive())) {
+      if (type.is_primitive() ||
+          (type.is(EvaluatedKind::list) && is_surely_list(declared.get("value")))) {
         if (const Converted same = convert(result.value, type); same.ok())
           result.value = same.value;
       }
