@@ -539,6 +539,9 @@ BOOST_AUTO_TEST_CASE(the_mock_of_an_output_needs_the_shape_that_the_module_gives
   BOOST_TEST(!fits("{ a = [1], b = 2 }", Object{{"b", "x"}}));
   BOOST_TEST(!fits("{ a = [1], b = 2 }", Object{{"c", 3}}));
   BOOST_TEST(!fits("{ a = [1], b = 2 }", Object{{"a", "x"}}));
+  BOOST_TEST(fits("[{ a = 1 }, { a = 2 }]", List{Object{{"a", 3}}}));
+  BOOST_TEST(!fits("[{ a = 1 }, { a = 2 }]", List{"a"}));
+  BOOST_TEST(fits("[1, [2]]", List{3, List{4}}));
   BOOST_TEST(fits("var.v", List{"a"}));
   BOOST_TEST(fits("[for r in terraform_data.r : r.id]", List{"a"}));
   BOOST_TEST(!fits("[for r in terraform_data.r : r.id]", Object{{"a", 1}}));

@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/check/module/schema_types.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
+#include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
 
@@ -151,6 +152,7 @@ inline std::string shape_misfit(const EvaluatedValue& value, const EvaluatedType
     return joined({"The module gives ",
                    real.is(EvaluatedKind::number) ? "a number" : "true or false",
                    " for its output ", path, ", but the mock has something else."});
+  const EvaluatedType each = real.shared_element();
   for (std::size_t i = 0; i < value.size(); ++i) {
     const std::size_t at = real.is(EvaluatedKind::object) ? real.find(value.key(i)) : 0;
     const bool is_attribute = at < real.attributes().size();
@@ -158,10 +160,7 @@ inline std::string shape_misfit(const EvaluatedValue& value, const EvaluatedType
       return joined(
           {"The module's output ", path, " has no attribute ", quoted_text(value.key(i)), "."});
     std::string problem =
-        shape_misfit(value.elements()[i],
-                     is_attribute           ? real.attributes()[at].type
-                     : real.is_collection() ? real.element()
-                                            : EvaluatedType(),
+        shape_misfit(value.elements()[i], is_attribute ? real.attributes()[at].type : each,
                      is_attribute ? joined({path, ".", value.key(i)}) : path + "[*]");
     if (!problem.empty()) return problem;
   }
@@ -196,11 +195,12 @@ inline EvaluatedValue with_all_attributes(const EvaluatedValue& mock, const Eval
     }
     return EvaluatedValue::object(std::move(members)).with_marks(mock.marks());
   }
-  if (!real.is_collection() || !real.element().is(EvaluatedKind::object)) return mock;
+  const EvaluatedType each = real.shared_element();
+  if (!each.is(EvaluatedKind::object)) return mock;
   std::vector<EvaluatedValue> elements;
   elements.reserve(mock.size());
   for (const EvaluatedValue& element : mock.elements())
-    elements.push_back(with_all_attributes(element, real.element()));
+    elements.push_back(with_all_attributes(element, each));
   return shaped_like(mock, std::move(elements)).with_marks(mock.marks());
 }
 
