@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
+#include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
 #include <tfpp/impl/project/refactor/path_pattern.hpp>
 
