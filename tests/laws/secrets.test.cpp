@@ -563,6 +563,24 @@ BOOST_AUTO_TEST_CASE(a_sensitive_output_stays_secret_in_the_root_that_reads_it) 
   BOOST_TEST((!failed && !has(failed.diagnostics.text(), mark)), failed.diagnostics);
 }
 
+BOOST_AUTO_TEST_CASE(a_failed_test_shows_no_password_of_a_url_or_a_connection_string) {
+  for (const char* value : {"postgres://app:hunter2@db/shop", "https://ci/run?token=hunter2&a=1",
+                            "Server=db;Password=hunter2;", "app:hunter2@tcp(db:3306)/shop"}) {
+    const Document doc = Document()
+                             .add(Resource("terraform_data", "a").set("input", {{"url", value}}))
+                             .add(Output("url").value(value));
+    const Plan plan = plan_offline(doc);
+    for (const Verdict& verdict : {has_resource(doc, "terraform_data.a", with("input", "x")),
+                                   has_resource(doc, "terraform_data.a", with("input.url", "x")),
+                                   creates(plan, "terraform_data.a", with("input.url", "x")),
+                                   has_output(plan, "url", with("value", 1)),
+                                   creates(plan, "terraform_data.a", with("input", value))}) {
+      BOOST_TEST((!verdict && has(verdict.message(), "(sensitive")), verdict);
+      BOOST_TEST(!has(verdict.message(), mark), verdict);
+    }
+  }
+}
+
 BOOST_AUTO_TEST_CASE(lint_does_not_quote_the_password_that_it_warns_about) {
   const Diagnostics found =
       check(Document().add(Resource("t_db", "a").set("password", "hunter2")), {.lint = true});

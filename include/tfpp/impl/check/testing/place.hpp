@@ -21,7 +21,7 @@ namespace detail {
 
 struct TestedModule;
 
-/// Truncates a long string at a character boundary, for use in a message.
+/// Prepares a value for a message: hides its passwords, and truncates it at a character boundary.
 std::string shortened(std::string text);
 
 /// What messages show in place of a sensitive value.

@@ -7,6 +7,7 @@
 #include <tfpp/impl/check/module/null_search.hpp>
 #include <tfpp/impl/check/testing/place.hpp>
 #include <tfpp/impl/check/testing/shape.hpp>
+#include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/impl/language/grammar/default_switches.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/meaning/compare/difference_recorder.hpp>
@@ -429,6 +430,9 @@ TFPP_INLINE std::vector<Place::Member> Place::members() const {
 // Messages.
 
 TFPP_INLINE std::string shortened(std::string text) {
+  // No mark or schema tells of a password in a URL or a connection string.
+  text = without_passwords(text);
+  if (has_password_in_settings(text)) return std::string(sensitive_text);
   constexpr std::size_t longest = 200;
   if (text.size() <= longest) return text;
   std::size_t end = longest;
