@@ -53,7 +53,9 @@ class Printer:
         try:
             with undisturbed():
                 text = gdb.parse_and_eval(f'({FUNCTION})("{self.name}", (const void*) {self.address})')
-        except gdb.error:
+        except gdb.error as error:
+            if "extended state" in str(error):
+                return "<this gdb cannot call functions on this processor; use a newer one, or print -raw-values>"
             return "<not constructed yet, or the program is not running; print -raw-values shows the members>"
         return str(text.string("utf-8", "replace")).rstrip("\n")
 

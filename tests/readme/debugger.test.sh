@@ -6,6 +6,9 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 run() { LC_ALL=C.UTF-8 gdb -nx -batch "$@" 2>&1; }
 run -ex 'python import sys' -ex run "$1" | grep -q 'exited normally' ||
   { echo 'gdb is missing, lacks Python, or cannot run a program here'; exit 77; }
+# gdb 13 cannot restore the registers of a processor with AMX.
+[[ $(run -ex 'break main' -ex run -ex 'print (int) getpid()' "$1") != *'extended state'* ]] ||
+  { echo 'this gdb cannot call functions on this processor; install a newer one'; exit 77; }
 
 commands=("source $root/src/tfpp_printers.py" 'break main' run 'print doc' 'break inspect' continue
   'break tfpp::v1::detail::debug_text' backtrace 'print given' up)
