@@ -287,6 +287,17 @@ BOOST_AUTO_TEST_CASE(matchers_compare_and_combine_with_three_outcomes) {
                                      }))) == "?y?y");
 }
 
+BOOST_AUTO_TEST_CASE(a_template_of_plain_strings_is_known) {
+  const Expr arn = tmpl("arn:{}:{}", std::string("01"), "${x}");
+  const Document doc = Document().add(Resource("terraform_data", "a").set("input", arn));
+  for (const Matcher& matcher : {substring(":01:"), regex(R"(^arn:\d+:\$\{x\}$)"), Matcher(arn)}) {
+    BOOST_TEST(has_resource(doc, "terraform_data.a", with("input", matcher)));
+    BOOST_TEST(creates(plan_offline(doc), "terraform_data.a", with("input", matcher)));
+  }
+  for (const Matcher& matcher : {substring(":02:"), regex("01$"), Matcher("arn:02:${x}")})
+    BOOST_TEST(none(doc, resources("terraform_data.*"), with("input", matcher)));
+}
+
 BOOST_AUTO_TEST_CASE(text_matchers_judge_the_value_of_a_template) {
   const auto outcome = [](const Matcher& matcher) {
     return matches(R"(name = "web-${var.prod_name}.net")", with("name", matcher),

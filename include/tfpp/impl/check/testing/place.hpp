@@ -106,7 +106,7 @@ class Place {
   [[nodiscard]] bool is_in_plan() const noexcept { return marks_ != nullptr; }
   /// Returns true for an expression in a document, and for an unknown value in a plan.
   [[nodiscard]] bool is_expression() const {
-    return value_ && is_live(reading_) && reader().is_expr();
+    return value_ && is_live(reading_) && !primitive_.has_content() && reader().is_expr();
   }
   /// Returns true if it may be unknown only because the plan is offline.
   [[nodiscard]] bool is_not_computed() const noexcept { return is_not_computed_; }

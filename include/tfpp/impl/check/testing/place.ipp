@@ -10,6 +10,7 @@
 #include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/impl/language/grammar/default_switches.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
+#include <tfpp/impl/language/syntax/parser.hpp>
 #include <tfpp/impl/meaning/compare/difference_recorder.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 
@@ -92,6 +93,12 @@ TFPP_INLINE bool Place::is_marked(std::vector<ValueRef> PlanMarks::*list) const 
 TFPP_INLINE void Place::hold(ValueRef value, grammar::Reading reading) {
   value_ = value;
   reading_ = reading;
+  // A template that was filled with C++ strings alone is known.
+  if (is_expression() && value.is_template()) {
+    const ParsedSyntax parsed = parse_template(value.text());
+    if (parsed.ok() && parsed.tree().root().kind() == SyntaxKind::text)
+      primitive_ = EvaluatedValue::string(parsed.tree().root().text());
+  }
   is_sensitive_ = is_sensitive_ || is_marked(&PlanMarks::sensitive) ||
                   (!is_in_plan() && item_.is_sensitive() && !is_expression());
   is_not_computed_ = is_not_computed_ || is_marked(&PlanMarks::not_computed);
@@ -113,7 +120,7 @@ TFPP_INLINE void Place::hold(ValueRef value, grammar::Reading reading) {
         primitive_ = EvaluatedValue::number(*number);
       break;
     default:
-      if (!is_expression())
+      if (!is_expression() && !primitive_.has_content())
         primitive_ =
             EvaluatedValue::string(read.try_as<std::string>().value_or(std::string(value.text())));
   }
