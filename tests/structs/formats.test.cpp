@@ -64,6 +64,8 @@ BOOST_AUTO_TEST_CASE(yaml_needs_its_library_and_json_under_any_name_does_not) {
   for (const char* name : {"a.yaml", "a.csv", "a.txt"})
     BOOST_TEST(read(name, R"([{"name": "a", "account_id": "1"}, /* more */])").at(0).name == "a");
   BOOST_TEST(says(problems("a.txt", R"([{"name": "a" "size": 1}])"), {"comma"}));
+  for (const char* name : {"a.json", "a.yaml.example"})
+    BOOST_TEST(says(problems(name, "- name: release/*"), {"ends in .yaml", "must be JSON"}));
 }
 
 BOOST_AUTO_TEST_SUITE(yaml, *tfpp_test::needs_linked_libraries())
@@ -103,6 +105,12 @@ primary: *first
                   {"a.yaml:2: prod: unknown key"}));
 }
 
+BOOST_AUTO_TEST_CASE(a_used_anchor_may_be_replaced_and_null_drops_a_merged_value) {
+  BOOST_TEST((read<std::vector<int>>("a.yaml", "[&n 1, *n, &n 2, *n]") == std::vector{1, 1, 2, 2}));
+  BOOST_TEST((read("a.yaml", "- &a {name: a, account_id: 1, size: 5}\n- {<<: *a, size: null}") ==
+              Accounts{{"a", "1", 5}, {"a", "1", 1}}));
+}
+
 BOOST_AUTO_TEST_CASE(an_anchor_excuses_no_key_in_a_record) {
   BOOST_TEST(says(
       problems("a.yaml", "- {name: a, account_id: 1, count: &n 2}\n- {name: b, account_id: *n}"),
@@ -114,7 +122,8 @@ BOOST_AUTO_TEST_CASE(all_problems_come_with_their_lines) {
                       "- name: a\n  account_id: 1\n  sise: 2\n- name: b\n  name: c\n  account_id: "
                       "2\n  stage: prd\n") ==
              "a.yaml:3: [0].sise: unknown key; did you mean \"size\"?\n"
-             "a.yaml:5: [1].name: duplicate key; the first is on line 4; keep only one\n"
+             "a.yaml:5: [1].name: duplicate key; the first is on line 4; keep only one, or add the "
+             "dash if a new item starts here\n"
              "a.yaml:7: [1].stage: expected one of dev, prod; did you mean \"prod\"?");
 }
 
@@ -137,7 +146,9 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_read_names_its_cause) {
            {"a: &password", "starts with &"},
            {"a: !Ref b", "tag"},
            {"a: {{ b }}", "in quotes"},
-           {"a: {<<: 1}", "takes a mapping"},
+           {"a: {<<: base}", "an alias starts with *"},
+           {"a: &p 1\nb: &p 2\nc: *p", ":2: this replaces the unused anchor on line 1"},
+           {"a: &p {n: 1}\nb:\n  <<: *p\n  n:\nc: 1", ":4: a key without a value"},
            {"a: 1\nb: #ops\nc: 2", ":2: # starts a comment"},
            {"- a\n- #ops", ":2: # starts a comment"},
            {"a:\n- al\n - bo\n- cy", ":2: the next line is indented too far"},
@@ -198,6 +209,8 @@ BOOST_AUTO_TEST_CASE(other_forms_of_a_table_are_read) {
               expected));
   BOOST_TEST(read("a.tsv", "name\taccount_id\n0 issue \"x\"\t1").at(0).name == "0 issue \"x\"");
   BOOST_TEST((read("a.csv", "name,account_id,stage\na,1, prod ").at(0).stage == Stage::prod));
+  BOOST_TEST(read("a.csv", "name,account_id\r\"a\nb\",1\r").at(0).name == "a\nb");
+  BOOST_TEST(read("a.csv", "size,account_id,name\n1,1,\"Main St\nTown, State, 1\"").size() == 1U);
   using Rows = std::vector<std::map<std::string, std::string>>;
   BOOST_TEST((read<Rows>("a.csv", "Title;\n;\nA;b\n1,5;\n") == Rows{{{"A", "1,5"}}}));
   BOOST_TEST(says(problems<Rows>("a.csv", "a;b,c\n1;2,3"), {"sep=;"}));
@@ -236,6 +249,11 @@ BOOST_AUTO_TEST_CASE(what_is_ambiguous_in_a_table_names_its_cause) {
            {"name,account_id,size\na,1,\nb,c,2,", ":3: this row has 4 cells, the first has 3"},
            {"name,account_id,size\nb,c,2,\na,1,", ":3: this row has 3 cells, the first has 4"},
            {"name,account_id\na,#N/A", "error of the spreadsheet"},
+           {"name|account_id\na|1", "sep=|"},
+           {"name,account_id\na,'0123", "marked as text"},
+           {"name,account_id\na,\"=\"\"0123\"\"\"", "marked as text"},
+           {"size,stage,account_id,name\n1,dev,1,\"\n2,dev,2,\"", ":2: a quote joins this row"},
+           {"size,account_id,name\n1,1,\"old\n2,2,b\n3,3,rack 19\"", ":2: a quote joins this row"},
            {"name,account_id,size\na,1,3.000", "thousands"},
            {"name,account_id\na,=\"1\"", "right at the separators"},
            {"name,account_id\na,#BEZUG!", "error of the spreadsheet"},

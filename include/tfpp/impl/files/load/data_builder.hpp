@@ -57,7 +57,8 @@ class DataBuilder {
                                                          static_cast<TokenIndex>(offset));
     if (first == nullptr || file_.is_full()) return;
     file_.reject_last(joined(
-        {"duplicate key; the first is on line ", file_.line_of(first->token), "; keep only one"}));
+        {"duplicate key; the first is on line ", file_.line_of(first->token), "; keep only one",
+         file_.is_yaml() ? ", or add the dash if a new item starts here" : ""}));
   }
 
   void append_invalid(std::size_t offset, std::string_view problem) {

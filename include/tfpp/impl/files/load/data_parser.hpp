@@ -28,20 +28,19 @@ class DataParser {
   explicit DataParser(DataText& file) noexcept : file_(file), out_(file) {}
 
   void parse_json() {
+    const std::string_view why_json =
+        file_.name().ends_with(".json") && file_.starts_like_json()
+            ? ""
+            : "unless its name ends in .yaml, .csv or .tfvars, the file must be JSON: ";
     if (const std::size_t at = blank_comments_and_trailing_commas(file_.contents()); at != none)
-      return file_.report_syntax(at, "this comment is not closed; end it with */");
+      return file_.report_syntax(at,
+                                 joined({why_json, "this comment is not closed; end it with */"}));
     if (!file_.check_encoding()) return;
     const JsonScan scan = scan_json(file_.contents(), JsonRoot::any_value);
     // Later errors in JSON mostly follow from the first.
-    if (!scan.problems.empty()) {
-      const bool says_json = file_.name().ends_with(".json");
-      return file_.report_syntax(
-          scan.problems[0].mistake,
-          joined({says_json
-                      ? ""
-                      : "unless its name ends in .yaml, .csv or .tfvars, the file must be JSON: ",
-                  explain(scan.problems[0])}));
-    }
+    if (!scan.problems.empty())
+      return file_.report_syntax(scan.problems[0].mistake,
+                                 joined({why_json, explain(scan.problems[0])}));
     for (const JsonToken& token : scan.tokens) {
       const bool opens =
           token.type == JsonTokenType::object_begin || token.type == JsonTokenType::array_begin;

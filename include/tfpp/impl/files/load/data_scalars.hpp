@@ -59,6 +59,10 @@ class OpenScalar {
     }
     if (format_ != DataFormat::yaml && is_formula_error())
       fail({"the cell holds an error of the spreadsheet, such as #N/A; correct it there"});
+    if (format_ != DataFormat::yaml && has_text_marker())
+      fail(
+          {"the digits are marked as text with ' or =\"\", which a table would keep; delete the "
+           "mark"});
     if (wanted == ScalarKind::string) return word_;
     if (wanted == ScalarKind::enumerator) return without_blanks(word_);
     if (wanted != ScalarKind::boolean) return number(digits(wanted));
@@ -95,6 +99,15 @@ class OpenScalar {
       return false;
     return word_.ends_with('!') || word_.ends_with('?') || word_.find('/') != npos ||
            word_ == "#NV" || (word_.size() > 3 && word_.find_first_not_of('#') == npos);
+  }
+
+  /// People type `'0123` or `="0123"` to keep a spreadsheet from dropping the zero.
+  [[nodiscard]] bool has_text_marker() const noexcept {
+    const std::string_view marked = word_.starts_with("'0") ? word_.substr(1)
+                                    : word_.starts_with("=\"") && word_.ends_with('"')
+                                        ? word_.substr(2, word_.size() - 3)
+                                        : std::string_view();
+    return marked.size() > 2 && marked.find_first_not_of(decimal_digits) == npos;
   }
 
   /// Returns the number in the spelling of JSON.

@@ -45,6 +45,7 @@ class DataText final : public DataFile {
   [[nodiscard]] const std::string& name() const noexcept { return name_; }
   [[nodiscard]] std::string& contents() noexcept { return text_; }
   [[nodiscard]] Tape& tape() noexcept { return tape_; }
+  [[nodiscard]] bool is_yaml() const noexcept { return format_ == DataFormat::yaml; }
 
   [[nodiscard]] bool starts_like_json() const noexcept {
     const std::string_view start = without_blanks(text_);

@@ -30,7 +30,8 @@ class TableData {
 
   void parse() {
     std::string& text = file_.contents();
-    if (text.find('\n') == std::string::npos) std::ranges::replace(text, '\r', '\n');
+    // If rows end in CR, a line break in a cell may still be LF.
+    if (text.find('\r') < text.find('\n')) std::ranges::replace(text, '\r', '\n');
     std::string separators = ",;\t";
     if (text.starts_with("sep=") && text.size() > 5 && text[5] == '\n' && text[4] != '"') {
       separators = text.substr(4, 1);
@@ -113,10 +114,12 @@ class TableData {
       report_quotes(problem.first, problem.second);
     } else if (header_.score == 0) {
       file_.report_syntax(
-          0, joined({"expected a header", members_.size == 0 ? "" : " with the columns ",
-                     list_of_names(members_), ", separated ",
-                     separators.size() == 1 ? "as the line sep= says"
-                                            : "by commas, semicolons or tabs"}));
+          0,
+          joined({"expected a header", members_.size == 0 ? "" : " with the columns ",
+                  list_of_names(members_), ", separated ",
+                  separators.size() == 1
+                      ? "as the line sep= says"
+                      : "by commas, semicolons or tabs, or as a first line such as sep=| says"}));
     }
     return file_.has_value();
   }
@@ -220,9 +223,30 @@ class TableData {
     file_.set_header(header_.start, columns_, members_, header_.separator == ';');
   }
 
+  /// Returns whether each line of a row would be a whole row without its quotes. One or two
+  /// separators are common in a text of several lines.
+  [[nodiscard]] bool swallows_rows(const Row& row) const {
+    const std::size_t in_header = header_row_.size() - 1;
+    std::size_t in_line = 0;
+    std::size_t breaks = 0;
+    for (const std::string& cell : row) {
+      for (const char c : cell) {
+        in_line += c == header_.separator ? 1U : 0U;
+        if (c != '\n') continue;
+        if (std::exchange(in_line, 0) != in_header) return false;
+        ++breaks;
+      }
+      ++in_line;
+    }
+    return in_line == in_header + 1 && breaks * in_header > 2;
+  }
+
   /// Returns why the cells of a row cannot be given to the columns, or nothing.
   [[nodiscard]] std::string problem_of(const Row& row, std::size_t start) const {
     if (repeats_header(row)) return "this row repeats the header; delete it";
+    if (swallows_rows(row))
+      return "a quote joins this row with the next; delete the quote, or, if the lines are one "
+             "cell, save the table with another separator";
     const bool is_set_off = columns_.size() > 1 && follows_empty_row(start);
     if (members_.size == 0 && rows_ == 0 && titles_ == 0 &&
         (is_set_off || (has_padding_ && !is_padded(row))))

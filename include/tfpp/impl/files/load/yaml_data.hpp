@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <set>
+#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -87,7 +87,12 @@ class YamlData {
         if (event.kind == Kind::end) open.pop_back();
       }
       if (event.kind != Kind::alias) {
-        anchors[event.anchor] = i;
+        const std::size_t earlier = std::exchange(anchors[event.anchor], i);
+        if (event.anchor != 0 && earlier != none && !links_[earlier].has_alias)
+          file_.report_syntax(place_of(i),
+                              joined({"this replaces the unused anchor on line ",
+                                      std::to_string(events_[earlier].line),
+                                      "; rename one, or write * for & to use that value"}));
       } else if (const std::size_t target = anchors[event.anchor];
                  target == none || links_[target].next == none) {
         file_.report_syntax(place_of(i), target == none
@@ -164,10 +169,13 @@ class YamlData {
     out_.close();
   }
 
-  [[nodiscard]] bool is_bare_anchor(std::size_t node) const {
+  [[nodiscard]] bool is_blank(std::size_t node) const {
     const YamlEvent& event = events_[node];
-    return event.kind == Kind::scalar && event.anchor != 0 && !links_[node].has_alias &&
-           event.text.empty() && event.style == YamlEvent::Style::plain;
+    return event.kind == Kind::scalar && event.text.empty() &&
+           event.style == YamlEvent::Style::plain;
+  }
+  [[nodiscard]] bool is_bare_anchor(std::size_t node) const {
+    return is_blank(node) && events_[node].anchor != 0 && !links_[node].has_alias;
   }
 
   /// Returns whether a value is empty because it starts with `#`, as in `color: #fff`.
@@ -250,19 +258,27 @@ class YamlData {
     const auto name_of = [&](const Entry& entry) -> std::string_view {
       return events_[links_[entry.first].target].text;
     };
-    std::set<std::string_view> names;
-    for (const Entry& entry : own) names.insert(name_of(entry));
+    // Each name has the value that wins so far; `none` is one that was merged.
+    std::map<std::string_view, std::size_t> names;
+    for (const Entry& entry : own) names.emplace(name_of(entry), entry.second);
     const std::size_t node = links_[merge].target;
     std::vector<Entry> merged;
     for (const std::size_t source :
          events_[node].kind == Kind::sequence ? parts_of(node) : std::vector{merge}) {
       if (events_[links_[source].target].kind != Kind::mapping)
-        reject(merge, "<< takes a mapping, or a list of mappings");
+        reject(merge, "<< takes a mapping, or a list of mappings; an alias starts with *");
       if (!admits(source, level)) break;
       const std::size_t before = merged.size();
-      for (const Entry& entry : entries_of(links_[source].target, level))
-        if (!names.contains(name_of(entry))) merged.push_back(entry);
-      for (std::size_t i = before; i < merged.size(); ++i) names.insert(name_of(merged[i]));
+      for (const Entry& entry : entries_of(links_[source].target, level)) {
+        const auto winner = names.find(name_of(entry));
+        if (winner == names.end()) {
+          merged.push_back(entry);
+        } else if (winner->second != none && is_blank(winner->second) && !is_blank(entry.second)) {
+          reject(winner->second,
+                 "a key without a value would drop the one from <<; delete the key, or write null");
+        }
+      }
+      for (std::size_t i = before; i < merged.size(); ++i) names.emplace(name_of(merged[i]), none);
     }
     return merged;
   }
