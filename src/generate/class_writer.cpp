@@ -237,11 +237,16 @@ void ClassWriter::write_misuse(const std::string& name, bool is_named) {
 void ClassWriter::write_names(const Members& members) {
   if (members.empty()) return;
   code_.blank();
-  code_.open({"struct names {"});
+  // A call of `names()` cannot be intercepted, but compilers show the target of an alias.
+  const bool is_taken = std::ranges::any_of(
+      members, [](const Member& member) { return member.item.name() == "names"; });
+  const std::string_view type = is_taken ? "For_the_attribute_write_names_" : "names";
+  code_.open({"struct ", type, " {"});
   for (const Member& member : members)
     code_.line(
         {"static constexpr char ", member.name, "[] = ", string_literal(member.item.name()), ";"});
   code_.close("};");
+  if (is_taken) code_.line({"using names = ", type, ";"});
 }
 
 /// Writes the nested classes, the names and the `Required` struct.

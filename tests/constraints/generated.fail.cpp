@@ -413,3 +413,8 @@ void f() { network::Module("a", {.cidr = {.a = "c"}, .owner = "o"}); }
 // expect-first-error: tmpl
 void f(Server& s) { const std::string id = s.id(); }
 #endif
+
+#ifdef CASE_attribute_that_is_called_names
+// expect-error: write_names_
+void f(odd::Reserved& block) { block.names(); }
+#endif
