@@ -9,7 +9,8 @@ namespace tfpp_test {
 
 void ScratchDirectory::write(const Files& files) const {
   for (const auto& [name, content] : files) {
-    const auto file = path() / name;
+    // On Windows, a path reads a plain string in the code page.
+    const auto file = path() / std::u8string(name.begin(), name.end());
     std::filesystem::create_directories(file.parent_path());
     std::ofstream out(file, std::ios::binary);
     out << content;

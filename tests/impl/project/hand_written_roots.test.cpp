@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/folder_contents.hpp"
+#include "support/preconditions.hpp"
 #include "support/written.hpp"
 #include <tfpp/project.hpp>
 #include <tfpp/tfpp.hpp>
@@ -108,7 +109,8 @@ BOOST_AUTO_TEST_CASE(a_root_is_told_that_its_generated_backend_changes) {
                   {"root old may lose its state"}));
 }
 
-BOOST_AUTO_TEST_CASE(a_link_to_a_generated_file_shows_each_version) {
+BOOST_AUTO_TEST_CASE(a_link_to_a_generated_file_shows_each_version,
+                     *tfpp_test::needs_posix("symbolic links")) {
   const Folder out;
   out.write({{"in/old/main.tf", "resource a_b c {}"}});
   Project().add(module_with("m", "x")).save(out.path() / "in");
