@@ -7,7 +7,7 @@ cmake_policy(VERSION 3.24)
 # tfpp_abi_flags(VARIABLE TEXT): sets VARIABLE to the flags in TEXT that change the ABI or need a runtime
 # library. Generator expressions have no value yet, so those in them count too.
 function(tfpp_abi_flags variable text)
-  string(REGEX MATCHALL "-(fsanitize=|stdlib=|fno-rtti|m32|fshort-|fpack-|-coverage|fprofile-)[a-z,+-]*" found "${text}")
+  string(REGEX MATCHALL "-(fsanitize=|stdlib=|fno-rtti|m32|f(un)?signed-char|fshort-|fpack-|-coverage|fprofile-)[a-z,+-]*" found "${text}")
   string(REGEX MATCHALL "_(GLIBCXX|LIBCPP)_[A-Z0-9_]+(=[0-9]+)?" macros "${text}")
   list(TRANSFORM macros PREPEND -D)
   set(${variable} ${found} ${macros} PARENT_SCOPE)

@@ -8,6 +8,7 @@
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/printable.hpp>
 
+#include <cstddef>
 #include <initializer_list>
 #include <source_location>
 #include <stdexcept>
@@ -46,9 +47,19 @@ std::string joined(std::initializer_list<std::string_view> parts);
 /// every machine. Loaded blocks have no C++ location and get a placeholder.
 TFPP_COLD std::string to_text(const std::source_location& where);
 
+/// `-fpack-struct` changes the alignment of this, and `-fshort-enums` the size of its member.
+struct LayoutSample {
+  enum { enumerator } kind;
+  void* pointer;
+};
+template <std::size_t alignment = alignof(LayoutSample),
+          std::size_t size = sizeof(LayoutSample::kind)>
+struct LayoutTag;
+
 /// Does nothing, but every separately compiled file refers to it. If the definitions are missing,
-/// or were compiled for another standard library ABI, the linker's errors include this name.
-void link_tfpp_compiled_or_include_tfpp_src_hpp(const std::vector<std::string>* same_abi) noexcept;
+/// or were compiled for another ABI, the linker's errors include this name.
+void link_tfpp_compiled_or_include_tfpp_src_hpp(const std::vector<std::string>* same_abi,
+                                                const LayoutTag<>* same_layout) noexcept;
 #ifdef TFPP_SEPARATE_COMPILATION
 TFPP_USED static constexpr auto needs_definitions = &link_tfpp_compiled_or_include_tfpp_src_hpp;
 #endif

@@ -39,6 +39,6 @@ class Iconv final : public CharsetLibrary {
 
 constexpr Iconv library;
 
-TFPP_AT_START(link_charsets) { tfpp::detail::linked<CharsetLibrary> = &library; }
+TFPP_AT_START(link_charsets) { static const tfpp::detail::Link<CharsetLibrary> link(library); }
 
 }  // namespace tfpp_charsets

@@ -130,6 +130,8 @@ class Zlib final : public CompressionLibrary {
 
 constexpr Zlib library;
 
-TFPP_AT_START(link_compression) { tfpp::detail::linked<CompressionLibrary> = &library; }
+TFPP_AT_START(link_compression) {
+  static const tfpp::detail::Link<CompressionLibrary> link(library);
+}
 
 }  // namespace tfpp_compression

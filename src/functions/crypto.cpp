@@ -215,6 +215,6 @@ class OpenSsl final : public CryptoLibrary {
 
 constexpr OpenSsl library;
 
-TFPP_AT_START(link_crypto) { tfpp::detail::linked<CryptoLibrary> = &library; }
+TFPP_AT_START(link_crypto) { static const tfpp::detail::Link<CryptoLibrary> link(library); }
 
 }  // namespace tfpp_crypto

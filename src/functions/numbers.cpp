@@ -214,7 +214,7 @@ class Library final : public BigNumbers {
 
 constexpr Library library;
 
-TFPP_AT_START(link_numbers) { linked<BigNumbers> = &library; }
+TFPP_AT_START(link_numbers) { static const tfpp::detail::Link<BigNumbers> link(library); }
 
 }  // namespace
 }  // namespace detail::boost_numbers

@@ -149,7 +149,7 @@ class Library final : public PatternLibrary {
 
 constexpr Library library{};
 
-TFPP_AT_START(link_patterns) { linked<PatternLibrary> = &library; }
+TFPP_AT_START(link_patterns) { static const tfpp::detail::Link<PatternLibrary> link(library); }
 
 }  // namespace detail::with_re2
 }  // namespace v1

@@ -32,7 +32,7 @@ class Library final : public UnicodeLibrary {
 
 constexpr Library library{};
 
-TFPP_AT_START(link_unicode) { linked<UnicodeLibrary> = &library; }
+TFPP_AT_START(link_unicode) { static const tfpp::detail::Link<UnicodeLibrary> link(library); }
 
 }  // namespace detail::with_utf8proc
 }  // namespace v1

@@ -274,6 +274,6 @@ class LibYaml final : public YamlLibrary {
 
 constexpr LibYaml library;
 
-TFPP_AT_START(link_yaml) { tfpp::detail::linked<YamlLibrary> = &library; }
+TFPP_AT_START(link_yaml) { static const tfpp::detail::Link<YamlLibrary> link(library); }
 
 }  // namespace tfpp_yaml

@@ -31,6 +31,12 @@ int main() {
       const bool has_value = evaluate(parsed.tree(), source, nothing).ok();
       std::cout << source << (has_value ? " has a value\n" : " is refused\n");
     }
+    // With -ffast-math they may be unknown, but they must not be false.
+    for (const char* source : {"pow(10, -310) > 0", "log(1e-310, 10) > -1000"}) {
+      EvaluationScope nothing;
+      const EvaluatedValue value = evaluate(parse_expression(source).tree(), source, nothing).value;
+      if (value.is_known() && !value.as_bool()) return 1;
+    }
   } catch (...) {
     return 1;
   }

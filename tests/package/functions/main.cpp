@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
-// Prints a value that needs `tfpp::functions`. It is computed before `main`.
+// Prints a value that needs `tfpp::functions`. It is computed before `main`, or after
+// the plugin that the argument names has been loaded and unloaded.
 #include <tfpp/evaluate.hpp>
 #include <tfpp/expr/native.hpp>
+
+#include <dlfcn.h>
 
 #include <cstdio>
 #include <string>
@@ -20,4 +23,10 @@ const std::string early = result();
 
 }  // namespace
 
-int main() { std::puts(early.c_str()); }
+int main(int count, char** arguments) {
+  if (count > 1) {
+    void* const plugin = dlopen(arguments[1], RTLD_NOW);
+    if (plugin == nullptr || dlclose(plugin) != 0) return 1;
+  }
+  std::puts((count > 1 ? result() : early).c_str());
+}

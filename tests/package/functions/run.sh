@@ -18,6 +18,9 @@ cmake --build "$work/build"
 [[ $("$work/build/with") == "$expected" ]] || fail 'the functions are not linked'
 [[ $("$work/build/without") == unknown ]] || fail 'a program that did not ask for the functions has them'
 
+[[ $("$work/build/with" "$work/build/libplugin.so") == "$expected" ]] || fail 'a plugin took the functions away'
+output=$("$work/build/without" "$work/build/libplugin.so") || fail 'the functions outlived their plugin'
+
 touch "$work/libz.so.99"
 [[ $(configure -DTFPP_z_LIBRARY="$work/libz.so.99") == *'building tfpp::functions from source'* ]] ||
   fail 'the installed library was used with another zlib'

@@ -28,6 +28,7 @@ from_source() {
 from_source __SANITIZE_ADDRESS__ '-DEARLY_OPTIONS=$<$<COMPILE_LANGUAGE:CXX>:-fsanitize=address>'
 from_source layout -DCMAKE_CXX_FLAGS=-fshort-enums
 from_source _GLIBCXX_DEBUG -DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_FLAGS_DEBUG=-D_GLIBCXX_DEBUG
+[[ $(uname -m) != x86_64 ]] || from_source __CHAR_UNSIGNED__ -DLATE_OPTIONS=-funsigned-char
 from_source instrumentation -DCMAKE_CXX_FLAGS=--coverage
 mkdir -p "$work/other/boost" && echo '#define BOOST_VERSION 108600' >"$work/other/boost/version.hpp"
 from_source BOOST_VERSION -DOTHER_BOOST="$work/other"
@@ -35,6 +36,9 @@ from_source _GLIBCXX_USE_CXX11_ABI -DLATE_FLAGS=-D_GLIBCXX_USE_CXX11_ABI=0
 from_source _GLIBCXX_USE_CXX11_ABI -DLATE_OPTIONS=-D_GLIBCXX_USE_CXX11_ABI=0 -DCMAKE_UNITY_BUILD=ON
 cmake --build "$work/build" --target core
 "$work/build/core" | diff ../expected.tf.json -
+# CMake does not tell the flags of a target, so the linker must refuse.
+configure -DTARGET_OPTIONS=-fpack-struct=2
+[[ $(cmake --build "$work/build" --target small 2>&1) == *link_tfpp_compiled_or* ]] || fail 'another layout was linked'
 configure -DTFPP_BUILD_FROM_SOURCE=ON
 builds_tfpp || fail 'TFPP_BUILD_FROM_SOURCE was ignored'
 

@@ -47,10 +47,21 @@ Dynamic filled_with(const Expr& outer) {
   return rules;
 }
 
-void print_dynamic_blocks(Dynamic (*inner)(const Expr&)) {
+/// Puts a block into the content of the outer one.
+using Nesting = void (*)(Body&, const Dynamic&);
+
+void directly(Body& body, const Dynamic& inner) { body.dynamic(inner); }
+void in_generated_block(Body& body, const Dynamic& inner) {
+  body.dynamic(Dynamic("match").for_each(var("ms")).content(Body().dynamic(inner)));
+}
+void in_list(Body& body, const Dynamic& inner) {
+  body.block_in_list("match", Body().dynamic(inner));
+}
+
+void print_dynamic_blocks(Dynamic (*inner)(const Expr&), Nesting nest = directly) {
   try {
     const Dynamic outer = Dynamic("rule").for_each(var("xs")).content(
-        [&](Body& body, const Iterator& rule) { body.dynamic(inner(rule.value)); });
+        [&](Body& body, const Iterator& rule) { nest(body, inner(rule.value)); });
     const std::string text = to_json(Document().add(Resource("a_b", "c").dynamic(outer)));
     std::cout << (text.find("rule2.value") != std::string::npos ? "renamed" : text) << '\n';
   } catch (const Error& error) {
@@ -67,7 +78,8 @@ int main() {
     print_stray_mark(parts::with_stray_mark());
     print_stray_mark(Document().add(Output("o").value(parts::stray_variable())));
     print_loops();
-    print_dynamic_blocks(parts::rules_with);
+    for (const Nesting nest : {directly, in_generated_block, in_list})
+      print_dynamic_blocks(parts::rules_with, nest);
     print_dynamic_blocks(filled_with);
   } catch (...) {
     return 1;

@@ -42,7 +42,7 @@ TFPP_INLINE std::string to_text(const std::source_location& where) {
 }
 
 TFPP_INLINE void link_tfpp_compiled_or_include_tfpp_src_hpp(
-    const std::vector<std::string>* /*same_abi*/) noexcept {}
+    const std::vector<std::string>* /*same_abi*/, const LayoutTag<>* /*same_layout*/) noexcept {}
 
 }  // namespace detail
 }  // namespace v1

@@ -15,6 +15,8 @@ class FloatBits {
   explicit FloatBits(double value) noexcept { std::memcpy(&bits_, &value, sizeof value); }
 
   [[nodiscard]] bool has_minus() const noexcept { return (bits_ & sign) != 0; }
+  /// Returns true for zero and for a subnormal number.
+  [[nodiscard]] bool is_tiny() const noexcept { return (bits_ & infinity) == 0; }
   [[nodiscard]] bool is_finite() const noexcept { return (bits_ & ~sign) < infinity; }
   [[nodiscard]] bool is_infinite() const noexcept { return (bits_ & ~sign) == infinity; }
   [[nodiscard]] bool is_nan() const noexcept { return (bits_ & ~sign) > infinity; }

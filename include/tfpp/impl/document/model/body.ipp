@@ -74,24 +74,36 @@ TFPP_INLINE bool OpenIterator::is_open(std::string_view name) noexcept {
   return false;
 }
 
+/// Returns the iterator of a `dynamic` block from another binary, or else an empty string.
+inline std::string_view foreign_iterator(BlockRef block) noexcept {
+  if (!block.is_foreign() || &block.row() != &grammar::dynamic_block) return {};
+  const ValueRef named = block.items().value("iterator");
+  return named ? named.text() : block.label(0);
+}
+
+[[noreturn]] inline void fail_foreign_iterator(std::string_view name) {
+  fail({"a dynamic block from another shared library has the iterator \"", name,
+        "\", which shadows the enclosing one; give one of them another name with iterator()"});
+}
+
+TFPP_INLINE void check_foreign_iterator(BlockRef block) {
+  const std::string_view name = foreign_iterator(block);
+  if (!name.empty() && OpenIterator::is_open(name)) fail_foreign_iterator(name);
+}
+
 TFPP_INLINE std::size_t OpenIterator::foreign_namesakes(Items items) const noexcept {
   std::size_t count = 0;
   for (const ItemRef item : items) {
     const BlockRef block = item.as_block();
     if (!block) continue;
     count += foreign_namesakes(block.items());
-    if (!block.is_foreign() || &block.row() != &grammar::dynamic_block) continue;
-    const ValueRef named = block.items().value("iterator");
-    if (name_ == (named ? named.text() : block.label(0))) ++count;
+    if (!name_.empty() && name_ == foreign_iterator(block)) ++count;
   }
   return count;
 }
 
 TFPP_INLINE void OpenIterator::check_added(Items before, Items after) const {
-  if (foreign_namesakes(after) > foreign_namesakes(before)) {
-    fail({"a dynamic block from another shared library has the iterator \"", name_,
-          "\", which shadows the enclosing one; give one of them another name with iterator()"});
-  }
+  if (foreign_namesakes(after) > foreign_namesakes(before)) fail_foreign_iterator(name_);
 }
 
 TFPP_INLINE bool OpenIterator::shadows(std::string_view name) noexcept {

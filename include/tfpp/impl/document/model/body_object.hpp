@@ -13,6 +13,9 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+/// Throws if `block`, from another binary, is a `dynamic` block that shadows an open iterator.
+void check_foreign_iterator(BlockRef block);
+
 /// Emits the items of a body as an object, or as a list of objects if that is needed to preserve
 /// the order of static and generated blocks.
 struct BodyObject {
@@ -84,8 +87,12 @@ struct BodyObject {
     const bool is_list = static_cast<bool>(items.after(first).block(type));
     sink.key(type, false);
     if (is_list) sink.begin_list();
-    for (const BlockRef block : items.from(first).blocks())
-      if (block.type() == type) BodyObject{block.items()}.send(sink, LabelTexts(block), is_list);
+    for (const BlockRef block : items.from(first).blocks()) {
+      if (block.type() != type) continue;
+      // A value does not tell which binary has made it.
+      if (block.is_foreign()) check_foreign_iterator(block);
+      BodyObject{block.items()}.send(sink, LabelTexts(block), is_list);
+    }
     if (is_list) sink.end_list();
   }
 };

@@ -78,9 +78,13 @@ inline CallResult with_doubles(const FunctionCall& call, double (*function)(doub
     operands[i] = Numbers::nearest_double(number);
     if (FloatBits(operands[i]).is_infinite() && !number.is_infinite())
       return fail("a number is too large; the limit is about 1.8e308");
+    if (FloatBits(operands[i]).is_tiny() && !number.is_zero() && powers::drops_subnormals())
+      return {};
   }
   const double result = function(operands[0], operands[1]);
   if (FloatBits(result).is_nan()) return fail(std::string(undefined));
+  const bool is_exactly_zero = operands[0] == 0 || operands[0] == 1;
+  if (FloatBits(result).is_tiny() && !is_exactly_zero && powers::drops_subnormals()) return {};
   return known_number(call, Numbers::from_double(result));
 }
 

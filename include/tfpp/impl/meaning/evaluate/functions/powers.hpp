@@ -24,6 +24,13 @@ inline double times(double a, double b) {
   return product;
 }
 
+/// Returns whether the processor takes subnormal numbers for 0, as it does after `-ffast-math`.
+inline bool drops_subnormals() {
+  const volatile double least_normal = (std::numeric_limits<double>::min)();
+  const volatile double half = times(least_normal, 0.5);
+  return times(half, 2) != least_normal;
+}
+
 inline double polynomial(double x, std::initializer_list<double> coefficients) {
   double total = 0;
   for (const double coefficient : coefficients) total = times(total, x) + coefficient;
