@@ -20,7 +20,7 @@ class PathText : public std::string {
   requires requires(const Path& path) { path.generic_u8string(); }
   PathText(const Path& path) {
     if constexpr (sizeof path.native()[0] == 1) {
-      for (const char8_t c : path.generic_u8string()) push_back(static_cast<char>(c));
+      assign(path.generic_string());
     } else {
       // Windows. In libstdc++, the generic form of `\\server\share` is `/server/share`, a local
       // path.

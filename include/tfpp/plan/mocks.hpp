@@ -78,6 +78,14 @@ struct TestSettings {
 /// @see https://developer.hashicorp.com/terraform/language/tests/mocking
 class Mocks {
  public:
+  // Defined apart, because every call of `plan_offline` would compile them.
+  Mocks() noexcept;
+  Mocks(const Mocks& other);
+  Mocks(Mocks&& other) noexcept;
+  Mocks& operator=(const Mocks& other);
+  Mocks& operator=(Mocks&& other) noexcept;
+  ~Mocks();
+
   /// Gives values to the computed attributes of data sources. A configured argument wins.
   ///
   ///     .data("aws_region", {{"name", "eu-west-1"}})

@@ -42,7 +42,7 @@ namespace detail {
 class TestedPlans {
  public:
   // NOLINTBEGIN(google-explicit-constructor): implicit conversion is this type's purpose.
-  TestedPlans(const Plan& plan) : all_{{{}, &plan}} {}
+  TestedPlans(const Plan& plan);
   template <class Plans>
   requires(std::convertible_to<const Plans&, Plan> && !std::derived_from<Plans, Plan>)
       TestedPlans(const Plans& plans) {
@@ -55,7 +55,7 @@ class TestedPlans {
   // NOLINTEND(google-explicit-constructor)
   TestedPlans(const TestedPlans&) = delete;
   TestedPlans& operator=(const TestedPlans&) = delete;
-  ~TestedPlans() = default;
+  ~TestedPlans();
 
   /// Returns each plan after the path of its root, which is empty for a single plan.
   [[nodiscard]] const std::vector<std::pair<std::string_view, const Plan*>>& all() const noexcept {

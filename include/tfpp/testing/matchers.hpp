@@ -24,9 +24,9 @@ namespace detail {
 
 /// Wraps `matcher` to allow or forbid extra object members at any depth.
 testing::Matcher scoped(const testing::Matcher& matcher, bool allows_more);
-testing::Matcher exact_elements(const std::vector<testing::Matcher>& elements);
-testing::Matcher contained_elements(const std::vector<testing::Matcher>& elements);
-testing::Matcher contained_elements_in_order(const std::vector<testing::Matcher>& elements);
+testing::Matcher exact_elements(std::initializer_list<testing::Matcher> elements);
+testing::Matcher contained_elements(std::initializer_list<testing::Matcher> elements);
+testing::Matcher contained_elements_in_order(std::initializer_list<testing::Matcher> elements);
 
 /// Reads a value for `capture`. Returns the assignment to make if the whole match succeeds, or
 /// nothing if the value does not convert.
@@ -34,8 +34,8 @@ using CaptureReader = std::function<std::function<void()>(const ValueReader&)>;
 
 testing::Matcher capturing(CaptureReader read);
 
-testing::Matcher any_alternative(const std::vector<testing::Matcher>& alternatives);
-testing::Matcher every_part(const std::vector<testing::Matcher>& parts);
+testing::Matcher any_alternative(std::initializer_list<testing::Matcher> alternatives);
+testing::Matcher every_part(std::initializer_list<testing::Matcher> parts);
 
 /// What the callable of `satisfies` says about a value.
 enum class Answer : std::uint8_t { yes, no, open, does_not_convert };

@@ -54,7 +54,7 @@ inline testing::Matcher made_of(const std::vector<testing::Matcher>& parts,
   return whole;
 }
 
-TFPP_INLINE testing::Matcher any_alternative(const std::vector<testing::Matcher>& alternatives) {
+TFPP_INLINE testing::Matcher any_alternative(std::initializer_list<testing::Matcher> alternatives) {
   testing::Matcher any = made_of(alternatives, make_matcher<AnyRule>(alternatives));
   // With `anything`, it says what it means.
   const auto names_value = [](const testing::Matcher& one) {
@@ -66,7 +66,7 @@ TFPP_INLINE testing::Matcher any_alternative(const std::vector<testing::Matcher>
   return testing::Matcher::invalid(
       joined({"one_of: every value is ", any.description(), "; did you mean all_of?"}));
 }
-TFPP_INLINE testing::Matcher every_part(const std::vector<testing::Matcher>& parts) {
+TFPP_INLINE testing::Matcher every_part(std::initializer_list<testing::Matcher> parts) {
   testing::Matcher every = made_of(parts, make_matcher<EveryRule>(parts));
   if (!matches_nothing(*every.rule())) return every;
   return testing::Matcher::invalid(
@@ -90,14 +90,14 @@ inline testing::Matcher list_matcher(ListRule::Kind kind,
   return made_of(elements, make_matcher<ListRule>(kind, elements));
 }
 
-TFPP_INLINE testing::Matcher exact_elements(const std::vector<testing::Matcher>& elements) {
+TFPP_INLINE testing::Matcher exact_elements(std::initializer_list<testing::Matcher> elements) {
   return list_matcher(ListRule::Kind::exact, elements);
 }
-TFPP_INLINE testing::Matcher contained_elements(const std::vector<testing::Matcher>& elements) {
+TFPP_INLINE testing::Matcher contained_elements(std::initializer_list<testing::Matcher> elements) {
   return list_matcher(ListRule::Kind::any_order, elements);
 }
 TFPP_INLINE testing::Matcher contained_elements_in_order(
-    const std::vector<testing::Matcher>& elements) {
+    std::initializer_list<testing::Matcher> elements) {
   return list_matcher(ListRule::Kind::in_order, elements);
 }
 

@@ -78,6 +78,13 @@ inline bool read_mocks(std::vector<Mock>& out, TestSettings& settings, const Blo
 
 }  // namespace detail
 
+TFPP_INLINE Mocks::Mocks() noexcept = default;
+TFPP_INLINE Mocks::Mocks(const Mocks& other) = default;
+TFPP_INLINE Mocks::Mocks(Mocks&& other) noexcept = default;
+TFPP_INLINE Mocks& Mocks::operator=(const Mocks& other) = default;
+TFPP_INLINE Mocks& Mocks::operator=(Mocks&& other) noexcept = default;
+TFPP_INLINE Mocks::~Mocks() = default;
+
 TFPP_INLINE Mocks& Mocks::data(std::string_view pattern, const Object& attributes,
                                std::source_location where) TFPP_LIFETIMEBOUND {
   all_.push_back({detail::Mock::Kind::data, std::string(pattern), attributes, nullptr, where});

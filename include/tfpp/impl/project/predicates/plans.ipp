@@ -15,6 +15,9 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+TFPP_INLINE TestedPlans::TestedPlans(const Plan& plan) : all_{{{}, &plan}} {}
+TFPP_INLINE TestedPlans::~TestedPlans() = default;
+
 class UnknownRule final : public MatcherRule {
  public:
   [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
