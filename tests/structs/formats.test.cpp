@@ -111,6 +111,15 @@ BOOST_AUTO_TEST_CASE(a_used_anchor_may_be_replaced_and_null_drops_a_merged_value
               Accounts{{"a", "1", 5}, {"a", "1", 1}}));
 }
 
+BOOST_AUTO_TEST_CASE(forms_that_resemble_a_slip_are_read) {
+  using Words = std::vector<std::string>;
+  BOOST_TEST((read<Words>("a.yaml.txt", "- a long\n  text\n- One\n  more text\n- a a\n- a") ==
+              Words{"a long text", "One more text", "a a", "a"}));
+  BOOST_TEST(read<Value>("a.yaml", "s3:Get:\nb: {s3:Put: }").size() == 2U);
+  BOOST_TEST((read("a.yaml", "- &a {name: a, account_id: 1}\n- !!merge <<: *a") ==
+              Accounts{{"a", "1"}, {"a", "1"}}));
+}
+
 BOOST_AUTO_TEST_CASE(an_anchor_excuses_no_key_in_a_record) {
   BOOST_TEST(says(
       problems("a.yaml", "- {name: a, account_id: 1, count: &n 2}\n- {name: b, account_id: *n}"),
@@ -147,6 +156,10 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_read_names_its_cause) {
            {"a: !Ref b", "tag"},
            {"a: {{ b }}", "in quotes"},
            {"a: {<<: base}", "an alias starts with *"},
+           {"a:\n  - x.com\n    y.com\n  - z.com", ":2: the next line continues this item"},
+           {"a: [\n  s3:Get\n  s3:Put # write\n]", ":2: the next line continues this item"},
+           {"a: [x\n  y, z]", ":1: the next line continues this item"},
+           {"a: {aws:Secure:true}", "add a space after the colon"},
            {"a: &p 1\nb: &p 2\nc: *p", ":2: this replaces the unused anchor on line 1"},
            {"a: &p {n: 1}\nb:\n  <<: *p\n  n:\nc: 1", ":4: a key without a value"},
            {"a: 1\nb: #ops\nc: 2", ":2: # starts a comment"},
@@ -201,7 +214,8 @@ BOOST_AUTO_TEST_CASE(other_forms_of_a_table_are_read) {
   for (const char c : std::string("name\taccount_id\r\na\t01\r\n")) wide += {c, '\0'};
   for (const std::string& text : std::vector<std::string>{
            wide, "sep=|\nname|account_id\na|01", "name, account_id\na, \"01\"",
-           "name,account_id\ra,01\r", "Staff list\nInternal\nname,account_id\na,01",
+           "name,account_id\ra,01\r", "name,account_id\na   ,01", "name   ,account_id\na ,01 ",
+           "name,account_id\n\xEF\xBB\xBF\"a\",01", "Staff list\nInternal\nname,account_id\na,01",
            "Staff, prod\n\nName*,Account ID?\na,01", "Accounts, prod\nname,account_id,size\na,01,",
            "Accounts,2026\n\nname,account_id,size\na,01,", "name,account_id,,\na,01,,\n"})
     BOOST_TEST((read("a.txt", text) == expected), text);
@@ -239,6 +253,7 @@ BOOST_AUTO_TEST_CASE(what_is_ambiguous_in_a_table_names_its_cause) {
            {"name,account_id,size\na,1,2\nname,account_id,\nb,2,",
             ":3: this row may start a second"},
            {"name,account_id\na,1\n#b,2", ":3: only some rows start with #"},
+           {"name,account_id\n//a,1\nb,2", ":3: only some rows start with #, //"},
            {"sep=;\nname,size,account_id", "as the line sep= says"},
            {"name,account_id\na,b\n,\nZone,Name\neu,a", ":4: this row may start a second table"},
            {"name;account_id\na;1\nname,account_id,size\nc,3,4",

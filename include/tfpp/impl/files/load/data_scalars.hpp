@@ -38,11 +38,13 @@ inline std::string_view without_blanks(std::string_view word) noexcept {
 }
 
 inline DataFormat data_format_of(std::string_view name) {
-  const std::size_t dot = name.rfind('.');
-  const std::string ending = in_lower_case(dot == std::string_view::npos ? "" : name.substr(dot));
-  if (ending == ".yaml" || ending == ".yml") return DataFormat::yaml;
-  return ending == ".csv" || ending == ".tsv" || ending == ".txt" ? DataFormat::table
-                                                                  : DataFormat::typed;
+  const std::string lower = in_lower_case(name);
+  // Notepad adds its own ending.
+  for (const std::string_view ending : {".yaml", ".yml", ".yaml.txt", ".yml.txt"})
+    if (lower.ends_with(ending)) return DataFormat::yaml;
+  for (const std::string_view ending : {".csv", ".tsv", ".txt"})
+    if (lower.ends_with(ending)) return DataFormat::table;
+  return DataFormat::typed;
 }
 
 /// Reads a scalar of YAML, or a cell. Each function throws an `Error` that does not quote it.
@@ -107,7 +109,7 @@ class OpenScalar {
                                     : word_.starts_with("=\"") && word_.ends_with('"')
                                         ? word_.substr(2, word_.size() - 3)
                                         : std::string_view();
-    return marked.size() > 2 && marked.find_first_not_of(decimal_digits) == npos;
+    return marked.size() > 1 && marked.find_first_not_of(decimal_digits) == npos;
   }
 
   /// Returns the number in the spelling of JSON.

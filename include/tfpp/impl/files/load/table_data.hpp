@@ -32,6 +32,7 @@ class TableData {
     std::string& text = file_.contents();
     // If rows end in CR, a line break in a cell may still be LF.
     if (text.find('\r') < text.find('\n')) std::ranges::replace(text, '\r', '\n');
+    drop_inner_marks(text);
     std::string separators = ",;\t";
     if (text.starts_with("sep=") && text.size() > 5 && text[5] == '\n' && text[4] != '"') {
       separators = text.substr(4, 1);
@@ -65,6 +66,21 @@ class TableData {
     /// The number of its cells that name a member; without members, that are not empty.
     std::size_t score = 0;
   };
+
+  /// A file that was appended to another keeps its byte order mark.
+  static void drop_inner_marks(std::string& text) {
+    std::size_t size = 0;
+    for (std::size_t at = 0; at < text.size(); ++at) {
+      text[size++] = text[at];
+      if (text[at] == '\n')
+        at += text::byte_order_mark_length(std::string_view(text).substr(at + 1));
+    }
+    text.resize(size);
+  }
+
+  static bool is_like_comment(const Row& row) {
+    return row[0].starts_with('#') || row[0].starts_with("//") || row[0].starts_with(';');
+  }
 
   static std::size_t filled(const Row& row) {
     return static_cast<std::size_t>(std::ranges::count_if(
@@ -141,6 +157,19 @@ class TableData {
     return row.size() > 1 && std::all_of(row.begin() + 1, row.end(), [](const std::string& cell) {
              return cell.starts_with(' ');
            });
+  }
+
+  /// Returns whether spaces line the cells of a row up with those of the header.
+  [[nodiscard]] bool is_aligned(const Row& row) const {
+    const auto is_filled_up = [](const std::string& cell) { return cell.ends_with("  "); };
+    if (std::ranges::any_of(header_row_, is_filled_up)) return true;
+    const auto width = [](const std::string& cell) {
+      return std::ranges::count_if(
+          cell, [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; });
+    };
+    for (std::size_t i = 0; i + 1 < columns_.size(); ++i)
+      if (width(row[i]) != width(header_row_[i])) return false;
+    return columns_.size() > 1;
   }
 
   /// Returns how many different columns or members the cells of a row name.
@@ -262,9 +291,9 @@ class TableData {
       return "this row has a space after each separator, but the header has none; delete them, or "
              "put the cells that start with one in double quotes";
     if (row[0].starts_with("# ")) return "a table has no comments; delete this row";
-    if (rows_ != 0 && row[0].starts_with('#') != starts_with_mark_ && !row[0].empty())
-      return "only some rows start with #, but a table has no comments; delete those, or else put "
-             "another column first";
+    if (rows_ != 0 && is_like_comment(row) != starts_with_mark_ && !row[0].empty())
+      return "only some rows start with #, // or a semicolon, but a table has no comments; delete "
+             "those, or else put another column first";
     for (std::size_t i = 0; i < (std::max)(row.size(), columns_.size()); ++i) {
       const bool has_name = i < columns_.size() && !columns_[i].empty();
       if (i < row.size() ? has_name || without_blanks(row[i]).empty() : !has_name) continue;
@@ -293,13 +322,14 @@ class TableData {
   void append(const Row& row, std::size_t start) {
     const std::string problem = problem_of(row, start);
     if (rows_ == 0) first_size_ = problem.empty() ? row.size() : header_row_.size();
-    if (rows_++ == 0) starts_with_mark_ = problem.empty() && row[0].starts_with('#');
+    if (rows_++ == 0) starts_with_mark_ = problem.empty() && is_like_comment(row);
     if (!problem.empty()) return file_.report_line(start, problem);
+    const bool has_padding = has_padding_ || is_aligned(row);
     out_.open(Tag::object, start);
     for (std::size_t i = 0; i < columns_.size() && file_.has_value(); ++i) {
       if (columns_[i].empty() || !is_read_[i] || without_blanks(row[i]).empty()) continue;
       out_.append_key(columns_[i], start);
-      out_.at(start).string(has_padding_ ? without_blanks(row[i]) : row[i]);
+      out_.at(start).string(has_padding ? without_blanks(row[i]) : row[i]);
       name_bytes_ += columns_[i].size();
     }
     out_.close();
@@ -319,7 +349,7 @@ class TableData {
   std::size_t rows_ = 0;
   /// The number of cells in the first row below the header.
   std::size_t first_size_ = 0;
-  /// Whether the first row starts with `#`.
+  /// Whether the first row starts like a comment.
   bool starts_with_mark_ = false;
   /// The start of the first row that names a member, with any separator.
   std::size_t first_names_ = std::string::npos;

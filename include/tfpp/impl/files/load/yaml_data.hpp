@@ -117,7 +117,8 @@ class YamlData {
     if (event.tag.empty()) return true;
     if (event.kind != Kind::scalar)
       return has_tag(event, event.kind == Kind::mapping ? "map" : "seq");
-    for (const std::string_view name : {"str", "int", "float", "bool", "null", "timestamp"})
+    for (const std::string_view name :
+         {"str", "int", "float", "bool", "null", "timestamp", "merge"})
       if (has_tag(event, name)) return true;
     return false;
   }
@@ -164,7 +165,13 @@ class YamlData {
         append(value, level + 1);
       }
     } else {
-      for (const std::size_t element : parts_of(node)) append(element, level + 1);
+      for (const std::size_t element : parts_of(node)) {
+        if (joins_words(events_[element]))
+          reject(element,
+                 "the next line continues this item; add the missing dash or comma, or put the "
+                 "text in quotes");
+        append(element, level + 1);
+      }
     }
     out_.close();
   }
@@ -178,14 +185,19 @@ class YamlData {
     return is_blank(node) && events_[node].anchor != 0 && !links_[node].has_alias;
   }
 
+  /// Returns as much of a line as a key can take up.
+  [[nodiscard]] std::string_view start_of_line(std::size_t line) const {
+    constexpr std::size_t longest_key = 1024;
+    const std::string_view start =
+        std::string_view(file_.contents()).substr(offset_of(line), longest_key);
+    return start.substr(0, start.find('\n'));
+  }
+
   /// Returns whether a value is empty because it starts with `#`, as in `color: #fff`.
   [[nodiscard]] bool is_lost_in_comment(const YamlEvent& event) const {
-    constexpr std::size_t longest_key = 1024;
     if (event.kind != Kind::scalar || event.style != YamlEvent::Style::plain || !event.text.empty())
       return false;
-    std::string_view line =
-        std::string_view(file_.contents()).substr(offset_of(event.line), longest_key);
-    line = line.substr(0, line.find('\n'));
+    const std::string_view line = start_of_line(event.line);
     const std::size_t mark = line.find(" #");
     if (mark == std::string_view::npos || mark + 2 == line.size() || line[mark + 2] == ' ')
       return false;
@@ -206,6 +218,31 @@ class YamlData {
     const std::size_t at = item.starts_with("- ") ? word.find(item.substr(0, item.find(" #"))) : 0;
     return at != 0 && at != std::string_view::npos &&
            without_blanks(text.substr(0, next)).ends_with(word.substr(0, at - 1));
+  }
+
+  /// Returns whether a text without quotes starts with two lines of one word each.
+  [[nodiscard]] bool joins_words(const YamlEvent& event) const {
+    const std::string_view words = event.text;
+    const std::size_t space = words.find(' ');
+    if (event.style != YamlEvent::Style::plain || space == std::string_view::npos ||
+        event.line >= lines_.size())
+      return false;
+    const std::string_view text = file_.contents();
+    const std::size_t next = offset_of(event.line + 1);
+    if (!without_blanks(text.substr(0, next)).ends_with(words.substr(0, space))) return false;
+    const std::string_view second = words.substr(space + 1, words.find(' ', space + 1) - space - 1);
+    const std::string_view line = without_blanks(text.substr(next, text.find('\n', next) - next));
+    return line.starts_with(second) &&
+           without_blanks(line.substr(
+               0, (std::min)(line.find_first_of(",]", second.size()), line.find(" #")))) == second;
+  }
+
+  /// Returns whether a key is a pair that lacks its space, as in `{tls:true}`.
+  [[nodiscard]] bool swallows_value(const YamlEvent& key, std::size_t value) const {
+    if (key.style != YamlEvent::Style::plain || key.text.find(':') == std::string::npos ||
+        !is_blank(value))
+      return false;
+    return start_of_line(key.line).find(key.text + ':') == std::string_view::npos;
   }
 
   /// Stores what a `Value` gets. Other members read the text again.
@@ -237,7 +274,10 @@ class YamlData {
       const YamlEvent& key = events_[links_[parts[i]].target];
       if (key.kind != Kind::scalar) {
         reject(parts[i], "a key must be a text; if a value starts with { or [, put it in quotes");
-      } else if (key.text != "<<" || key.style != YamlEvent::Style::plain || !key.tag.empty()) {
+      } else if (swallows_value(key, parts[i + 1])) {
+        reject(parts[i], "a key contains a colon and has no value; add a space after the colon");
+      } else if (key.text != "<<" || !(key.tag.empty() ? key.style == YamlEvent::Style::plain
+                                                       : has_tag(key, "merge"))) {
         entries.emplace_back(parts[i], parts[i + 1]);
       } else if (std::exchange(merge, parts[i + 1]) != none) {
         reject(parts[i], "duplicate key; to merge several mappings, write <<: [*first, *second]");
