@@ -423,15 +423,14 @@ namespace detail {
 /// per-thread stack.
 class OpenIterator {
  public:
-  explicit OpenIterator(std::string_view name) noexcept : name_(name), outer_(innermost_iterator) {
-    innermost_iterator = this;
-  }
+  explicit OpenIterator(std::string_view name) noexcept;
   OpenIterator(const OpenIterator&) = delete;
   OpenIterator& operator=(const OpenIterator&) = delete;
-  ~OpenIterator() { innermost_iterator = outer_; }
+  ~OpenIterator();
 
-  /// Returns whether an enclosing iterator is called `name`.
-  static bool is_open(std::string_view name) noexcept;
+  /// Returns whether an enclosing iterator is called `name`, in the binary that has `row`.
+  static bool is_open(std::string_view name,
+                      const grammar::BlockType& row = grammar::dynamic_block) noexcept;
   /// Returns whether an iterator called `name` would shadow an enclosing iterator or a built-in
   /// reference root such as `var`.
   static bool shadows(std::string_view name) noexcept;

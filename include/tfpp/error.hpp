@@ -61,7 +61,10 @@ struct LayoutTag;
 void link_tfpp_compiled_or_include_tfpp_src_hpp(const std::vector<std::string>* same_abi,
                                                 const LayoutTag<>* same_layout) noexcept;
 #ifdef TFPP_SEPARATE_COMPILATION
-TFPP_USED static constexpr auto needs_definitions = &link_tfpp_compiled_or_include_tfpp_src_hpp;
+TFPP_SAVE_WARNINGS
+TFPP_IGNORE_WARNING("-Wattributes")
+TFPP_RETAINED static constexpr auto needs_definitions = &link_tfpp_compiled_or_include_tfpp_src_hpp;
+TFPP_RESTORE_WARNINGS
 #endif
 
 }  // namespace detail

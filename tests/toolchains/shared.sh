@@ -58,4 +58,6 @@ try 'with an archive in both' shared-state 'parts.o libsrc.a' 'main.o libparts.s
 try 'which hides the archive' own-state 'parts.o libsrc.a -Wl,--exclude-libs,ALL -Wl,--version-script=only-parts' \
   'main.o libparts.so libsrc.a'
 try 'which hides only the archive' shared-state 'parts.o libsrc.a -Wl,--exclude-libs,ALL' 'main.o libparts.so libsrc.a'
+try 'in a program that exports only data' shared-state 'parts.o libsrc.a -Wl,-Bsymbolic-functions' \
+  'main.o libsrc.a libparts.so libsrc.a -Wl,--dynamic-list-data'
 try 'compiled, in a header-only program' shared-state 'parts.o libsrc.a' 'main-inline.o libparts.so'

@@ -312,8 +312,8 @@ struct BlockType {
   bool has_required_items = any_required(arguments, blocks);
   /// Internal. The copy of the grammar that this row belongs to; see `own_row`.
   const BlockType* const* table = all_rows;
-  /// Internal.
-  void (*names_state)(const void**) noexcept = name_binary_state;
+  /// Internal. Returns the state that belongs to that copy.
+  BinaryState (*state)() noexcept = binary_state;
 };
 
 }  // namespace grammar

@@ -14,3 +14,7 @@ set_target_properties(with without PROPERTIES ENABLE_EXPORTS ON)
 foreach(program IN ITEMS with without)
   target_link_libraries(${program} PRIVATE ${CMAKE_DL_LIBS})
 endforeach()
+
+add_executable(other_abi main.cpp)
+target_link_libraries(other_abi PRIVATE tfpp::core tfpp::functions ${CMAKE_DL_LIBS})
+target_compile_definitions(other_abi PRIVATE _GLIBCXX_USE_CXX11_ABI=0)

@@ -21,6 +21,8 @@ cmake --build "$work/build"
 [[ $("$work/build/with" "$work/build/libplugin.so") == "$expected" ]] || fail 'a plugin took the functions away'
 output=$("$work/build/without" "$work/build/libplugin.so") || fail 'the functions outlived their plugin'
 
+[[ $("$work/build/other_abi") == unknown ]] || fail 'a program calls functions of another ABI'
+
 touch "$work/libz.so.99"
 [[ $(configure -DTFPP_z_LIBRARY="$work/libz.so.99") == *'building tfpp::functions from source'* ]] ||
   fail 'the installed library was used with another zlib'

@@ -37,7 +37,7 @@ from_source _GLIBCXX_USE_CXX11_ABI -DLATE_OPTIONS=-D_GLIBCXX_USE_CXX11_ABI=0 -DC
 cmake --build "$work/build" --target core
 "$work/build/core" | diff ../expected.tf.json -
 # CMake does not tell the flags of a target, so the linker must refuse.
-configure -DTARGET_OPTIONS=-fpack-struct=2
+configure '-DTARGET_OPTIONS=-fpack-struct=2;-fdata-sections' -DCMAKE_EXE_LINKER_FLAGS=-Wl,--gc-sections
 [[ $(cmake --build "$work/build" --target small 2>&1) == *link_tfpp_compiled_or* ]] || fail 'another layout was linked'
 configure -DTFPP_BUILD_FROM_SOURCE=ON
 builds_tfpp || fail 'TFPP_BUILD_FROM_SOURCE was ignored'

@@ -41,31 +41,41 @@ void print_loops() {
   std::cout << (is_right ? "the loops keep their variables" : text) << '\n';
 }
 
-Dynamic filled_with(const Expr& outer) {
+/// Each puts a block of the other binary into the content of an outer one.
+using Nesting = void (*)(Body&, const Expr&);
+
+template <int way>
+void as_value(Body& body, const Expr& outer) {
+  parts::add_as_value(body, outer, way);
+}
+void directly(Body& body, const Expr& outer) { body.dynamic(parts::rules_with(outer)); }
+void in_generated_block(Body& body, const Expr& outer) {
+  body.dynamic(
+      Dynamic("match").for_each(var("ms")).content(Body().dynamic(parts::rules_with(outer))));
+}
+void in_list(Body& body, const Expr& outer) {
+  body.block_in_list("match", Body().dynamic(parts::rules_with(outer)));
+}
+void filled(Body& body, const Expr& outer) {
   Dynamic rules = Dynamic("rule").for_each(var("ys"));
   parts::fill(rules, outer);
-  return rules;
+  body.dynamic(rules);
+}
+/// One binary refuses this too.
+void named_alike(Body& body, const Expr& outer) {
+  Dynamic rules = Dynamic("rule").iterator("rule").for_each(var("ys"));
+  parts::fill(rules, outer);
+  body.dynamic(rules);
 }
 
-/// Puts a block into the content of the outer one.
-using Nesting = void (*)(Body&, const Dynamic&);
-
-void directly(Body& body, const Dynamic& inner) { body.dynamic(inner); }
-void in_generated_block(Body& body, const Dynamic& inner) {
-  body.dynamic(Dynamic("match").for_each(var("ms")).content(Body().dynamic(inner)));
-}
-void in_list(Body& body, const Dynamic& inner) {
-  body.block_in_list("match", Body().dynamic(inner));
-}
-
-void print_dynamic_blocks(Dynamic (*inner)(const Expr&), Nesting nest = directly) {
+void print_dynamic_blocks(Nesting nest) {
   try {
     const Dynamic outer = Dynamic("rule").for_each(var("xs")).content(
-        [&](Body& body, const Iterator& rule) { nest(body, inner(rule.value)); });
+        [&](Body& body, const Iterator& rule) { nest(body, rule.value); });
     const std::string text = to_json(Document().add(Resource("a_b", "c").dynamic(outer)));
     std::cout << (text.find("rule2.value") != std::string::npos ? "renamed" : text) << '\n';
   } catch (const Error& error) {
-    const bool has_remedy = std::string(error.what()).find("iterator()") != std::string::npos;
+    const bool has_remedy = std::string(error.what()).find("name") != std::string::npos;
     std::cout << (has_remedy ? "refused" : error.what()) << '\n';
   }
 }
@@ -78,9 +88,9 @@ int main() {
     print_stray_mark(parts::with_stray_mark());
     print_stray_mark(Document().add(Output("o").value(parts::stray_variable())));
     print_loops();
-    for (const Nesting nest : {directly, in_generated_block, in_list})
-      print_dynamic_blocks(parts::rules_with, nest);
-    print_dynamic_blocks(filled_with);
+    for (const Nesting nest : {named_alike, directly, in_generated_block, in_list, as_value<0>,
+                               as_value<1>, as_value<2>, filled})
+      print_dynamic_blocks(nest);
   } catch (...) {
     return 1;
   }

@@ -2,6 +2,7 @@
 #include "parts.hpp"
 
 #include <tfpp/access.hpp>
+#include <tfpp/edit.hpp>
 #include <tfpp/scope.hpp>
 
 namespace parts {
@@ -27,6 +28,14 @@ Dynamic rules_with(const Expr& outer) {
 void fill(Dynamic& rules, const Expr& outer) {
   rules.content(
       [&](Body& body, const Iterator& rule) { body.set("outer", outer).set("inner", rule.value); });
+}
+
+void add_as_value(Body& body, const Expr& outer, int way) {
+  const Dynamic rules = rules_with(outer);
+  if (way != 0) body.set("match", {{"port", 1}});
+  if (way == 0) body.block_in_list("match", Body().dynamic(rules));
+  if (way == 1) body.block("match", Body().dynamic(rules));
+  if (way == 2) body.edit_blocks("match", [&](Body& match) { match.dynamic(rules); });
 }
 
 Document with_stray_mark() {

@@ -20,18 +20,19 @@ TFPP_VISIBLE inline constinit thread_local std::size_t open_loops = 0;
 /// Internal. The iterator of the `dynamic` block whose content this thread is building.
 TFPP_VISIBLE inline constinit thread_local const detail::OpenIterator* innermost_iterator = nullptr;
 
-/// Internal. Never called. The grammar names it, so that every object file with the grammar defines
-/// this state too. Then `--exclude-libs` hides both or neither, and a block with the same grammar
-/// is known to be built with the same state.
-inline void name_binary_state(const void** addresses) noexcept {
-  addresses[0] = &open_loops;
-  addresses[1] = static_cast<const void*>(&innermost_iterator);
-}
+/// Internal. Where one binary keeps both for this thread.
+struct BinaryState {
+  std::size_t* open_loops;
+  const detail::OpenIterator** innermost_iterator;
+};
+
+/// Internal. Each row of the grammar points to this, so that every object file with the grammar
+/// defines this state too, and `--exclude-libs` hides both or neither.
+inline BinaryState binary_state() noexcept { return {&open_loops, &innermost_iterator}; }
 
 }  // namespace grammar
 
 namespace detail {
-using grammar::innermost_iterator;
 using grammar::open_loops;
 }  // namespace detail
 }  // namespace v1

@@ -139,6 +139,13 @@
 #define TFPP_DROPS_DESIGNATORS false
 #endif
 
+/// Like `TFPP_USED`, but `--gc-sections` keeps the variable too. Old linkers make g++ warn of it.
+#if defined(TFPP_HAS_EXTENSIONS) && defined(__ELF__)
+#define TFPP_RETAINED [[gnu::used, gnu::retain]]
+#else
+#define TFPP_RETAINED TFPP_USED
+#endif
+
 /// Declares a function of Windows. Every compiler for that system has these words.
 #define TFPP_WIN32(...) __declspec(dllimport) __VA_ARGS__ __stdcall
 

@@ -10,6 +10,7 @@
 #include <source_location>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -67,16 +68,36 @@ TFPP_INLINE void append_top_level(Tape& tape, const BodyStore& block,
   }
 }
 
-TFPP_INLINE bool OpenIterator::is_open(std::string_view name) noexcept {
-  for (const OpenIterator* open = innermost_iterator; open != nullptr; open = open->outer_) {
+/// A linker may share the grammar but not the variables, so the row decides, and not the compiler.
+inline const OpenIterator*& innermost_iterator_of(const grammar::BlockType* row) noexcept {
+  TFPP_HIDE_VALUE(row);
+  return *row->state().innermost_iterator;
+}
+
+TFPP_INLINE OpenIterator::OpenIterator(std::string_view name) noexcept
+    : name_(name), outer_(std::exchange(innermost_iterator_of(&grammar::dynamic_block), this)) {}
+
+TFPP_INLINE OpenIterator::~OpenIterator() {
+  innermost_iterator_of(&grammar::dynamic_block) = outer_;
+}
+
+TFPP_INLINE bool OpenIterator::is_open(std::string_view name,
+                                       const grammar::BlockType& row) noexcept {
+  for (const OpenIterator* open = innermost_iterator_of(&row); open != nullptr;
+       open = open->outer_) {
     if (open->name_ == name) return true;
   }
   return false;
 }
 
-/// Returns the iterator of a `dynamic` block from another binary, or else an empty string.
-inline std::string_view foreign_iterator(BlockRef block) noexcept {
-  if (!block.is_foreign() || &block.row() != &grammar::dynamic_block) return {};
+/// Returns the iterator of a `dynamic` block, or else an empty string. It is empty too if the
+/// binary that has `row` made both the block and its content.
+inline std::string_view foreign_iterator(
+    BlockRef block, const grammar::BlockType& row = grammar::dynamic_block) noexcept {
+  if (&block.row() != &grammar::dynamic_block) return {};
+  const BlockRef content = block.items().block("content");
+  if (block.any_row().table == row.table && (!content || content.any_row().table == row.table))
+    return {};
   const ValueRef named = block.items().value("iterator");
   return named ? named.text() : block.label(0);
 }
@@ -86,9 +107,9 @@ inline std::string_view foreign_iterator(BlockRef block) noexcept {
         "\", which shadows the enclosing one; give one of them another name with iterator()"});
 }
 
-TFPP_INLINE void check_foreign_iterator(BlockRef block) {
-  const std::string_view name = foreign_iterator(block);
-  if (!name.empty() && OpenIterator::is_open(name)) fail_foreign_iterator(name);
+TFPP_INLINE void check_foreign_iterator(BlockRef block, const grammar::BlockType& row) {
+  const std::string_view name = foreign_iterator(block, row);
+  if (!name.empty() && OpenIterator::is_open(name, row)) fail_foreign_iterator(name);
 }
 
 TFPP_INLINE std::size_t OpenIterator::foreign_namesakes(Items items) const noexcept {

@@ -158,8 +158,10 @@ TFPP_INLINE void BodyStore::add_block(const BodyStore& block) {
 
 TFPP_INLINE void BodyStore::add_block_to_list(const Name& type, const BodyStore& body) {
   if (&body == this) return add_block_to_list(type, BodyStore(body));
-  if (!storage_.argument(type.key()))
+  if (!storage_.argument(type.key())) {
+    check_iterators_for(any_row(), body.items());
     return set(type, ExtendedBlocks{{}, true, {}, {body.items()}});
+  }
   change_or_undo(storage_, type.view(),
                  [&] { extend_argument(storage_, type, {}, body.items(), true); });
 }

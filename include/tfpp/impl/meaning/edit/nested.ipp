@@ -138,7 +138,9 @@ inline void edit_copies(BodyStore& block, const std::string& type, BodyEdit edit
     const OpenIterator open(iterators[i]);
     edit(after[i]);
     open.check_added(before[i].items(), after[i].items());
-    if (!is_same(before[i], after[i])) ++pending;
+    if (is_same(before[i], after[i])) continue;
+    check_iterators_for(block.any_row(), after[i].items());
+    ++pending;
   }
   if (pending == 0) return;
   std::size_t next = 0;

@@ -3,6 +3,9 @@
 
 #include <tfpp/impl/base/compiler.hpp>
 
+#include <string>
+#include <vector>
+
 /// The connection to the optional target `tfpp::functions`.
 ///
 /// Each header of this folder declares what the evaluator needs from one outside library, as an
@@ -12,26 +15,37 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The implementation of `Library`, or null if the program does not link it.
-template <class Library>
+/// Gives a symbol another name under each ABI of the standard library.
+using LibraryAbi = std::vector<std::string>;
+
+/// The implementation of `Library`, or null if the program links none for its ABI.
+template <class Library, class = LibraryAbi>
 TFPP_VISIBLE inline const Library* linked = nullptr;
 
-/// Offers an implementation for as long as its binary is loaded. The first offer wins, so that a
+/// The implementations of all loaded binaries, the oldest first.
+template <class Link>
+TFPP_VISIBLE inline Link* first_link = nullptr;
+
+/// Offers an implementation for as long as its binary is loaded. The oldest offer wins, so that a
 /// plugin does not take the program's own away. Make it a static in a `TFPP_AT_START` function.
-template <class Library>
+template <class Library, class = LibraryAbi>
 class Link {
  public:
-  explicit Link(const Library& library) noexcept : library_(&library) {
-    if (linked<Library> == nullptr) linked<Library> = library_;
-  }
+  explicit Link(const Library& library) noexcept : library_(&library) { replace(nullptr, this); }
   Link(const Link&) = delete;
   Link& operator=(const Link&) = delete;
-  ~Link() {
-    if (linked<Library> == library_) linked<Library> = nullptr;
-  }
+  ~Link() { replace(this, next_); }
 
  private:
+  static void replace(const Link* before, Link* after) noexcept {
+    Link** at = &first_link<Link>;
+    while (*at != before) at = &(*at)->next_;
+    *at = after;
+    linked<Library> = first_link<Link> == nullptr ? nullptr : first_link<Link>->library_;
+  }
+
   const Library* library_;
+  Link* next_ = nullptr;
 };
 
 }  // namespace detail
