@@ -115,7 +115,7 @@ BOOST_AUTO_TEST_CASE(forms_that_resemble_a_slip_are_read) {
   using Words = std::vector<std::string>;
   BOOST_TEST((read<Words>("a.yaml.txt", "- a long\n  text\n- One\n  more text\n- a a\n- a") ==
               Words{"a long text", "One more text", "a a", "a"}));
-  BOOST_TEST(read<Value>("a.yaml", "s3:Get:\nb: {s3:Put: }").size() == 2U);
+  BOOST_TEST(read<Value>("a.yaml", "s3:Get:\nb: {s3:Put: , c : }").size() == 2U);
   BOOST_TEST((read("a.yaml", "- &a {name: a, account_id: 1}\n- !!merge <<: *a") ==
               Accounts{{"a", "1"}, {"a", "1"}}));
 }
@@ -159,7 +159,8 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_read_names_its_cause) {
            {"a:\n  - x.com\n    y.com\n  - z.com", ":2: the next line continues this item"},
            {"a: [\n  s3:Get\n  s3:Put # write\n]", ":2: the next line continues this item"},
            {"a: [x\n  y, z]", ":1: the next line continues this item"},
-           {"a: {aws:Secure:true}", "add a space after the colon"},
+           {"a: {aws:Secure:true}", "a colon and a space"},
+           {"a: {note: one, two}", "a text with a comma"},
            {"a: &p 1\nb: &p 2\nc: *p", ":2: this replaces the unused anchor on line 1"},
            {"a: &p {n: 1}\nb:\n  <<: *p\n  n:\nc: 1", ":4: a key without a value"},
            {"a: 1\nb: #ops\nc: 2", ":2: # starts a comment"},

@@ -237,12 +237,17 @@ class YamlData {
                0, (std::min)(line.find_first_of(",]", second.size()), line.find(" #")))) == second;
   }
 
-  /// Returns whether a key is a pair that lacks its space, as in `{tls:true}`.
-  [[nodiscard]] bool swallows_value(const YamlEvent& key, std::size_t value) const {
-    if (key.style != YamlEvent::Style::plain || key.text.find(':') == std::string::npos ||
-        !is_blank(value))
-      return false;
-    return start_of_line(key.line).find(key.text + ':') == std::string_view::npos;
+  /// Returns whether no colon follows a key, as in `{tls:true}` and `{note: one, two}`.
+  [[nodiscard]] bool lacks_colon(const YamlEvent& key, std::size_t value) const {
+    if (key.style != YamlEvent::Style::plain || key.text.empty() || !is_blank(value)) return false;
+    const std::string_view line = start_of_line(key.line);
+    bool is_seen = false;
+    for (std::size_t at = 0; (at = line.find(key.text, at)) != std::string_view::npos; ++at) {
+      const std::size_t next = line.find_first_not_of(' ', at + key.text.size());
+      if (next != std::string_view::npos && line[next] == ':') return false;
+      is_seen = true;
+    }
+    return is_seen;
   }
 
   /// Stores what a `Value` gets. Other members read the text again.
@@ -274,8 +279,10 @@ class YamlData {
       const YamlEvent& key = events_[links_[parts[i]].target];
       if (key.kind != Kind::scalar) {
         reject(parts[i], "a key must be a text; if a value starts with { or [, put it in quotes");
-      } else if (swallows_value(key, parts[i + 1])) {
-        reject(parts[i], "a key contains a colon and has no value; add a space after the colon");
+      } else if (lacks_colon(key, parts[i + 1])) {
+        reject(parts[i],
+               "a key has no value; write a colon and a space after it, or, if it is part of a "
+               "text with a comma, put that in quotes");
       } else if (key.text != "<<" || !(key.tag.empty() ? key.style == YamlEvent::Style::plain
                                                        : has_tag(key, "merge"))) {
         entries.emplace_back(parts[i], parts[i + 1]);
