@@ -21,10 +21,10 @@ class Unlinked {
   Unlinked() = default;
   Unlinked(const Unlinked&) = delete;
   Unlinked& operator=(const Unlinked&) = delete;
-  ~Unlinked() { tfpp::detail::linked<Library> = library_; }
+  ~Unlinked() { tfpp::detail::linked<Library>.library = library_; }
 
  private:
-  const Library* library_ = std::exchange(tfpp::detail::linked<Library>, nullptr);
+  const Library* library_ = std::exchange(tfpp::detail::linked<Library>.library, nullptr);
 };
 
 }  // namespace tfpp_test

@@ -18,17 +18,28 @@ namespace detail {
 /// Gives a symbol another name under each ABI of the standard library.
 using LibraryAbi = std::vector<std::string>;
 
+template <class Library, class = LibraryAbi>
+class Link;
+
+/// Acts as a pointer to the implementation in use. It also holds the offers, because two symbols
+/// could come from different binaries.
+template <class Library>
+struct Linked {
+  const Library* library = nullptr;
+  Link<Library>* oldest = nullptr;
+
+  // NOLINTNEXTLINE(google-explicit-constructor): it stands for the pointer.
+  operator const Library*() const noexcept { return library; }
+  const Library* operator->() const noexcept { return library; }
+};
+
 /// The implementation of `Library`, or null if the program links none for its ABI.
 template <class Library, class = LibraryAbi>
-TFPP_VISIBLE inline const Library* linked = nullptr;
-
-/// The implementations of all loaded binaries, the oldest first.
-template <class Link>
-TFPP_VISIBLE inline Link* first_link = nullptr;
+TFPP_VISIBLE inline constinit Linked<Library> linked{};
 
 /// Offers an implementation for as long as its binary is loaded. The oldest offer wins, so that a
 /// plugin does not take the program's own away. Make it a static in a `TFPP_AT_START` function.
-template <class Library, class = LibraryAbi>
+template <class Library, class>
 class Link {
  public:
   explicit Link(const Library& library) noexcept : library_(&library) { replace(nullptr, this); }
@@ -38,10 +49,11 @@ class Link {
 
  private:
   static void replace(const Link* before, Link* after) noexcept {
-    Link** at = &first_link<Link>;
+    Linked<Library>& all = linked<Library>;
+    Link** at = &all.oldest;
     while (*at != before) at = &(*at)->next_;
     *at = after;
-    linked<Library> = first_link<Link> == nullptr ? nullptr : first_link<Link>->library_;
+    all.library = all.oldest == nullptr ? nullptr : all.oldest->library_;
   }
 
   const Library* library_;
