@@ -313,7 +313,7 @@ struct BlockType {
   /// Internal. The copy of the grammar that this row belongs to; see `own_row`.
   const BlockType* const* table = all_rows;
   /// Internal. Returns the state that belongs to that copy.
-  BinaryState (*state)() noexcept = binary_state;
+  detail::BinaryState (*state)() noexcept = binary_state;
 };
 
 }  // namespace grammar

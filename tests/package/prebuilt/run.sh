@@ -50,7 +50,8 @@ configure -DTFPP_re2_LIBRARY="$work/re2/libre2.a" -Dre2_DIR="$work/re2"
 [[ $(ninja -C "$work/build" -t commands computing) == *libabsl.a* ]] || fail 'a static RE2 is linked without Abseil'
 
 # Headers of another commit, installed over these without a build, do not get the old archives.
-cp -r "$prefix" "$work/prefix" && prefix=$work/prefix
+# The copy keeps its times, because CMake takes a file of the same second for up to date.
+cp -rp "$prefix" "$work/prefix" && prefix=$work/prefix
 mkdir "$work/commit" && cp -r ../../../{CMakeLists.txt,LICENSE,cmake,include,src} "$work/commit"
 echo '// changed' >>"$work/commit/include/tfpp/error.hpp"
 cmake -S "$work/commit" -B "$work/commit/build" -DTFPP_BUILD_TOOLS=OFF && cmake --install "$work/commit/build" --prefix "$prefix"

@@ -10,6 +10,12 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 class OpenIterator;
+
+/// Where one binary keeps the variables below for this thread.
+struct BinaryState {
+  std::size_t* open_loops;
+  const OpenIterator** innermost_iterator;
+};
 }  // namespace detail
 
 // A version script that hides a namespace must hide this and the tables together.
@@ -20,15 +26,9 @@ TFPP_VISIBLE inline constinit thread_local std::size_t open_loops = 0;
 /// Internal. The iterator of the `dynamic` block whose content this thread is building.
 TFPP_VISIBLE inline constinit thread_local const detail::OpenIterator* innermost_iterator = nullptr;
 
-/// Internal. Where one binary keeps both for this thread.
-struct BinaryState {
-  std::size_t* open_loops;
-  const detail::OpenIterator** innermost_iterator;
-};
-
 /// Internal. Each row of the grammar points to this, so that every object file with the grammar
 /// defines this state too, and `--exclude-libs` hides both or neither.
-inline BinaryState binary_state() noexcept { return {&open_loops, &innermost_iterator}; }
+inline detail::BinaryState binary_state() noexcept { return {&open_loops, &innermost_iterator}; }
 
 }  // namespace grammar
 
