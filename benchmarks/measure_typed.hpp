@@ -59,7 +59,8 @@ inline std::string largest_class(const std::filesystem::path& folder, std::strin
   std::ifstream header(largest);
   constexpr std::string_view start = "struct ";
   for (std::string line; std::getline(header, line);) {
-    if (!line.starts_with(start)) continue;
+    // The helpers for braces have no default argument, and only explain mistakes.
+    if (!line.starts_with(start) || line.ends_with("Braces {")) continue;
     line.erase(0, start.size());
     code += "static_assert(sizeof(aws::generated::" + name + "::" + line.substr(0, line.find(' ')) +
             "<>) != 0);\n";
