@@ -226,6 +226,7 @@ BOOST_AUTO_TEST_CASE(other_forms_of_a_table_are_read) {
   BOOST_TEST((read("a.csv", "name,account_id,stage\na,1, prod ").at(0).stage == Stage::prod));
   BOOST_TEST(read("a.csv", "name,account_id\r\"a\nb\",1\r").at(0).name == "a\nb");
   BOOST_TEST(read("a.csv", "size,account_id,name\n1,1,\"Main St\nTown, State, 1\"").size() == 1U);
+  BOOST_TEST(read("a.csv", "name,account_id\nshop,\" 1 \"").at(0).account_id == " 1 ");
   using Rows = std::vector<std::map<std::string, std::string>>;
   BOOST_TEST((read<Rows>("a.csv", "Title;\n;\nA;b\n1,5;\n") == Rows{{{"A", "1,5"}}}));
   BOOST_TEST(says(problems<Rows>("a.csv", "a;b,c\n1;2,3"), {"sep=;"}));

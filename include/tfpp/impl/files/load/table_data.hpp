@@ -167,9 +167,13 @@ class TableData {
       return std::ranges::count_if(
           cell, [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; });
     };
-    for (std::size_t i = 0; i + 1 < columns_.size(); ++i)
+    // Equal widths alone may be chance.
+    bool has_filling = false;
+    for (std::size_t i = 0; i + 1 < columns_.size(); ++i) {
       if (width(row[i]) != width(header_row_[i])) return false;
-    return columns_.size() > 1;
+      has_filling = has_filling || row[i].ends_with(' ') || header_row_[i].ends_with(' ');
+    }
+    return has_filling;
   }
 
   /// Returns how many different columns or members the cells of a row name.
