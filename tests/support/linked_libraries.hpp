@@ -21,10 +21,10 @@ class Unlinked {
   Unlinked() = default;
   Unlinked(const Unlinked&) = delete;
   Unlinked& operator=(const Unlinked&) = delete;
-  ~Unlinked() { tfpp::detail::linked<Library>.library = library_; }
+  ~Unlinked() { tfpp::detail::linked<Library>.in_use = library_; }
 
  private:
-  const Library* library_ = std::exchange(tfpp::detail::linked<Library>.library, nullptr);
+  const Library* library_ = std::exchange(tfpp::detail::linked<Library>.in_use, nullptr);
 };
 
 }  // namespace tfpp_test

@@ -95,7 +95,7 @@ TFPP_INLINE bool OpenIterator::is_open(std::string_view name,
 inline std::string_view foreign_iterator(
     BlockRef block, const grammar::BlockType& row = grammar::dynamic_block) noexcept {
   if (&block.row() != &grammar::dynamic_block) return {};
-  const BlockRef content = block.items().block("content");
+  const BlockRef content = block.items().block(grammar::dynamic_content_block.name);
   if (block.any_row().table == row.table && (!content || content.any_row().table == row.table))
     return {};
   const ValueRef named = block.items().value("iterator");

@@ -25,12 +25,12 @@ class Link;
 /// could come from different binaries.
 template <class Library>
 struct Linked {
-  const Library* library = nullptr;
+  const Library* in_use = nullptr;
   Link<Library>* oldest = nullptr;
 
   // NOLINTNEXTLINE(google-explicit-constructor): it stands for the pointer.
-  operator const Library*() const noexcept { return library; }
-  const Library* operator->() const noexcept { return library; }
+  operator const Library*() const noexcept { return in_use; }
+  const Library* operator->() const noexcept { return in_use; }
 };
 
 /// The implementation of `Library`, or null if the program links none for its ABI.
@@ -53,7 +53,7 @@ class Link {
     Link** at = &all.oldest;
     while (*at != before) at = &(*at)->next_;
     *at = after;
-    all.library = all.oldest == nullptr ? nullptr : all.oldest->library_;
+    all.in_use = all.oldest == nullptr ? nullptr : all.oldest->library_;
   }
 
   const Library* library_;
