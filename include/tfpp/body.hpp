@@ -428,18 +428,16 @@ class OpenIterator {
   OpenIterator& operator=(const OpenIterator&) = delete;
   ~OpenIterator();
 
-  /// Returns whether an enclosing iterator is called `name`, in the binary that has `row`.
-  static bool is_open(std::string_view name,
-                      const grammar::BlockType& row = grammar::dynamic_block) noexcept;
+  /// Returns whether an enclosing iterator is called `name`.
+  static bool is_open(std::string_view name) noexcept;
   /// Returns whether an iterator called `name` would shadow an enclosing iterator or a built-in
   /// reference root such as `var`.
   static bool shadows(std::string_view name) noexcept;
-  /// Throws if a binary with its own stack has added a block to `after` that shadows this iterator.
-  void check_added(Items before, Items after) const;
+  /// Throws if `items`, the finished content, has a `dynamic` block that shadows this iterator
+  /// because a binary with its own stack has built it.
+  void check_content(Items items) const;
 
  private:
-  [[nodiscard]] std::size_t foreign_namesakes(Items items) const noexcept;
-
   std::string_view name_;
   const OpenIterator* outer_;
 };
@@ -511,11 +509,12 @@ class Dynamic : public FluentBody<Dynamic> {
   /// `fill(Body&)` once. See the class comment for an example.
   ///
   /// If the default iterator name would shadow an enclosing iterator or a built-in name such as
-  /// `var`, a number is appended: `rule2`, `rule3`, and so on.
+  /// `var`, a number is appended: `rule2`, `rule3`, and so on. Only iterators whose `fill` is
+  /// running on this thread count as enclosing; the lint rule `shadowed-iterator` reports the
+  /// others.
   ///
-  /// @throws Error if a name set with `iterator` would shadow an enclosing iterator, if `fill` adds
-  ///   a `dynamic` block from another shared library that shadows this one's, or if this block is
-  ///   from another shared library and has no `iterator`.
+  /// @throws Error if a name set with `iterator` would shadow an enclosing iterator, or if `fill`
+  ///   adds a `dynamic` block from another shared library that shadows this one's.
   template <class F>
   requires(std::invocable<F, Body&, const Iterator&> || detail::BodyFunction<F> ||
            detail::Function<F>) Dynamic& content(const F& fill, const std::source_location& where =
@@ -525,20 +524,18 @@ class Dynamic : public FluentBody<Dynamic> {
     static_assert(takes_iterator ? !detail::takes_copy<F, Body, const Iterator&>()
                                  : detail::BodyFunction<F> && !detail::takes_copy<F, Body>(),
                   "take the body by reference: [](Body& body, const Iterator& it) { ... }");
-    fill_content(where, node().is_foreign(),
-                 [&fill](Body& body, [[maybe_unused]] const Iterator& element) {
-                   if constexpr (takes_iterator) {
-                     fill(body, element);
-                   } else if constexpr (detail::BodyFunction<F>) {
-                     fill(body);
-                   }
-                 });
+    fill_content(where, [&fill](Body& body, [[maybe_unused]] const Iterator& element) {
+      if constexpr (takes_iterator) {
+        fill(body, element);
+      } else if constexpr (detail::BodyFunction<F>) {
+        fill(body);
+      }
+    });
     return *this;
   }
 
  private:
-  /// @param is_foreign whether the caller is another binary than the one that created the block
-  void fill_content(const std::source_location& where, bool is_foreign,
+  void fill_content(const std::source_location& where,
                     detail::FunctionRef<void(Body&, const Iterator&)> fill);
   /// Returns the iterator's name. Sets the `iterator` argument if the default would shadow a name.
   std::string choose_iterator();

@@ -17,8 +17,6 @@ grep -q '^2 resources' "$work/shared-state"
 [[ $(grep -c '^a name outside its scope is refused' "$work/shared-state") == 2 ]]
 # Binaries that share no symbol cannot choose distinct iterators, and must say so.
 sed 's/^renamed$/refused/' "$work/shared-state" >"$work/own-state"
-# With one state but two grammars, only filling another binary's block is refused.
-sed '$s/^renamed$/refused/' "$work/shared-state" >"$work/own-grammar"
 
 if [[ ${1:-} == windows ]]; then
   mingw=(x86_64-w64-mingw32-g++-posix "${flags[@]}" "$separate" "-Wa,-mbig-obj" -O1)
@@ -53,7 +51,7 @@ try 'header-only and hidden' shared-state parts-inline.o 'main-inline.o libparts
 try 'header-only with a version script' own-state 'parts-inline.o -Wl,--version-script=only-parts' 'main-inline.o libparts.so'
 try 'header-only with hidden details' shared-state 'parts-inline.o -Wl,--version-script=no-details' 'main-inline.o libparts.so'
 try 'which has the definitions' shared-state 'parts.o src.o' 'main.o libparts.so'
-try 'which has them and binds to itself' own-grammar 'parts.o src.o -Wl,-Bsymbolic' 'main.o libparts.so'
+try 'which has them and binds to itself' shared-state 'parts.o src.o -Wl,-Bsymbolic' 'main.o libparts.so'
 try 'with an archive in both' shared-state 'parts.o libsrc.a' 'main.o libparts.so libsrc.a'
 try 'which hides the archive' own-state 'parts.o libsrc.a -Wl,--exclude-libs,ALL -Wl,--version-script=only-parts' \
   'main.o libparts.so libsrc.a'

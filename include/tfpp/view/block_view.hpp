@@ -161,13 +161,18 @@ class BlockView {
   /// Views an object, or a list of objects, as a block whose arguments are the members.
   BlockView(detail::ValueRef value, std::string_view name, const BlockView& parent) noexcept;
 
-  /// Calls `f(name, value)` for the members of every object that this view stands for.
+  /// Calls `f(key, value)` for the members of every object that this view stands for.
   template <class F>
-  void for_each_member(const F& f) const {
+  void for_each_key(const F& f) const {
     const detail::ValueRef body = node_.as_value();
     if (!body) return;
     for (const detail::ValueRef object : body.elements_or_self())
-      for (const detail::MemberRef member : object.members()) f(member.key.text(), member.value);
+      for (const detail::MemberRef member : object.members()) f(member.key, member.value);
+  }
+  /// Like `for_each_key`, but passes the text of each key.
+  template <class F>
+  void for_each_member(const F& f) const {
+    for_each_key([&](detail::ValueRef key, detail::ValueRef value) { f(key.text(), value); });
   }
 
   void append_bodies(std::vector<BlockView>& out, std::string_view name,

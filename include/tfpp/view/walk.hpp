@@ -40,9 +40,6 @@ struct ExpressionPosition {
 
 namespace detail {
 
-/// Returns the name of a `dynamic` block's iterator.
-std::string_view iterator_of(BlockRef dynamic) noexcept;
-
 /// Returns the role of the value at `position`. Only strings and expressions can be more than data.
 TextRole role_at(const ValuePosition& position) noexcept;
 

@@ -9,6 +9,7 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <future>
 #include <string>
 
 namespace built_lint_tests {
@@ -202,6 +203,35 @@ BOOST_AUTO_TEST_CASE(reports_an_iterator_that_braced_content_hides) {
   BOOST_TEST(found(Dynamic("rule"), true) != "");
   BOOST_TEST(found(Dynamic("rule"), false) == "");
   BOOST_TEST(found(Dynamic("rule").iterator("inner"), true) == "");
+}
+
+BOOST_AUTO_TEST_CASE(reports_a_hidden_iterator_in_a_value_or_from_another_thread) {
+  const auto found = [](const auto& add) {
+    const auto fill = [&](Body& body, const Iterator& outer) {
+      add(body, outer.key);
+      body.set("after", outer.value);
+    };
+    const auto block =
+        Resource("t_r", "a").dynamic(Dynamic("rule").for_each(var("a")).content(fill));
+    return warnings(Document().add(block), rules::shadowed_iterator);
+  };
+  const auto filled = [](const Expr& outer) {
+    return Dynamic("rule").for_each(outer).content([&](Body& body) { body.set("a", outer); });
+  };
+  const auto in_value = [&](Dynamic inner) {
+    return found([&](Body& body, const Expr& outer) {
+      body.block_in_list("m", Body().dynamic(inner.for_each(outer).content({{"a", outer}})));
+    });
+  };
+  BOOST_TEST(says(in_value(Dynamic("rule")), {"the inner one. Give it"}));
+  BOOST_TEST(in_value(Dynamic("rule").iterator("inner")) == "");
+  BOOST_TEST(found([&](Body& body, const Expr& outer) {
+               body.block_in_list("m", Body().dynamic(filled(outer)).dynamic(filled(outer)));
+             }) == "");
+  BOOST_TEST(says(found([&](Body& body, const Expr& outer) {
+                    body.dynamic(std::async(std::launch::async, filled, outer).get());
+                  }),
+                  {"the inner one ("}));
 }
 
 BOOST_AUTO_TEST_CASE(reports_a_repeated_key_in_parsed_syntax) {

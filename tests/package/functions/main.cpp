@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // Prints a value that needs `tfpp::functions`. It is computed before `main`, or after
-// the plugin that the argument names has been loaded and unloaded.
+// the plugins that the arguments name have been loaded, and unloaded in the same order.
 #include <tfpp/evaluate.hpp>
 #include <tfpp/expr/native.hpp>
 
@@ -9,6 +9,7 @@
 #include <cstdio>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace {
 
@@ -24,9 +25,11 @@ const std::string early = result();
 }  // namespace
 
 int main(int count, char** arguments) {
-  if (count > 1) {
-    void* const plugin = dlopen(arguments[1], RTLD_NOW);
+  std::vector<void*> plugins;
+  for (int i = 1; i < count; ++i) plugins.push_back(dlopen(arguments[i], RTLD_NOW));
+  for (void* const plugin : plugins) {
     if (plugin == nullptr || dlclose(plugin) != 0) return 1;
+    static_cast<void>(result());
   }
   std::puts((count > 1 ? result() : early).c_str());
 }

@@ -20,6 +20,9 @@ cmake --build "$work/build"
 
 [[ $("$work/build/with" "$work/build/libplugin.so") == "$expected" ]] || fail 'a plugin took the functions away'
 output=$("$work/build/without" "$work/build/libplugin.so") || fail 'the functions outlived their plugin'
+cp "$work"/build/lib{plugin,second}.so
+[[ $("$work/build/with" "$work"/build/lib{plugin,second}.so) == "$expected" ]] || fail 'two plugins took the functions away'
+output=$("$work/build/without" "$work"/build/lib{plugin,second}.so) || fail 'the functions outlived their two plugins'
 
 [[ $("$work/build/other_abi") == unknown ]] || fail 'a program calls functions of another ABI'
 

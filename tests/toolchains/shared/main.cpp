@@ -56,6 +56,25 @@ void in_generated_block(Body& body, const Expr& outer) {
 void in_list(Body& body, const Expr& outer) {
   body.block_in_list("match", Body().dynamic(parts::rules_with(outer)));
 }
+template <int way>
+void as_finished_value(Body& body, const Expr& outer) {
+  body.block("group", parts::body_with_value(outer, way));
+}
+void as_copied_value(Body& body, const Expr& outer) {
+  body.set("match", parts::body_with_value(outer, 0).get("match"));
+}
+void as_edited_value(Body& body, const Expr& outer) {
+  body = parts::body_with_value(outer, 0);
+  body.set_in("match[1].port", 3).edit_blocks("match", [](Body& match) {
+    match.edit_blocks("rule", [](Body& rule) { rule.set("note", "edited"); });
+  });
+}
+void through_a_document(Body& body, const Expr& outer) {
+  Document doc;
+  doc.add(Variable("ys"), Resource("a_b", "c").block("group", parts::body_with_value(outer, 0)));
+  doc.rename("var.ys", "var.zs");
+  body = doc.at("a_b.c").block("group").copy<Body>();
+}
 void filled(Body& body, const Expr& outer) {
   Dynamic rules = Dynamic("rule").for_each(var("ys"));
   parts::fill(rules, outer);
@@ -80,6 +99,16 @@ void print_dynamic_blocks(Nesting nest) {
   }
 }
 
+/// A namesake that this binary has finished earlier cannot use the outer iterator.
+void print_earlier_namesake() {
+  const Dynamic earlier = Dynamic("rule").for_each(var("ys")).content(
+      [](Body& body, const Iterator& rule) { body.set("inner", rule.value); });
+  const Body in_value = Body().block_in_list("match", Body().dynamic(earlier));
+  const Dynamic outer = Dynamic("rule").for_each(var("xs")).content(
+      [&](Body& body) { body.dynamic(earlier).block("group", in_value); });
+  std::cout << to_json(Document().add(Resource("a_b", "c").dynamic(outer)));
+}
+
 }  // namespace
 
 int main() {
@@ -88,8 +117,11 @@ int main() {
     print_stray_mark(parts::with_stray_mark());
     print_stray_mark(Document().add(Output("o").value(parts::stray_variable())));
     print_loops();
-    for (const Nesting nest : {named_alike, directly, in_generated_block, in_list, as_value<0>,
-                               as_value<1>, as_value<2>, filled})
+    print_earlier_namesake();
+    for (const Nesting nest :
+         {named_alike, directly, in_generated_block, in_list, as_value<0>, as_value<1>, as_value<2>,
+          as_finished_value<0>, as_finished_value<1>, as_finished_value<2>, as_copied_value,
+          as_edited_value, through_a_document, filled})
       print_dynamic_blocks(nest);
   } catch (...) {
     return 1;

@@ -38,6 +38,13 @@ void add_as_value(Body& body, const Expr& outer, int way) {
   if (way == 2) body.edit_blocks("match", [&](Body& match) { match.dynamic(rules); });
 }
 
+Body body_with_value(const Expr& outer, int way) {
+  Body body;
+  add_as_value(body, outer, way);
+  body.block_in_list("match", {{"port", 2}});
+  return body;
+}
+
 Document with_stray_mark() {
   Document doc;
   const Scope scope(doc, "blue");

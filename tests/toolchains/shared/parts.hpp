@@ -19,6 +19,8 @@ PARTS_API tfpp::Dynamic rules_with(const tfpp::Expr& outer);
 PARTS_API void fill(tfpp::Dynamic& rules, const tfpp::Expr& outer);
 /// Adds `rules_with(outer)` to `body` as part of a value, in one of three ways.
 PARTS_API void add_as_value(tfpp::Body& body, const tfpp::Expr& outer, int way);
+/// Returns a body of this binary with `rules_with(outer)` in the value of "match".
+PARTS_API tfpp::Body body_with_value(const tfpp::Expr& outer, int way);
 PARTS_API tfpp::Document with_stray_mark();
 PARTS_API tfpp::Expr stray_variable();
 PARTS_API void extend(tfpp::Document& document);

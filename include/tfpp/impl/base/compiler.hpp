@@ -85,7 +85,8 @@
 #define TFPP_SIGNATURE std::source_location::current().function_name()
 #define TFPP_MATH(name) std::name
 #define TFPP_IS(trait, ...) std::is_##trait##_v<__VA_ARGS__>
-#define TFPP_HIDE_VALUE(variable) static_cast<void>(variable)
+#define TFPP_HIDE_VALUE(variable) \
+  (variable) = static_cast<const volatile decltype(variable)&>(variable)
 #define TFPP_UNREACHABLE() static_cast<void>(0)
 #define TFPP_IS_CONSTANT_EVALUATED() std::is_constant_evaluated()
 #endif

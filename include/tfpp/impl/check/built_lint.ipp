@@ -5,6 +5,7 @@
 #include <tfpp/impl/check/built_document.hpp>
 #include <tfpp/impl/check/built_lint.hpp>
 #include <tfpp/impl/check/diagnostics.hpp>
+#include <tfpp/impl/check/hidden_iterators.hpp>
 #include <tfpp/impl/check/module/views.hpp>
 #include <tfpp/impl/files/places/built_lines.hpp>
 #include <tfpp/impl/language/syntax/address/step_scanner.hpp>
@@ -71,6 +72,7 @@ class BuiltLint {
                 "scope.outer(...)."});
     }
     check_nested(block_);
+    iterators_ = HiddenIterators(block_);
     for_each_value_in(block, [this](const ValuePosition& position) { check_value(position); });
   }
 
@@ -88,22 +90,15 @@ class BuiltLint {
 
   /// Reports an iterator that hides one which the program has as an `Iterator`.
   void check_iterators(const ValuePosition& position, std::string_view name) {
-    const bool hides_each = name == "each" && block_.items().argument("for_each");
-    bool has_object = false;
-    BlockRef hiding;
-    for (const BlockView& nested : position.nested) {
-      if (&nested.row() != &grammar::dynamic_block || iterator_of(nested) != name) continue;
-      const BlockRef content = nested.items().block(grammar::dynamic_content_block.name);
-      if (!content || !content.contains(position.value.node())) continue;
-      hiding = hides_each || (has_object && !content.names_iterator()) ? nested.node() : BlockRef();
-      has_object = has_object || content.names_iterator();
-    }
+    const NodeRef hiding = iterators_.hiding(position.value.node(), name);
     if (!hiding) return;
+    const std::source_location where = hiding.as_block() ? hiding.as_block().where() : no_location;
     report(rules::shadowed_iterator, position.value.node(), position.path,
-           {hides_each ? "The block and a dynamic block in it both have the iterator "
-                       : "Two nested dynamic blocks have the iterator ",
-            name, ", so this means the inner one (", to_text(hiding.where()),
-            "). Give it another name with iterator(...)."});
+           {iterators_.is_each(name) ? "The block and a dynamic block in it both have the iterator "
+                                     : "Two nested dynamic blocks have the iterator ",
+            name, ", so this means the inner one",
+            where.line() != 0 ? joined({" (", to_text(where), ")"}) : "",
+            ". Give it another name with iterator(...)."});
   }
 
   void check_nested(BlockRef block) {
@@ -286,6 +281,7 @@ class BuiltLint {
   CheckDiagnostics comments_{std::vector<const Document*>(), nullptr};
   Diagnostics found_{};
   std::string file_{};
+  HiddenIterators iterators_{};
   BlockRef block_{};
   /// For addresses that the block may refer to, another that the program may mean.
   std::map<std::string_view, std::string_view> rivals_{};

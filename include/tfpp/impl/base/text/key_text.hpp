@@ -106,6 +106,14 @@ class KeyText {
     return key;
   }
 
+  /// Like `from_static_identifier`, but the key is not known to be an identifier. No literal is
+  /// stored that way, so it serves as a mark.
+  static KeyText from_marked_identifier(std::string_view text) noexcept {
+    KeyText key = from_text(text);
+    key.is_static_ = true;
+    return key;
+  }
+
   [[nodiscard]] constexpr std::string_view view() const noexcept { return text_; }
   [[nodiscard]] constexpr std::uint32_t hash() const noexcept { return hash_; }
   /// Returns whether the characters have static storage duration.

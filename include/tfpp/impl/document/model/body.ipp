@@ -3,6 +3,7 @@
 
 #include <tfpp/body.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/generated_content.hpp>
 #include <tfpp/impl/document/model/placement.hpp>
 
 #include <cstddef>
@@ -68,63 +69,38 @@ TFPP_INLINE void append_top_level(Tape& tape, const BodyStore& block,
   }
 }
 
-/// A linker may share the grammar but not the variables, so the row decides, and not the compiler.
-inline const OpenIterator*& innermost_iterator_of(const grammar::BlockType* row) noexcept {
+/// Returns the row that the program uses. A linker may share the grammar between binaries but not
+/// the variables, so both the stack of iterators and the mark of their content come from this row.
+inline const grammar::BlockType& linked_content_row() noexcept {
+  const grammar::BlockType* row = &grammar::dynamic_content_block;
   TFPP_HIDE_VALUE(row);
-  return *row->state().innermost_iterator;
+  return *row;
 }
 
 TFPP_INLINE OpenIterator::OpenIterator(std::string_view name) noexcept
-    : name_(name), outer_(std::exchange(innermost_iterator_of(&grammar::dynamic_block), this)) {}
+    : name_(name), outer_(std::exchange(*linked_content_row().state().innermost_iterator, this)) {}
 
 TFPP_INLINE OpenIterator::~OpenIterator() {
-  innermost_iterator_of(&grammar::dynamic_block) = outer_;
+  *linked_content_row().state().innermost_iterator = outer_;
 }
 
-TFPP_INLINE bool OpenIterator::is_open(std::string_view name,
-                                       const grammar::BlockType& row) noexcept {
-  for (const OpenIterator* open = innermost_iterator_of(&row); open != nullptr;
+TFPP_INLINE bool OpenIterator::is_open(std::string_view name) noexcept {
+  for (const OpenIterator* open = *linked_content_row().state().innermost_iterator; open != nullptr;
        open = open->outer_) {
     if (open->name_ == name) return true;
   }
   return false;
 }
 
-/// Returns the iterator of a `dynamic` block, or else an empty string. It is empty too if the
-/// binary that has `row` made both the block and its content.
-inline std::string_view foreign_iterator(
-    BlockRef block, const grammar::BlockType& row = grammar::dynamic_block) noexcept {
-  if (&block.row() != &grammar::dynamic_block) return {};
-  const BlockRef content = block.items().block(grammar::dynamic_content_block.name);
-  if (block.any_row().table == row.table && (!content || content.any_row().table == row.table))
-    return {};
-  const ValueRef named = block.items().value("iterator");
-  return named ? named.text() : block.label(0);
-}
-
-[[noreturn]] inline void fail_foreign_iterator(std::string_view name) {
-  fail({"a dynamic block from another shared library has the iterator \"", name,
-        "\", which shadows the enclosing one; give one of them another name with iterator()"});
-}
-
-TFPP_INLINE void check_foreign_iterator(BlockRef block, const grammar::BlockType& row) {
-  const std::string_view name = foreign_iterator(block, row);
-  if (!name.empty() && OpenIterator::is_open(name, row)) fail_foreign_iterator(name);
-}
-
-TFPP_INLINE std::size_t OpenIterator::foreign_namesakes(Items items) const noexcept {
-  std::size_t count = 0;
-  for (const ItemRef item : items) {
-    const BlockRef block = item.as_block();
-    if (!block) continue;
-    count += foreign_namesakes(block.items());
-    if (!name_.empty() && name_ == foreign_iterator(block)) ++count;
-  }
-  return count;
-}
-
-TFPP_INLINE void OpenIterator::check_added(Items before, Items after) const {
-  if (foreign_namesakes(after) > foreign_namesakes(before)) fail_foreign_iterator(name_);
+TFPP_INLINE void OpenIterator::check_content(Items items) const {
+  if (name_.empty()) return;
+  for_each_content(items, [&](const GeneratedContent& inner) {
+    if (inner.iterator != name_ || !inner.word.is_filled_content() ||
+        inner.word.text().data() == linked_content_row().name.data())
+      return;
+    fail({"a dynamic block from another shared library has the iterator \"", name_,
+          "\", which shadows the enclosing one; give one of them another name with iterator()"});
+  });
 }
 
 TFPP_INLINE bool OpenIterator::shadows(std::string_view name) noexcept {
@@ -141,24 +117,18 @@ TFPP_INLINE Dynamic& Dynamic::set(const Name& name, const ValueView& value,
   return FluentBody::set(name, value, where);
 }
 
-TFPP_INLINE void Dynamic::fill_content(const std::source_location& where, bool is_foreign,
+TFPP_INLINE void Dynamic::fill_content(const std::source_location& where,
                                        detail::FunctionRef<void(Body&, const Iterator&)> fill) {
-  if (is_foreign && node().is_foreign() && !find_value("iterator")) {
-    detail::fail({describe(),
-                  " was created in another shared library, whose iterators are not known here; "
-                  "give this one a name with iterator()"});
-  }
   change_or_restore([&] {
     const std::string name = choose_iterator();
     const detail::OpenIterator open(name);
     Body body;
     fill(body, Iterator(name));
-    open.check_added(Body().items(), body.items());
-    const detail::ValueRef named = find_value("iterator");
-    if (name != (named ? named.text() : label(0)))
+    open.check_content(body.items());
+    if (name != detail::iterator_of(node()))
       throw Error("the iterator was changed inside content(); call iterator() before content()");
-    block("content", body, where);
-    note_named_iterator();
+    block(detail::text::KeyText::from_marked_identifier(detail::linked_content_row().name), body,
+          where);
   });
 }
 
@@ -184,7 +154,7 @@ TFPP_INLINE void Dynamic::check_iterator(const ValueView& name) const {
   const std::string_view used = before ? before.text() : label(0);
   const std::string_view* now = name.as_text();
   const detail::BlockRef body = items().block("content");
-  if (!body || !body.names_iterator() || (now != nullptr && *now == used)) return;
+  if (!body || !body.type_node().is_filled_content() || (now != nullptr && *now == used)) return;
   detail::fail({describe(), " (", detail::to_text(where()),
                 "): the content already uses the iterator \"", used,
                 "\"; call iterator() before content()"});

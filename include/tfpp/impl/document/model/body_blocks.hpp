@@ -37,7 +37,6 @@ inline bool extend_argument(BodyStorage& parent, const Name& type, Labels labels
                             bool is_list = false) {
   ArgumentRef existing = parent.argument(type.key());
   if (!existing) return false;
-  check_iterators_for(parent.any_row(), items);
   // Static blocks on both sides of a `dynamic` block are in two arguments of one name.
   bool follows_generator = false;
   for (const ItemRef item : parent.generates_blocks() ? parent.items().after(existing) : Items()) {

@@ -13,21 +13,6 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Throws if `block` is a `dynamic` block that shadows an open iterator of the binary that has
-/// `row`, and another binary has made it.
-void check_foreign_iterator(BlockRef block, const grammar::BlockType& row);
-
-/// Checks blocks that become a value in a body of another binary, which will not recognize them.
-inline void check_iterators_for(const grammar::BlockType& stored_row, Items items) {
-  if (stored_row.table == grammar::all_rows) return;
-  for (const ItemRef item : items) {
-    const BlockRef block = item.as_block();
-    if (!block) continue;
-    check_foreign_iterator(block, stored_row);
-    check_iterators_for(stored_row, block.items());
-  }
-}
-
 /// Emits the items of a body as an object, or as a list of objects if that is needed to preserve
 /// the order of static and generated blocks.
 struct BodyObject {
@@ -97,12 +82,10 @@ struct BodyObject {
   void emit_blocks(ValueSink& sink, BlockRef first) const {
     const std::string_view type = first.type();
     const bool is_list = static_cast<bool>(items.after(first).block(type));
-    sink.key(type, false);
+    sink.key(first.type_node().as_key());
     if (is_list) sink.begin_list();
     for (const BlockRef block : items.from(first).blocks()) {
       if (block.type() != type) continue;
-      // A value does not tell which binary has made it.
-      check_foreign_iterator(block, grammar::dynamic_block);
       BodyObject{block.items()}.send(sink, LabelTexts(block), is_list);
     }
     if (is_list) sink.end_list();

@@ -79,8 +79,6 @@ class BodyStorage {
   }
   /// Sets the flag of the block at offset `at` that says that it has `dynamic` blocks.
   void mark_generating(std::size_t at) noexcept;
-  /// Sets the flag of the block at offset `at` that says that it names its iterator.
-  void mark_naming_iterator(std::size_t at) noexcept;
 
   // Changes in place. These are linear in the size of the body.
 

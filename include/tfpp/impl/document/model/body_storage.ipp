@@ -83,10 +83,6 @@ TFPP_INLINE void BodyStorage::mark_generating(std::size_t at) noexcept {
   add_flag(tape_.bytes_at(at), BlockFlag::generates_blocks);
 }
 
-TFPP_INLINE void BodyStorage::mark_naming_iterator(std::size_t at) noexcept {
-  add_flag(tape_.bytes_at(at), BlockFlag::names_iterator);
-}
-
 TFPP_INLINE void BodyStorage::splice(std::size_t at, std::size_t removed, const Tape& added) {
   tape_.replace(at, removed, added.bytes_at(0), added.size());
   relink();

@@ -149,9 +149,6 @@ class BodyStore : public ExpressionOperators {
   void edit_block(const Name& type, const std::source_location& where,
                   FunctionRef<void(BodyStore&)> edit);
 
-  /// Records that the content of this `dynamic` block refers to its iterator by name.
-  void note_named_iterator() noexcept;
-
   // Read access. These functions require <tfpp/access.hpp> and are documented on `BlockView`.
 
   template <Included = ViewHeader>

@@ -158,10 +158,8 @@ TFPP_INLINE void BodyStore::add_block(const BodyStore& block) {
 
 TFPP_INLINE void BodyStore::add_block_to_list(const Name& type, const BodyStore& body) {
   if (&body == this) return add_block_to_list(type, BodyStore(body));
-  if (!storage_.argument(type.key())) {
-    check_iterators_for(any_row(), body.items());
+  if (!storage_.argument(type.key()))
     return set(type, ExtendedBlocks{{}, true, {}, {body.items()}});
-  }
   change_or_undo(storage_, type.view(),
                  [&] { extend_argument(storage_, type, {}, body.items(), true); });
 }
@@ -212,11 +210,6 @@ TFPP_INLINE void BodyStore::edit_block(const Name& type, const std::source_locat
     storage_.splice(at, before.byte_size(), single.tape());
     storage_.note_depth(single.depth());
   });
-}
-
-TFPP_INLINE void BodyStore::note_named_iterator() noexcept {
-  if (const BlockRef content = storage_.first_block(grammar::dynamic_content_block.name))
-    storage_.mark_naming_iterator(tape().offset_of(content));
 }
 
 }  // namespace detail

@@ -153,8 +153,7 @@ inline void adopt_items(Tape& tape, Items items, const grammar::BlockType& row) 
 
 /// Assigns `row` to a block on `tape`, and validates its items against it.
 inline void adopt_row(Tape& tape, BlockRef block, const grammar::BlockType& row) {
-  // Another binary's copy of the row stays, because it tells who has chosen the iterator.
-  if (&block.row() != &row) set_row(tape, tape.offset_of(block), row);
+  set_row(tape, tape.offset_of(block), row);
   adopt_items(tape, block.items(), row);
 }
 

@@ -3,6 +3,7 @@
 
 #include <tfpp/grammar/tables/files.hpp>
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/base/text/key_text.hpp>
 #include <tfpp/impl/base/text/short_text.hpp>
 #include <tfpp/impl/base/text/text_scan.hpp>
 #include <tfpp/impl/document/tape/node.hpp>
@@ -124,6 +125,18 @@ class ValueRef : public NodeRef {
   [[nodiscard]] bool needs_template_escape() const noexcept { return has(text::template_escape); }
   /// Returns whether a key is known to be an ASCII identifier.
   [[nodiscard]] bool is_ascii_name() const noexcept { return has(NameFlag::is_ascii); }
+  /// Returns whether this key or block type introduces the content of a `dynamic` block, and a
+  /// function has built that with an `Iterator`. The address of `text()` then tells in which
+  /// binary.
+  [[nodiscard]] bool is_filled_content() const noexcept {
+    return has(NameFlag::is_static) && !is_ascii_name() &&
+           text() == grammar::dynamic_content_block.name;
+  }
+  /// Returns a key or block type for use in a copy, of which `is_filled_content` says the same.
+  [[nodiscard]] text::KeyText as_key() const noexcept {
+    return is_filled_content() ? text::KeyText::from_marked_identifier(text())
+                               : text::KeyText::from_text(text());
+  }
 
   /// Returns whether this is an expression that is stored as template text.
   [[nodiscard]] bool is_template() const noexcept { return has(ExpressionFlag::is_template); }
@@ -295,8 +308,6 @@ class BlockRef : public ItemRef {
   }
   /// Returns the row as it is stored, which may be another binary's copy.
   [[nodiscard]] const grammar::BlockType& any_row() const noexcept { return *read_head(at_).row; }
-  /// Returns whether a binary with its own copy of tfpp has made the block.
-  [[nodiscard]] bool is_foreign() const noexcept { return any_row().table != grammar::all_rows; }
   /// Returns the C++ location that created the block.
   [[nodiscard]] std::source_location where() const noexcept { return read_head(at_).where; }
   [[nodiscard]] Items items() const noexcept;
@@ -310,8 +321,6 @@ class BlockRef : public ItemRef {
   [[nodiscard]] bool generates_blocks() const noexcept { return has(BlockFlag::generates_blocks); }
   /// Returns whether the block is written in an array even if it is the only one of its type.
   [[nodiscard]] bool is_in_array() const noexcept { return has(BlockFlag::in_array); }
-  /// Returns whether the content of a `dynamic` block refers to its iterator by name.
-  [[nodiscard]] bool names_iterator() const noexcept { return has(BlockFlag::names_iterator); }
   /// Returns whether the block replaced another, and lacks some of its items.
   [[nodiscard]] bool discards() const noexcept { return has(BlockFlag::discards); }
 

@@ -82,8 +82,6 @@ struct BlockFlag {
   static constexpr std::uint8_t has_notes = 4;
   /// The block replaced another, and lacks some of its items.
   static constexpr std::uint8_t discards = 16;
-  /// The block is the content of a `dynamic` block and refers to its iterator by name.
-  static constexpr std::uint8_t names_iterator = 32;
   /// The block has nested blocks of type `dynamic`.
   static constexpr std::uint8_t generates_blocks = 64;
   /// The block is written in an array even if it is the only one of its type.

@@ -38,6 +38,8 @@ inline void emit_node(ValueSink& sink, ValueRef value) {
       for (const auto [key, member] : value.members()) {
         if (key.is_expression()) {
           sink.key(expression_of(key));
+        } else if (key.is_filled_content()) {
+          sink.key(key.as_key());
         } else {
           sink.key(key.text(), key.is_verbatim());
         }

@@ -161,11 +161,12 @@ TFPP_INLINE void BlockView::add_generators(detail::BodyStore& body, detail::Valu
   as_body(value, "dynamic").for_each_member([&](std::string_view type, ValueRef generators) {
     for (const ValueRef generator : generators.elements_or_self()) {
       BodyStore block(grammar::dynamic_block, "dynamic", {&type, 1}, no_location);
-      as_body(generator, type).for_each_member([&](std::string_view name, ValueRef member) {
+      as_body(generator, type).for_each_key([&](ValueRef key, ValueRef member) {
+        const std::string_view name = key.text();
         if (name == comment_property) return block.comment_value(Stored{member});
         if (name != grammar::dynamic_content_block.name) return block.set(name, Stored{member});
         for (const ValueRef content : member.elements_or_self())
-          block.add_block(name, {}, as_body(content, name).store(), no_location);
+          block.add_block(key.as_key(), {}, as_body(content, name).store(), no_location);
       });
       body.add_block(block);
     }

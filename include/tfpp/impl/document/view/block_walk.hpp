@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/model/generated_content.hpp>
 #include <tfpp/impl/document/view/value_path.hpp>
 #include <tfpp/view/walk.hpp>
 

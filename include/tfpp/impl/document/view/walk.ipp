@@ -12,11 +12,6 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-TFPP_INLINE std::string_view iterator_of(BlockRef dynamic) noexcept {
-  const ValueRef named = dynamic.items().value("iterator");
-  return named ? named.text() : dynamic.label(0);
-}
-
 TFPP_INLINE TextRole role_at(const ValuePosition& position) noexcept {
   const ValueRef value = position.value.node();
   if (!value.is_text() && !value.is_expression()) return TextRole::data;

@@ -4,6 +4,7 @@
 #include <tfpp/edit/nested.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/body_object.hpp>
+#include <tfpp/impl/document/model/generated_content.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/view/walk.hpp>
 
@@ -83,7 +84,7 @@ class BodyReplacer {
         replace_(BlockView(nested).copy<Body>(), iterates ? iterator_of(head) : "");
     if (body == nullptr) return tape_.append(nested);
     BodyStore single(parent);
-    single.add_block(Name(nested.type()), LabelTexts(nested), *body, nested.where());
+    single.add_block(nested.type_node().as_key(), LabelTexts(nested), *body, nested.where());
     const std::size_t at = tape_.size();
     tape_.append(single.items());
     builder_.copy_flags(at, nested);
@@ -137,9 +138,8 @@ inline void edit_copies(BodyStore& block, const std::string& type, BodyEdit edit
   for (std::size_t i = 0; i < after.size(); ++i) {
     const OpenIterator open(iterators[i]);
     edit(after[i]);
-    open.check_added(before[i].items(), after[i].items());
     if (is_same(before[i], after[i])) continue;
-    check_iterators_for(block.any_row(), after[i].items());
+    open.check_content(after[i].items());
     ++pending;
   }
   if (pending == 0) return;

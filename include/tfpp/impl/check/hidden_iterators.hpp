@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/document/model/generated_content.hpp>
+
+#include <cstddef>
+#include <string_view>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Finds the `dynamic` blocks in one block whose iterator hides one that the program has as a C++
+/// object: an `Iterator`, or `each`.
+class HiddenIterators {
+ public:
+  HiddenIterators() = default;
+  explicit HiddenIterators(BlockRef block) : has_each_(block.items().argument("for_each")) {
+    for_each_content(block.items(), [&](const GeneratedContent& one) { all_.push_back(one); });
+  }
+
+  /// Returns whether `name` means the element of the block's own `for_each`.
+  [[nodiscard]] bool is_each(std::string_view name) const noexcept {
+    return has_each_ && name == "each";
+  }
+
+  /// Returns the innermost `dynamic` block around `value` that has the iterator `name`, if it hides
+  /// another. Values must be asked for in the order of the block.
+  NodeRef hiding(ValueRef value, std::string_view name) {
+    for (; next_ < all_.size() && all_[next_].body <= value; ++next_) {
+      close_before(all_[next_].body);
+      open_.push_back(all_[next_]);
+    }
+    close_before(value);
+    NodeRef inner;
+    bool hides = is_each(name);
+    for (std::size_t i = open_.size(); i-- > 0;) {
+      if (open_[i].iterator != name) continue;
+      hides = hides || (inner && open_[i].word.is_filled_content());
+      if (!inner) inner = open_[i].generator;
+    }
+    return hides ? inner : NodeRef();
+  }
+
+ private:
+  void close_before(NodeRef node) {
+    while (!open_.empty() && !open_.back().body.contains(node)) open_.pop_back();
+  }
+
+  bool has_each_ = false;
+  std::vector<GeneratedContent> all_{};
+  std::vector<GeneratedContent> open_{};
+  std::size_t next_ = 0;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
