@@ -149,11 +149,9 @@ BOOST_AUTO_TEST_CASE(a_row_of_another_binary_is_mapped_to_its_own_copy) {
   for (const BlockType* row : all_rows()) {
     const auto* const at = std::find(std::begin(listed), std::end(listed), row);
     BOOST_TEST_REQUIRE((at != std::end(listed)), row->name << " is not in all_rows");
-    std::vector<const BlockType*> table(std::size(listed));
-    BlockType foreign = *row;
-    foreign.table = table.data();
-    table[static_cast<std::size_t>(at - std::begin(listed))] = &foreign;
+    const BlockType foreign = *row;
     BOOST_TEST(&own_row(foreign) == row);
+    for (const BlockType* other : listed) BOOST_TEST((foreign == *other) == (other == row));
   }
 }
 

@@ -433,9 +433,10 @@ class OpenIterator {
   /// Returns whether an iterator called `name` would shadow an enclosing iterator or a built-in
   /// reference root such as `var`.
   static bool shadows(std::string_view name) noexcept;
-  /// Throws if `items`, the finished content, has a `dynamic` block that shadows this iterator
-  /// because a binary with its own stack has built it.
-  void check_content(Items items) const;
+  /// Throws if a binary with its own stack has built a `dynamic` block that shadows this iterator,
+  /// and is in the content `after` but not in `before`.
+  /// @param owner The block to name in the message.
+  void check_added(const BodyStore& owner, Items before, Items after) const;
 
  private:
   std::string_view name_;

@@ -143,10 +143,10 @@ namespace grammar {
 constexpr bool is_top_level(const BlockType& row) {
   for (const BlockType* file : {&module_file, &test_file, &mock_file, &query_file}) {
     for (const NestedBlock& nested : file->blocks) {
-      if (nested.type == &row) return true;
+      if (nested.type == row) return true;
     }
   }
-  return &row == &provider_nested_block;
+  return row == provider_nested_block;
 }
 
 /// Returns the row for a provisioner type. The rows of built-in types list their arguments.

@@ -381,7 +381,7 @@ void ClassWriter::write_block_constructors(const std::string& name, const Member
 }
 
 std::string ClassWriter::write_block(const BlockClass& block) {
-  const Role role = block.kind.row == &tfpp::grammar::backend_block ? Role::backend : Role::block;
+  const Role role = block.kind.row == tfpp::grammar::backend_block ? Role::backend : Role::block;
   Members members = members_of(block.inputs.type(), block.kind.row);
   const Members getters = members_of(block.outputs.type(), block.kind.row);
   add_builders(members, role);

@@ -33,12 +33,14 @@ fi
 
 for file in main parts; do
   g++ "${flags[@]}" -fPIC -fvisibility=hidden -c $file.cpp -o "$work/$file-inline.o"
+  g++ "${flags[@]}" -fPIC -c $file.cpp -o "$work/$file-visible.o"
   g++ "${flags[@]}" -fPIC -fvisibility=hidden $separate -c $file.cpp -o "$work/$file.o"
 done
 cd "$work"
 ar rcs libsrc.a src.o
 echo '{ global: _ZN5parts*; local: *; };' >only-parts
 echo '{ local: extern "C++" { tfpp::v1::detail::*; }; };' >no-details
+echo '{ local: extern "C++" { tfpp::v1::grammar::*; }; };' >no-grammar
 
 # try WHAT EXPECTED LIBRARY-ARGUMENTS PROGRAM-ARGUMENTS
 try() {
@@ -50,6 +52,8 @@ try() {
 try 'header-only and hidden' shared-state parts-inline.o 'main-inline.o libparts.so'
 try 'header-only with a version script' own-state 'parts-inline.o -Wl,--version-script=only-parts' 'main-inline.o libparts.so'
 try 'header-only with hidden details' shared-state 'parts-inline.o -Wl,--version-script=no-details' 'main-inline.o libparts.so'
+try 'header-only with a hidden grammar' shared-state 'parts-visible.o -Wl,--version-script=no-grammar' \
+  '-rdynamic main-visible.o libparts.so'
 try 'which has the definitions' shared-state 'parts.o src.o' 'main.o libparts.so'
 try 'which has them and binds to itself' shared-state 'parts.o src.o -Wl,-Bsymbolic' 'main.o libparts.so'
 try 'with an archive in both' shared-state 'parts.o libsrc.a' 'main.o libparts.so libsrc.a'

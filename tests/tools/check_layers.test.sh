@@ -47,6 +47,8 @@ echo '[[gnu::cold]] void f();' >>"$root/src/load.cpp"
 expect fail 'load.cpp:2: gnu:: is an extension'
 echo 'int n = std::min(1, 2);' >>"$root/include/tfpp/value.hpp"
 expect fail 'min may be a macro'
+echo 'bool b = &one.row() == &grammar::data_block;' >>"$root/src/load.cpp"
+expect fail 'load.cpp:2: each binary may have its own rows'
 header text/number.hpp tfpp/tape/tape.hpp
 expect fail 'text/number.hpp:2: <tfpp/tape/tape.hpp> needs the higher layer tfpp/tape'
 header text/tables/ranges.hpp tfpp/value.hpp

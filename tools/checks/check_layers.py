@@ -42,6 +42,7 @@ EXTENSION = re.compile(
     r"\b(?:gnu|clang|msvc)::|#\s*pragma (?!once)|\b_Pragma\b|\b_MSC_VER\b"
     r"|\b__(?!(?:cplusplus|cpp_\w+|has_include|VA_ARGS__|VA_OPT__|linux__|APPLE__|GLIBC__)\b)\w+")
 FOREIGN_MACRO = re.compile(r"\b(?:(?:min|max)\(|(?:emit|signals|slots|foreach|forever|interface|near|far|small)\b)")
+ROW_ADDRESS = re.compile(r"[=!]= *&(?:\w+::)*(?:\w+_(?:block|file)|row)\b|&[\w.]*row(?:\(\))? *[=!]=")
 FORWARDS = "// Forwards a path of release 0.1."
 
 
@@ -201,6 +202,8 @@ def portability_problems(root: Path) -> Iterator[str]:
             code = re.sub(r'"(?:\\.|[^"\\])*"', '""', line).split("//")[0]
             if (match := EXTENSION.search(code)) and not name.endswith("base/compiler.hpp"):
                 yield f"{name}:{number}: {match[0]} is an extension; give it a macro in impl/base/compiler.hpp"
+            if ROW_ADDRESS.search(code):
+                yield f"{name}:{number}: each binary may have its own rows; compare them, and not their addresses"
             is_guarded = (is_guarded or code.startswith("#ifndef")) and not code.startswith("#endif")
             if (match := FOREIGN_MACRO.search(code)) and name.startswith("include") and not is_guarded:
                 yield f"{name}:{number}: {match[0].rstrip('(')} may be a macro; rename it, or write (std::min)(a, b)"

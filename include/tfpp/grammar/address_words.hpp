@@ -88,7 +88,7 @@ constexpr const AddressRoot* find_address_root(std::string_view word) noexcept {
 /// Returns the entry for the objects that `block` declares, or null if it has no root.
 constexpr const AddressRoot* find_address_root(const grammar::BlockType& block) noexcept {
   for (const AddressRoot& root : address_roots) {
-    if (root.block == &block) return &root;
+    if (root.block == block) return &root;
   }
   return nullptr;
 }

@@ -53,7 +53,7 @@ inline constexpr BuiltInResource built_in_resources[] = {
 [[nodiscard]] constexpr const BuiltInResource* find_built_in_resource(
     const BlockType& block, std::string_view type) noexcept {
   for (const BuiltInResource& resource : built_in_resources) {
-    if (resource.block == &block && resource.type == type) return &resource;
+    if (resource.block == block && resource.type == type) return &resource;
   }
   return nullptr;
 }

@@ -94,7 +94,7 @@ inline constexpr ArgumentOverride argument_overrides[] = {
 /// Returns the rule for a top-level block. Blocks without an entry are rejected.
 [[nodiscard]] constexpr BlockOverride block_override(const BlockType& block) noexcept {
   for (const BlockOverride& rule : block_overrides) {
-    if (rule.block == &block) return rule;
+    if (rule.block == block) return rule;
   }
   return {.block = &block};
 }
@@ -112,7 +112,7 @@ inline constexpr ArgumentOverride argument_overrides[] = {
 [[nodiscard]] constexpr ArgumentOverride argument_override(const BlockType& block,
                                                            std::string_view name) noexcept {
   for (const ArgumentOverride& rule : argument_overrides) {
-    if (rule.name == name && (rule.block == nullptr || rule.block == &block)) return rule;
+    if (rule.name == name && (rule.block == nullptr || rule.block == block)) return rule;
   }
   return {.block = &block, .name = name};
 }

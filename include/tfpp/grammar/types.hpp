@@ -275,8 +275,6 @@ constexpr bool any_required(List<Argument> arguments, List<NestedBlock> blocks) 
   return false;
 }
 
-TFPP_VISIBLE extern const BlockType* const all_rows[];
-
 /// A row of the grammar: a block type in one context. The same name in another context has its own
 /// row, so a resource and a data source have different `lifecycle` rows. Each kind of file is also
 /// a row, with an empty name.
@@ -310,10 +308,22 @@ struct BlockType {
   Since since{};
   /// Whether any argument or nested block is required. Derived from the lists above.
   bool has_required_items = any_required(arguments, blocks);
-  /// Internal. The copy of the grammar that this row belongs to; see `own_row`.
-  const BlockType* const* table = all_rows;
-  /// Internal. Returns the state that belongs to that copy.
+  /// Internal. The row's place in `all_rows`, counting from 1.
+  std::uint8_t number = 0;
+  /// Internal. Returns the state of the binary that has this copy of the row.
   detail::BinaryState (*state)() noexcept = binary_state;
+
+  /// Returns whether both are the same row of the grammar. Their addresses do not tell, because
+  /// each shared library may have its own copy.
+  TFPP_ALWAYS_INLINE friend constexpr bool operator==(const BlockType& a,
+                                                      const BlockType& b) noexcept {
+    return a.number == b.number;
+  }
+  /// Like the overload above, for a row that may be null.
+  TFPP_ALWAYS_INLINE friend constexpr bool operator==(const BlockType* a,
+                                                      const BlockType& b) noexcept {
+    return a != nullptr && a->number == b.number;
+  }
 };
 
 }  // namespace grammar

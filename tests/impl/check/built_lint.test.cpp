@@ -4,6 +4,7 @@
 #include <tfpp/check.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/project.hpp>
+#include <tfpp/schema.hpp>
 #include <tfpp/scope.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -232,6 +233,22 @@ BOOST_AUTO_TEST_CASE(reports_a_hidden_iterator_in_a_value_or_from_another_thread
                     body.dynamic(std::async(std::launch::async, filled, outer).get());
                   }),
                   {"the inner one ("}));
+}
+
+BOOST_AUTO_TEST_CASE(reports_a_hidden_iterator_in_labels_and_after_changes) {
+  const Dynamic outer =
+      Dynamic("rule").for_each(var("a")).content([](Body& body, const Iterator& rule) {
+        body.dynamic(Dynamic("rule").for_each(var("b")).labels(List{rule.key}).content({{"a", 1}}));
+      });
+  Resource block = Resource("t_r", "a").block_in_list("m", Body().dynamic(outer));
+  block.set_in("m[0].dynamic.rule.content.b", 2);
+  const Document doc = Document().add(block, Resource("t_r", "b").dynamic(outer));
+  const Schemas schemas = *parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
+    "registry.terraform.io/hashicorp/t": {"resource_schemas": {"t_r": {"block": {"block_types": {
+      "m": {"nesting_mode": "list", "block": {"block_types": {
+        "rule": {"nesting_mode": "list", "block": {}}}}}}}}}}}})");
+  for (const Document& one : {doc, conform(doc, schemas)})
+    BOOST_TEST(says(warnings(one, rules::shadowed_iterator), {"t_r.a", "t_r.b"}));
 }
 
 BOOST_AUTO_TEST_CASE(reports_a_repeated_key_in_parsed_syntax) {

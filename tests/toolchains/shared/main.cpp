@@ -22,7 +22,13 @@ void print_document() {
   } catch (const Error&) {
     std::cout << "a second output is refused\n";
   }
+  parts::rename(doc);
   std::cout << doc.resources().size() << " resources\n" << to_json(doc) << to_hcl(doc);
+}
+
+void print_order() {
+  std::cout << to_json(
+      Document().add(parts::around(Resource("a_b", "c").dynamic(parts::rules_with(var("x"))))));
 }
 
 void print_stray_mark(const Document& doc) {
@@ -69,6 +75,13 @@ void as_edited_value(Body& body, const Expr& outer) {
     match.edit_blocks("rule", [](Body& rule) { rule.set("note", "edited"); });
   });
 }
+void as_changed_value(Body& body, const Expr& outer) {
+  body = parts::body_with_value(outer, 0);
+  body.set_in("match[0].dynamic.rule.content.note", "changed");
+}
+void as_raw_value(Body& body, const Expr& outer) {
+  body.set("match", raw(parts::body_with_value(outer, 0).get("match")));
+}
 void through_a_document(Body& body, const Expr& outer) {
   Document doc;
   doc.add(Variable("ys"), Resource("a_b", "c").block("group", parts::body_with_value(outer, 0)));
@@ -99,14 +112,19 @@ void print_dynamic_blocks(Nesting nest) {
   }
 }
 
-/// A namesake that this binary has finished earlier cannot use the outer iterator.
+/// A namesake that was finished earlier cannot use the outer iterator.
 void print_earlier_namesake() {
   const Dynamic earlier = Dynamic("rule").for_each(var("ys")).content(
       [](Body& body, const Iterator& rule) { body.set("inner", rule.value); });
   const Body in_value = Body().block_in_list("match", Body().dynamic(earlier));
   const Dynamic outer = Dynamic("rule").for_each(var("xs")).content(
       [&](Body& body) { body.dynamic(earlier).block("group", in_value); });
-  std::cout << to_json(Document().add(Resource("a_b", "c").dynamic(outer)));
+  Resource both = Resource("a_b", "c")
+                      .dynamic(outer)
+                      .dynamic(Dynamic("rule").for_each(var("xs")).content(
+                          Body().dynamic(parts::rules_with(var("x")))));
+  both.edit_blocks("rule", [](Body& rule) { rule.set("note", "edited"); });
+  std::cout << to_json(Document().add(both));
 }
 
 }  // namespace
@@ -114,6 +132,7 @@ void print_earlier_namesake() {
 int main() {
   try {
     print_document();
+    print_order();
     print_stray_mark(parts::with_stray_mark());
     print_stray_mark(Document().add(Output("o").value(parts::stray_variable())));
     print_loops();
@@ -121,7 +140,7 @@ int main() {
     for (const Nesting nest :
          {named_alike, directly, in_generated_block, in_list, as_value<0>, as_value<1>, as_value<2>,
           as_finished_value<0>, as_finished_value<1>, as_finished_value<2>, as_copied_value,
-          as_edited_value, through_a_document, filled})
+          as_edited_value, as_changed_value, as_raw_value, through_a_document, filled})
       print_dynamic_blocks(nest);
   } catch (...) {
     return 1;

@@ -58,6 +58,13 @@ Expr stray_variable() {
   return kept;
 }
 
+void rename(Document& document) { document.rename("var.cidr", "var.range"); }
+
+Resource around(Resource resource) {
+  resource.block("rule", {{"port", 1}}).dynamic(rules_with(var("y")));
+  return resource;
+}
+
 void extend(Document& document) {
   document.add(Output("resources").value(document.resources().size()));
   // This throws.

@@ -21,6 +21,7 @@ inline constexpr BlockType moved_block{
     .arguments = moved_arguments,
     .identity = "from"sv,
     .since = {{1, 1}},
+    .number = 1,
 };
 
 // removed
@@ -32,6 +33,7 @@ inline constexpr BlockType removed_lifecycle_block{
     .name = "lifecycle"sv,
     .arguments = removed_lifecycle_arguments,
     .since = {{1, 7}, {1, 10}},
+    .number = 2,
 };
 
 inline constexpr Argument removed_arguments[] = {
@@ -51,6 +53,7 @@ inline constexpr BlockType removed_block{
     .blocks = removed_blocks,
     .identity = "from"sv,
     .since = {{1, 7}, {1, 7}},
+    .number = 3,
 };
 
 // import
@@ -71,6 +74,7 @@ inline constexpr BlockType import_block{
     .identity = "to"sv,
     .multiplied_by = "for_each"sv,
     .since = {{1, 5}},
+    .number = 4,
 };
 
 // check
@@ -90,6 +94,7 @@ inline constexpr BlockType scoped_data_block{
     .blocks = scoped_data_blocks,
     .reserved = "count for_each lifecycle locals"sv,
     .uniqueness = Uniqueness::labels_in_module,
+    .number = 5,
 };
 
 inline constexpr NestedBlock check_blocks[] = {
@@ -102,6 +107,7 @@ inline constexpr BlockType check_block{
     .blocks = check_blocks,
     .uniqueness = Uniqueness::labels,
     .since = {{1, 5}},
+    .number = 6,
 };
 
 }  // namespace grammar

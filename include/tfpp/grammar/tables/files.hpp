@@ -29,6 +29,7 @@ inline constexpr BlockType module_file{
     .name = ""sv,
     .blocks = module_file_blocks,
     .reserved = "required_providers"sv,
+    .number = 7,
 };
 
 /// `terraform.tfvars.json`, `*.auto.tfvars.json`, and JSON files passed to `-var-file`.
@@ -36,6 +37,7 @@ inline constexpr BlockType tfvars_file{
     .name = ""sv,
     .content = Content::free_form,
     .rest = Reading::literal_data,
+    .number = 8,
 };
 
 /// JSON files passed to `-backend-config`.
@@ -43,6 +45,7 @@ inline constexpr BlockType tfbackend_file{
     .name = ""sv,
     .content = Content::free_form,
     .rest = Reading::backend_argument,
+    .number = 9,
 };
 
 inline constexpr NestedBlock query_file_blocks[] = {
@@ -56,9 +59,10 @@ inline constexpr BlockType query_file{
     .name = ""sv,
     .blocks = query_file_blocks,
     .since = {{1, 14}, never},
+    .number = 10,
 };
 
-/// Internal. Every row, in the same order in each binary.
+/// Internal. Every row, in the order of `BlockType::number`.
 inline constexpr const BlockType* all_rows[] = {&moved_block,
                                                 &removed_lifecycle_block,
                                                 &removed_block,
@@ -141,21 +145,8 @@ inline constexpr const BlockType* all_rows[] = {&moved_block,
                                                 &module_lifecycle_block,
                                                 &module_block};
 
-/// Internal. Returns this binary's copy of a row that another one has stored.
-TFPP_COLD inline const BlockType& copy_of_row(const BlockType& row) noexcept {
-  std::size_t index = 0;
-  for (const BlockType* own : all_rows)
-    if (row.table[index++] == &row) return *own;
-  return row;
-}
-
-/// Internal. A shared library may have its own copy of the grammar. Whatever stores a row passes it
-/// through this when it is read, so that rows can be compared by address.
-TFPP_ALWAYS_INLINE inline const BlockType& own_row(const BlockType& row) noexcept {
-  if (row.table == all_rows) [[likely]]
-    return row;
-  return copy_of_row(row);
-}
+/// Internal. Returns this binary's copy of a stored row, for programs that compare its address.
+inline const BlockType& own_row(const BlockType& row) noexcept { return *all_rows[row.number - 1]; }
 
 }  // namespace grammar
 }  // namespace v1

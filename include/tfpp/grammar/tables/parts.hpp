@@ -33,12 +33,14 @@ inline constexpr BlockType validation_block{
     .name = "validation"sv,
     .arguments = condition_arguments,
     .since = {{0, 13}},
+    .number = 11,
 };
 
 inline constexpr BlockType precondition_block{
     .name = "precondition"sv,
     .arguments = condition_arguments,
     .since = {{1, 2}},
+    .number = 12,
 };
 
 /// May refer to `self`.
@@ -46,12 +48,14 @@ inline constexpr BlockType postcondition_block{
     .name = "postcondition"sv,
     .arguments = condition_arguments,
     .since = {{1, 2}},
+    .number = 13,
 };
 
 inline constexpr BlockType assert_block{
     .name = "assert"sv,
     .arguments = condition_arguments,
     .since = {{1, 5}},
+    .number = 14,
 };
 
 // Escape blocks: their contents belong to the schema even if they are named like meta-arguments.
@@ -63,6 +67,7 @@ inline constexpr BlockType schema_escape_block{
     .content = Content::provider_schema,
     .reserved = "_"sv,
     .since = {{0, 15}},
+    .number = 15,
 };
 
 /// The escape block of `module` and `provisioner`.
@@ -71,6 +76,7 @@ inline constexpr BlockType argument_escape_block{
     .content = Content::declared_arguments,
     .reserved = "_"sv,
     .since = {{0, 15}},
+    .number = 16,
 };
 
 // Bodies that a provider defines.
@@ -79,6 +85,7 @@ inline constexpr BlockType argument_escape_block{
 inline constexpr BlockType provider_nested_block{
     .name = ""sv,
     .content = Content::provider_schema,
+    .number = 17,
 };
 
 inline constexpr Label key_label[] = {{.name = "key"sv, .kind = NameKind::text}};
@@ -88,21 +95,27 @@ inline constexpr BlockType provider_map_block{
     .name = ""sv,
     .labels = key_label,
     .content = Content::provider_schema,
+    .number = 18,
 };
 
 /// A body that has not been added to a block yet, and so may contain anything.
 inline constexpr BlockType unplaced_body{
     .name = ""sv,
     .content = Content::provider_schema,
+    .number = 19,
 };
 
 /// Internal. The row of a moved-from block. It allows nothing.
-inline constexpr BlockType moved_from_row{.name = ""sv};
+inline constexpr BlockType moved_from_row{
+    .name = ""sv,
+    .number = 20,
+};
 
 /// The body of each block that a `dynamic` block generates.
 inline constexpr BlockType dynamic_content_block{
     .name = "content"sv,
     .content = Content::provider_schema,
+    .number = 21,
 };
 
 inline constexpr Label dynamic_labels[] = {{.name = "type"sv, .kind = NameKind::text}};
@@ -123,6 +136,7 @@ inline constexpr BlockType dynamic_block{
     .labels = dynamic_labels,
     .arguments = dynamic_arguments,
     .blocks = dynamic_blocks,
+    .number = 22,
 };
 
 /// The `config` block of `list` and `action`.
@@ -130,6 +144,7 @@ inline constexpr BlockType config_block{
     .name = "config"sv,
     .content = Content::provider_schema,
     .since = {{1, 14}, never},
+    .number = 23,
 };
 
 // Bodies that a backend defines.
@@ -139,6 +154,7 @@ inline constexpr BlockType backend_nested_block{
     .name = ""sv,
     .content = Content::open,
     .rest = Reading::backend_argument,
+    .number = 24,
 };
 
 /// Any nested block of a key provider or method of OpenTofu's encryption.
@@ -146,6 +162,7 @@ inline constexpr BlockType encryption_nested_block{
     .name = ""sv,
     .content = Content::open,
     .since = {never, {1, 7}},
+    .number = 25,
 };
 
 inline constexpr Label backend_label[] = {{.name = "type"sv, .kind = NameKind::text}};

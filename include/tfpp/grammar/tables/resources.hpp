@@ -41,6 +41,7 @@ inline constexpr BlockType action_trigger_block{
     .name = "action_trigger"sv,
     .arguments = action_trigger_arguments,
     .since = {{1, 14}, never},
+    .number = 26,
 };
 
 // lifecycle
@@ -68,6 +69,7 @@ inline constexpr BlockType resource_lifecycle_block{
     .name = "lifecycle"sv,
     .arguments = resource_lifecycle_arguments,
     .blocks = resource_lifecycle_blocks,
+    .number = 27,
 };
 
 /// The lifecycle arguments of objects that Terraform only reads.
@@ -87,12 +89,14 @@ inline constexpr BlockType data_lifecycle_block{
     .blocks = reading_lifecycle_blocks,
     .reserved = managed_lifecycle_names,
     .since = {{1, 2}},
+    .number = 28,
 };
 inline constexpr BlockType ephemeral_lifecycle_block{
     .name = "lifecycle"sv,
     .arguments = reading_lifecycle_arguments,
     .blocks = reading_lifecycle_blocks,
     .reserved = managed_lifecycle_names,
+    .number = 29,
 };
 
 // connection
@@ -134,6 +138,7 @@ inline constexpr Argument connection_arguments[] = {
 inline constexpr BlockType connection_block{
     .name = "connection"sv,
     .arguments = connection_arguments,
+    .number = 30,
 };
 
 // provisioner
@@ -171,6 +176,7 @@ inline constexpr BlockType provisioner_block{
     .blocks = provisioner_blocks,
     .reserved = "lifecycle"sv,
     .ordered = true,
+    .number = 31,
 };
 
 inline constexpr Argument local_exec_arguments[] = {
@@ -190,6 +196,7 @@ inline constexpr BlockType local_exec_block{
     .reserved = "lifecycle"sv,
     .ordered = true,
     .escape_may_hold_required = true,
+    .number = 32,
 };
 
 inline constexpr Argument remote_exec_arguments[] = {
@@ -207,6 +214,7 @@ inline constexpr BlockType remote_exec_block{
     .reserved = "lifecycle"sv,
     .ordered = true,
     .escape_may_hold_required = true,
+    .number = 33,
 };
 
 inline constexpr Argument file_provisioner_arguments[] = {
@@ -224,6 +232,7 @@ inline constexpr BlockType file_provisioner_block{
     .reserved = "lifecycle"sv,
     .ordered = true,
     .escape_may_hold_required = true,
+    .number = 34,
 };
 
 // resource, data, ephemeral
@@ -248,6 +257,7 @@ inline constexpr BlockType resource_block{
     .blocks = resource_blocks,
     .reserved = "locals"sv,
     .uniqueness = Uniqueness::labels,
+    .number = 35,
 };
 
 inline constexpr NestedBlock data_blocks[] = {
@@ -263,6 +273,7 @@ inline constexpr BlockType data_block{
     .blocks = data_blocks,
     .reserved = "lifecycle locals"sv,
     .uniqueness = Uniqueness::labels,
+    .number = 36,
 };
 
 inline constexpr NestedBlock ephemeral_blocks[] = {
@@ -278,6 +289,7 @@ inline constexpr BlockType ephemeral_block{
     .reserved = "locals"sv,
     .uniqueness = Uniqueness::labels,
     .since = {{1, 10}, {1, 11}},
+    .number = 37,
 };
 
 // list, action
@@ -300,6 +312,7 @@ inline constexpr BlockType list_block{
     .blocks = config_blocks,
     .uniqueness = Uniqueness::labels,
     .since = {{1, 14}, never},
+    .number = 38,
 };
 
 inline constexpr Argument action_arguments[] = {
@@ -314,6 +327,7 @@ inline constexpr BlockType action_block{
     .blocks = config_blocks,
     .uniqueness = Uniqueness::labels,
     .since = {{1, 14}, never},
+    .number = 39,
 };
 
 }  // namespace grammar

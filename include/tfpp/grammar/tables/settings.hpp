@@ -27,6 +27,7 @@ inline constexpr BlockType required_providers_block{
     .rest = Reading::provider_requirement,
     .rest_name = NameKind::provider_local_name,
     .uniqueness = Uniqueness::module,
+    .number = 40,
 };
 
 // terraform.cloud
@@ -39,6 +40,7 @@ inline constexpr Argument workspaces_arguments[] = {
 inline constexpr BlockType workspaces_block{
     .name = "workspaces"sv,
     .arguments = workspaces_arguments,
+    .number = 41,
 };
 
 inline constexpr Argument cloud_arguments[] = {
@@ -55,6 +57,7 @@ inline constexpr BlockType cloud_block{
     .blocks = cloud_blocks,
     .uniqueness = Uniqueness::module,
     .since = {{1, 1}},
+    .number = 42,
 };
 
 // terraform.provider_meta
@@ -68,6 +71,7 @@ inline constexpr BlockType provider_meta_block{
     .content = Content::free_form,
     .uniqueness = Uniqueness::labels_in_module,
     .since = {{0, 13}},
+    .number = 43,
 };
 
 // terraform.backend
@@ -78,6 +82,7 @@ inline constexpr BlockType backend_block{
     .content = Content::open,
     .rest = Reading::backend_argument,
     .uniqueness = Uniqueness::module,
+    .number = 44,
 };
 
 // terraform.state_store
@@ -92,6 +97,7 @@ inline constexpr BlockType state_store_provider_block{
     .rest = Reading::backend_argument,
     .reserved = "alias count depends_on for_each source lifecycle locals"sv,
     .since = experimental,
+    .number = 45,
 };
 
 inline constexpr NestedBlock state_store_blocks[] = {
@@ -105,6 +111,7 @@ inline constexpr BlockType state_store_block{
     .blocks = state_store_blocks,
     .uniqueness = Uniqueness::module,
     .since = experimental,
+    .number = 46,
 };
 
 // terraform.encryption (OpenTofu only). All values must be known before planning.
@@ -124,6 +131,7 @@ inline constexpr BlockType key_provider_block{
     .arguments = key_provider_arguments,
     .uniqueness = Uniqueness::labels,
     .since = encryption_since,
+    .number = 47,
 };
 
 /// As in `key_provider_block`, a reference to a key provider may omit `${ }`.
@@ -133,6 +141,7 @@ inline constexpr BlockType encryption_method_block{
     .content = Content::open,
     .uniqueness = Uniqueness::labels,
     .since = encryption_since,
+    .number = 48,
 };
 
 inline constexpr Argument encryption_target_arguments[] = {
@@ -149,6 +158,7 @@ inline constexpr BlockType encryption_fallback_block{
     .arguments = encryption_target_arguments,
     .blocks = encryption_target_blocks,
     .since = encryption_since,
+    .number = 49,
 };
 
 inline constexpr Argument enforceable_target_arguments[] = {
@@ -160,12 +170,14 @@ inline constexpr BlockType encryption_state_block{
     .arguments = enforceable_target_arguments,
     .blocks = encryption_target_blocks,
     .since = encryption_since,
+    .number = 50,
 };
 inline constexpr BlockType encryption_plan_block{
     .name = "plan"sv,
     .arguments = enforceable_target_arguments,
     .blocks = encryption_target_blocks,
     .since = encryption_since,
+    .number = 51,
 };
 
 inline constexpr BlockType encryption_default_block{
@@ -173,6 +185,7 @@ inline constexpr BlockType encryption_default_block{
     .arguments = encryption_target_arguments,
     .blocks = encryption_target_blocks,
     .since = encryption_since,
+    .number = 52,
 };
 /// The label is the address of the data source, without `data.terraform_remote_state`.
 inline constexpr Label remote_state_data_source_label[] = {
@@ -185,6 +198,7 @@ inline constexpr BlockType remote_state_data_source_block{
     .blocks = encryption_target_blocks,
     .uniqueness = Uniqueness::labels,
     .since = encryption_since,
+    .number = 53,
 };
 inline constexpr NestedBlock remote_state_data_sources_blocks[] = {
     {.type = &encryption_default_block, .occurrence = Occurrence::optional_once},
@@ -194,6 +208,7 @@ inline constexpr BlockType remote_state_data_sources_block{
     .name = "remote_state_data_sources"sv,
     .blocks = remote_state_data_sources_blocks,
     .since = encryption_since,
+    .number = 54,
 };
 
 inline constexpr NestedBlock encryption_blocks[] = {
@@ -208,6 +223,7 @@ inline constexpr BlockType encryption_block{
     .blocks = encryption_blocks,
     .uniqueness = Uniqueness::module,
     .since = encryption_since,
+    .number = 55,
 };
 
 // terraform
@@ -242,6 +258,7 @@ inline constexpr BlockType terraform_block{
     .arguments = terraform_arguments,
     .blocks = terraform_blocks,
     .merges = true,
+    .number = 56,
 };
 
 // language (OpenTofu only)
@@ -257,6 +274,7 @@ inline constexpr BlockType compatible_with_block{
     .rest = Reading::literal_data,
     .arguments = compatible_with_arguments,
     .since = {never, {1, 12}},
+    .number = 57,
 };
 
 inline constexpr Word opentofu_editions[] = {{"tofu2024"sv}};
@@ -270,6 +288,7 @@ inline constexpr BlockType language_block{
     .arguments = language_arguments,
     .blocks = language_blocks,
     .since = {never, {1, 12}},
+    .number = 58,
 };
 
 // provider
@@ -292,6 +311,7 @@ inline constexpr BlockType provider_block{
     .reserved = "count depends_on for_each source lifecycle locals"sv,
     .uniqueness = Uniqueness::labels_and_identity,
     .identity = "alias"sv,
+    .number = 59,
 };
 
 }  // namespace grammar

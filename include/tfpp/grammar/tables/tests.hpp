@@ -41,6 +41,7 @@ inline constexpr BlockType override_resource_block{
     .uniqueness = Uniqueness::identity,
     .identity = "target"sv,
     .since = mocks_since,
+    .number = 60,
 };
 inline constexpr BlockType override_data_block{
     .name = "override_data"sv,
@@ -48,6 +49,7 @@ inline constexpr BlockType override_data_block{
     .uniqueness = Uniqueness::identity,
     .identity = "target"sv,
     .since = mocks_since,
+    .number = 61,
 };
 /// Ephemeral resources can be overridden only for mock providers.
 inline constexpr Argument override_ephemeral_arguments[] = {
@@ -61,6 +63,7 @@ inline constexpr BlockType override_ephemeral_block{
     .uniqueness = Uniqueness::identity,
     .identity = "target"sv,
     .since = ephemeral_mocks_since,
+    .number = 62,
 };
 
 inline constexpr Argument override_module_arguments[] = {
@@ -74,6 +77,7 @@ inline constexpr BlockType override_module_block{
     .uniqueness = Uniqueness::identity,
     .identity = "target"sv,
     .since = mocks_since,
+    .number = 63,
 };
 
 // mock_provider
@@ -88,6 +92,7 @@ inline constexpr BlockType mock_resource_block{
     .arguments = mock_resource_arguments,
     .uniqueness = Uniqueness::labels,
     .since = mocks_since,
+    .number = 64,
 };
 inline constexpr BlockType mock_data_block{
     .name = "mock_data"sv,
@@ -95,6 +100,7 @@ inline constexpr BlockType mock_data_block{
     .arguments = mock_resource_arguments,
     .uniqueness = Uniqueness::labels,
     .since = mocks_since,
+    .number = 65,
 };
 inline constexpr Argument mock_ephemeral_arguments[] = {
     {.name = "defaults"sv, .reading = Reading::mock_data},
@@ -106,6 +112,7 @@ inline constexpr BlockType mock_ephemeral_block{
     .arguments = mock_ephemeral_arguments,
     .uniqueness = Uniqueness::labels,
     .since = ephemeral_mocks_since,
+    .number = 66,
 };
 
 inline constexpr Argument mock_provider_arguments[] = {
@@ -131,6 +138,7 @@ inline constexpr BlockType mock_provider_block{
     .uniqueness = Uniqueness::labels_and_identity,
     .identity = "alias"sv,
     .since = mocks_since,
+    .number = 67,
 };
 
 // run
@@ -140,6 +148,7 @@ inline constexpr BlockType variables_block{
     .name = "variables"sv,
     .content = Content::free_form,
     .uniqueness = Uniqueness::labels,
+    .number = 68,
 };
 
 inline constexpr Argument run_module_arguments[] = {
@@ -150,6 +159,7 @@ inline constexpr Argument run_module_arguments[] = {
 inline constexpr BlockType run_module_block{
     .name = "module"sv,
     .arguments = run_module_arguments,
+    .number = 69,
 };
 
 inline constexpr Word plan_modes[] = {{"normal"sv}, {"refresh-only"sv}};
@@ -163,6 +173,7 @@ inline constexpr Argument plan_options_arguments[] = {
 inline constexpr BlockType plan_options_block{
     .name = "plan_options"sv,
     .arguments = plan_options_arguments,
+    .number = 70,
 };
 
 /// The backend that holds the initial state of a run.
@@ -172,6 +183,7 @@ inline constexpr BlockType run_backend_block{
     .content = Content::open,
     .rest = Reading::backend_argument,
     .since = experimental,
+    .number = 71,
 };
 
 inline constexpr Argument run_arguments[] = {
@@ -201,6 +213,7 @@ inline constexpr BlockType run_block{
     .blocks = run_blocks,
     .uniqueness = Uniqueness::labels,
     .ordered = true,
+    .number = 72,
 };
 
 // test
@@ -214,6 +227,7 @@ inline constexpr BlockType test_block{
     .arguments = test_arguments,
     .uniqueness = Uniqueness::labels,
     .since = {{1, 12}, never},
+    .number = 73,
 };
 
 // provider
@@ -233,6 +247,7 @@ inline constexpr BlockType test_provider_block{
     .reserved = "version count depends_on for_each source lifecycle locals"sv,
     .uniqueness = Uniqueness::labels_and_identity,
     .identity = "alias"sv,
+    .number = 74,
 };
 
 // The files.
@@ -253,6 +268,7 @@ inline constexpr BlockType test_file{
     .name = ""sv,
     .blocks = test_file_blocks,
     .since = {{1, 6}},
+    .number = 75,
 };
 
 /// `*.tfmock.json`, which a `mock_provider` refers to by `source`.
@@ -260,6 +276,7 @@ inline constexpr BlockType mock_file{
     .name = ""sv,
     .blocks = mock_blocks,
     .since = {{1, 7}, never},
+    .number = 76,
 };
 
 }  // namespace grammar

@@ -48,6 +48,7 @@ inline constexpr BlockType variable_block{
     .arguments = variable_arguments,
     .blocks = variable_blocks,
     .uniqueness = Uniqueness::labels,
+    .number = 77,
 };
 
 // output
@@ -70,6 +71,7 @@ inline constexpr BlockType output_block{
     .blocks = output_blocks,
     .reserved = "postcondition"sv,
     .uniqueness = Uniqueness::labels,
+    .number = 78,
 };
 
 // locals
@@ -80,6 +82,7 @@ inline constexpr BlockType locals_block{
     .rest_name = NameKind::identifier,
     .uniqueness = Uniqueness::arguments,
     .merges = true,
+    .number = 79,
 };
 
 // module
@@ -92,6 +95,7 @@ inline constexpr BlockType module_lifecycle_block{
     .name = "lifecycle"sv,
     .arguments = module_lifecycle_arguments,
     .since = {never, {1, 11}},
+    .number = 80,
 };
 
 inline constexpr Argument module_arguments[] = {
@@ -119,6 +123,7 @@ inline constexpr BlockType module_block{
     .blocks = module_blocks,
     .reserved = "lifecycle locals provider"sv,
     .uniqueness = Uniqueness::labels,
+    .number = 81,
 };
 
 }  // namespace grammar

@@ -50,7 +50,7 @@ class BuiltLint {
       auto local = block.items().arguments().begin();
       for (const std::string& address : declared_by(block.node())) {
         const std::source_location own =
-            &block.row() == &grammar::locals_block ? (*local++).where() : no_location;
+            block.row() == grammar::locals_block ? (*local++).where() : no_location;
         declared_.emplace(address, own.line() != 0 ? own : block.where());
         printed_.insert(address);
       }
@@ -148,7 +148,7 @@ class BuiltLint {
       const bool is_each =
           side.kind() == SyntaxKind::reference && side.text() == "each" && !side.empty();
       has_each = has_each || (is_each && (is_set || ((*side.begin()).text() == "key" &&
-                                                     &block_.row() != &grammar::import_block)));
+                                                     block_.row() != grammar::import_block)));
       has_literal = has_literal || is_number_or_bool(side);
     }
     if (has_each && has_literal)

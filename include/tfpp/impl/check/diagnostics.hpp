@@ -186,7 +186,7 @@ class CheckDiagnostics {
       return is_for_provider ? block : item;
     }
     const grammar::BlockType& nested = item.as_block().row();
-    if (&nested == &grammar::validation_block || nested.content == grammar::Content::open ||
+    if (nested == grammar::validation_block || nested.content == grammar::Content::open ||
         nested.content == grammar::Content::provider_schema)
       return block;
     return nested.name == grammar::provisioner_block.name ? item : node;

@@ -28,15 +28,16 @@ class HiddenIterators {
   /// Returns the innermost `dynamic` block around `value` that has the iterator `name`, if it hides
   /// another. Values must be asked for in the order of the block.
   NodeRef hiding(ValueRef value, std::string_view name) {
-    for (; next_ < all_.size() && all_[next_].body <= value; ++next_) {
-      close_before(all_[next_].body);
+    for (; next_ < all_.size() && all_[next_].generator <= value; ++next_) {
+      close_before(all_[next_].generator);
       open_.push_back(all_[next_]);
     }
     close_before(value);
     NodeRef inner;
     bool hides = is_each(name);
     for (std::size_t i = open_.size(); i-- > 0;) {
-      if (open_[i].iterator != name) continue;
+      const ValueRef collection = open_[i].collection;
+      if (open_[i].iterator != name || (collection && collection.contains(value))) continue;
       hides = hides || (inner && open_[i].word.is_filled_content());
       if (!inner) inner = open_[i].generator;
     }
@@ -45,7 +46,7 @@ class HiddenIterators {
 
  private:
   void close_before(NodeRef node) {
-    while (!open_.empty() && !open_.back().body.contains(node)) open_.pop_back();
+    while (!open_.empty() && !open_.back().generator.contains(node)) open_.pop_back();
   }
 
   bool has_each_ = false;

@@ -120,6 +120,10 @@ class KeyText {
   [[nodiscard]] constexpr bool is_static() const noexcept { return is_static_; }
   /// Returns whether the key is known to be an identifier. Always false for run-time strings.
   [[nodiscard]] constexpr bool is_identifier() const noexcept { return is_identifier_; }
+  /// Returns whether the key is from `from_marked_identifier`.
+  [[nodiscard]] constexpr bool is_marked() const noexcept {
+    return is_static_ && !is_identifier_ && text::is_identifier(text_);
+  }
   /// Returns whether the key is known to be an identifier that the grammar does not list.
   [[nodiscard]] constexpr bool is_unlisted() const noexcept { return is_unlisted_; }
   constexpr void mark_unlisted() noexcept { is_unlisted_ = true; }

@@ -70,7 +70,7 @@ class InstanceScope : public ForwardingScope {
     const std::vector<BlockView>& blocks = tree.facts_of(*block.called).blocks;
     if (!tree.spend(blocks.size(), block.site())) return Traced::failed();
     for (const BlockView& declared : blocks) {
-      if (&declared.row() != &grammar::output_block) continue;
+      if (declared.row() != grammar::output_block) continue;
       Traced one = output(declared).value_or(Traced());
       causes.add(one.causes);
       members.push_back({std::string(declared.label(0)), std::move(one.value)});
@@ -191,7 +191,7 @@ class InstanceScope : public ForwardingScope {
     tree.spend(facts.blocks.size(), block.site());
     std::vector<EvaluatedType::Attribute> outputs;
     for (const BlockView& output : facts.blocks) {
-      if (&output.row() != &grammar::output_block) continue;
+      if (output.row() != grammar::output_block) continue;
       const EvaluatedType& type = facts.constraint(output).type();
       if (type.has_dynamic()) return std::nullopt;
       if (name.empty() || name == output.label(0))

@@ -169,9 +169,9 @@ inline EvaluatedValue iterator_at(const EvaluatedValue& all, std::size_t i) {
 /// @param prefix the start of the addresses in its module: `module.a[0].`, or nothing
 inline std::string address_after(std::string_view prefix, const BlockView& block) {
   if (block.label_count() == 0) return joined({prefix, block.type()});
-  if (&block.row() == &grammar::resource_block)
+  if (block.row() == grammar::resource_block)
     return joined({prefix, block.label(0), ".", block.label(1)});
-  const std::string_view word = &block.row() == &grammar::variable_block ? "var" : block.type();
+  const std::string_view word = block.row() == grammar::variable_block ? "var" : block.type();
   return joined(
       {prefix, word, ".", block.label(0), block.label_count() > 1 ? "." : "", block.label(1)});
 }

@@ -60,7 +60,7 @@ class ModuleFacts {
  private:
   static std::string key_of(const BlockView& block) {
     return address_after({}, block).append(
-        &block.row() == &grammar::provider_block ? text_in(block.get("alias")) : "");
+        block.row() == grammar::provider_block ? text_in(block.get("alias")) : "");
   }
 
   /// Returns the blocks in the files by `key_of`, each before its overrides.
@@ -72,7 +72,7 @@ class ModuleFacts {
           continue;
         for (const BlockView& block : file.document->blocks()) {
           if (!is_override || block.label_count() != 0) sources_[key_of(block)].push_back(block);
-          if (&block.row() != &grammar::check_block) continue;
+          if (block.row() != grammar::check_block) continue;
           for (const BlockView& data : block.blocks(grammar::scoped_data_block.name))
             sources_[key_of(data)].push_back(data);
         }
@@ -141,10 +141,8 @@ struct BlockInstances {
   /// What references to all instances yield, by the attribute that they read.
   std::map<std::string, LazyValue> collections{};
 
-  [[nodiscard]] bool is_call() const noexcept { return &block.row() == &grammar::module_block; }
-  [[nodiscard]] bool is_resource() const noexcept {
-    return &block.row() == &grammar::resource_block;
-  }
+  [[nodiscard]] bool is_call() const noexcept { return block.row() == grammar::module_block; }
+  [[nodiscard]] bool is_resource() const noexcept { return block.row() == grammar::resource_block; }
   [[nodiscard]] bool is_data() const noexcept { return block.type() == grammar::data_block.name; }
 
   [[nodiscard]] Site site() const { return {&module, block}; }

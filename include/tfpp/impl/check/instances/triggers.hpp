@@ -17,7 +17,7 @@ class TriggerFindings {
  public:
   /// @param resource a merged block
   static void report(InstanceTree& tree, ModuleInstance& module, const BlockView& resource) {
-    if (&resource.row() != &grammar::resource_block) return;
+    if (resource.row() != grammar::resource_block) return;
     for (const ValueReader element :
          resource.block(grammar::resource_lifecycle_block.name).get("replace_triggered_by")) {
       const BlockInstances& own = tree.instances(module, resource);
@@ -39,7 +39,7 @@ class TriggerFindings {
           "Each element must be a plain reference to a resource, such as aws_instance.web.");
     const ReferenceSteps steps(reference);
     const auto [resource, key] = ReferencedBlock::of(own_.module.facts.module, steps);
-    if (!resource || &resource.row() != &grammar::resource_block || is_impossible_key(steps, key))
+    if (!resource || resource.row() != grammar::resource_block || is_impossible_key(steps, key))
       return;
     const InstanceList& all = tree_.instances(own_.module, resource).list;
     const std::string address = resource.address();

@@ -59,7 +59,7 @@ class ChildModules {
     for (const CheckedFile& file : module.files()) {
       if (file.document->kind() != FileKind::configuration || file.is_override) continue;
       for (const BlockView& block : file.document->blocks()) {
-        if (&block.row() == &grammar::module_block) find_child(block);
+        if (block.row() == grammar::module_block) find_child(block);
       }
     }
   }

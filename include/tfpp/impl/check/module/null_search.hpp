@@ -92,7 +92,7 @@ class NullSearch {
     for (const ArgumentView& one : body.arguments())
       if (!known.contains(one.name)) add_nullable(one.name, one.value, site, names);
     for (const BlockView& nested : body.blocks()) {
-      if (&nested.row() == &grammar::dynamic_block) names.push_back(nested.label(0));
+      if (nested.row() == grammar::dynamic_block) names.push_back(nested.label(0));
       add_nullable(nested, site, names, {});
     }
   }

@@ -53,7 +53,7 @@ class Overrides {
  private:
   static std::string key(const BlockView& block, std::string_view item);
   static std::string_view name_of(const BlockView& nested) noexcept {
-    return &nested.row() == &grammar::dynamic_block ? nested.label(0) : nested.type();
+    return nested.row() == grammar::dynamic_block ? nested.label(0) : nested.type();
   }
   [[nodiscard]] NodeRef find(const BlockView& block, std::string_view item) const;
   void add(const BlockView& block, const BlockView& body);

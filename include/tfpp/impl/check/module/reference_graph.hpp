@@ -24,7 +24,7 @@ inline DependencyGraph reference_graph_of(const Document& module) {
     for (const BlockReference& reference : references) {
       const std::string_view item = first_name(reference.path);
       const std::string from =
-          &block.row() == &grammar::locals_block ? joined({"local.", item}) : reference.from;
+          block.row() == grammar::locals_block ? joined({"local.", item}) : reference.from;
       if (from == reference.to && may_refer_to_owner(block.row(), item)) continue;
       const DependencyGraph::Node needs = graph.node(from);
       graph.add(needs, graph.node(reference.to), {block.node()});

@@ -29,7 +29,7 @@ TFPP_INLINE ModuleScope::ModuleScope(const CheckedModule& module, const Override
   for (const CheckedFile& file : module.files()) {
     if (file.document->kind() != FileKind::configuration) continue;
     for (const BlockView& block : file.document->blocks()) {
-      if (&block.row() != &grammar::locals_block) continue;
+      if (block.row() != grammar::locals_block) continue;
       for (const ArgumentView& local : block.arguments()) {
         if (!overrides.replace(block, local.name))
           locals_[std::string(local.name)].source = local.value;

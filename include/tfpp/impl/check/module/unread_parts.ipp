@@ -73,7 +73,7 @@ TFPP_INLINE bool UnreadParts::is_in_validation_message(const Diagnostic& error,
                                                        const Position& position) {
   const grammar::BlockType& row = grammar::validation_block;
   return error.violates(rules::template_syntax) &&
-         &position.block.row() == &grammar::variable_block && position.key(0) == row.name &&
+         position.block.row() == grammar::variable_block && position.key(0) == row.name &&
          grammar::role_of(row, position.key(1)) == grammar::Role::error_message;
 }
 
@@ -81,7 +81,7 @@ TFPP_INLINE bool UnreadParts::is_in_unused_provider(const Diagnostic& error,
                                                     const Position& position) {
   const BlockView& provider = position.block;
   const grammar::BlockType& row = grammar::provider_block;
-  if (&provider.row() != &row || position.keys.empty() ||
+  if (provider.row() != row || position.keys.empty() ||
       grammar::find_argument(row, position.key(0)) != nullptr ||
       grammar::is_reserved(row, position.key(0)))
     return false;
@@ -100,7 +100,7 @@ TFPP_INLINE bool UnreadParts::is_overridden(const Diagnostic& error,
   const grammar::BlockType& row = position.block.row();
   if (const grammar::Argument* argument = grammar::find_argument(row, item))
     return argument->reading == grammar::Reading::expression && is_in_value(error);
-  if (&row == &grammar::terraform_block) return false;
+  if (row == grammar::terraform_block) return false;
   const bool is_decoded_late =
       item == grammar::provisioner_block.name || item == grammar::connection_block.name;
   return is_in_value(error) || (is_decoded_late && is_schema_violation(error));
@@ -115,7 +115,7 @@ TFPP_INLINE bool UnreadParts::is_in_merged_connection(const Diagnostic& error,
 
 TFPP_INLINE bool UnreadParts::is_in_replaced_connection_argument(const Diagnostic& error,
                                                                  const Position& position) const {
-  return is_in_value(error) && &position.block.row() == &grammar::resource_block &&
+  return is_in_value(error) && position.block.row() == grammar::resource_block &&
          position.key(0) == grammar::connection_block.name &&
          !is_inherited_by_provisioner(module_.merged_block(position.block), position.key(1));
 }

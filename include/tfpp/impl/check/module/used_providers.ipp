@@ -35,11 +35,11 @@ TFPP_INLINE UsedProviders::UsedProviders(const CheckedModule& module) : keys_(mo
     for (const grammar::BlockType* one :
          {&grammar::resource_block, &grammar::data_block, &grammar::ephemeral_block,
           &grammar::list_block, &grammar::action_block}) {
-      if (one == &row) add(block, block.label(0));
+      if (one == row) add(block, block.label(0));
     }
-    if (&row == &grammar::import_block) add(block, text_in(block.get("to")));
+    if (row == grammar::import_block) add(block, text_in(block.get("to")));
     for (const BlockView& data : block.blocks(grammar::scoped_data_block.name))
-      if (&data.row() == &grammar::scoped_data_block) add(data, data.label(0));
+      if (data.row() == grammar::scoped_data_block) add(data, data.label(0));
   }
 }
 

@@ -23,9 +23,9 @@ class ActionTriggerCheck : public RuleCheck {
   using RuleCheck::RuleCheck;
 
   void on_block(const BlockView& block) override {
-    if (&block.row() != &grammar::resource_block) return;
+    if (block.row() != grammar::resource_block) return;
     for (const BlockView& lifecycle : block.blocks(grammar::resource_lifecycle_block.name)) {
-      if (&lifecycle.row() != &grammar::resource_lifecycle_block) continue;
+      if (lifecycle.row() != grammar::resource_lifecycle_block) continue;
       for (const BlockView& trigger : lifecycle.blocks(grammar::action_trigger_block.name))
         check_trigger(trigger);
     }

@@ -23,9 +23,9 @@ class AddressCheck : public RuleCheck {
 
   void on_block(const BlockView& block) override {
     const grammar::BlockType& row = block.row();
-    if (&row == &grammar::moved_block) check_moved(block);
-    if (&row == &grammar::removed_block) check_removed(block);
-    if (&row == &grammar::import_block) check_import(block);
+    if (row == grammar::moved_block) check_moved(block);
+    if (row == grammar::removed_block) check_removed(block);
+    if (row == grammar::import_block) check_import(block);
   }
 
  private:
@@ -90,7 +90,7 @@ class AddressCheck : public RuleCheck {
     if (!address) report_problem(from, steps, reader.problem());
     const bool is_resource = address && address->kind == AddressKind::resource;
     for (const BlockView& nested : block.blocks()) {
-      if (&nested.row() == &grammar::connection_block && !is_resource) {
+      if (nested.row() == grammar::connection_block && !is_resource) {
         problems_.add({rules::removed_connection,
                        "A connection block is allowed only if \"from\" refers to a managed "
                        "resource. Remove the connection, or change \"from\"."},

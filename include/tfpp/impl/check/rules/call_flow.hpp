@@ -72,12 +72,11 @@ class CallFlowCheck final : private CertainValues {
 
   void check_block(ModuleInstance& module, const BlockView& block) {
     const grammar::BlockType& row = block.row();
-    if (&row == &grammar::module_block) instances(module, block);
-    if (&row == &grammar::output_block) output(module, block);
-    if (&row == &grammar::variable_block && module.call != nullptr) variable(module, block);
-    if (&row == &grammar::resource_block || &row == &grammar::data_block)
-      check_resource(module, block);
-    if (&row != &grammar::locals_block) return;
+    if (row == grammar::module_block) instances(module, block);
+    if (row == grammar::output_block) output(module, block);
+    if (row == grammar::variable_block && module.call != nullptr) variable(module, block);
+    if (row == grammar::resource_block || row == grammar::data_block) check_resource(module, block);
+    if (row != grammar::locals_block) return;
     for (const ArgumentView& one : block.arguments()) local(module, one.name);
   }
 
@@ -109,7 +108,7 @@ class CallFlowCheck final : private CertainValues {
     const ValueReader condition = block.get("condition");
     // `ConditionCheck` already reports a condition without references.
     if (!condition || !refers_to_anything(condition)) return false;
-    const bool is_validation = &block.row() == &grammar::validation_block;
+    const bool is_validation = block.row() == grammar::validation_block;
     Scope inputs(*this, site);
     CheckProblems notes;
     const EvaluatedValue result =

@@ -106,7 +106,7 @@ class CertainValues : public InstanceTree {
   /// Returns what is known of any instance of a block.
   static EvaluatedValue object_of(ModuleFacts& facts, const BlockView& block) {
     const SchemaItem schema = facts.module.schemas().of(block);
-    const bool is_ephemeral = &block.row() == &grammar::ephemeral_block;
+    const bool is_ephemeral = block.row() == grammar::ephemeral_block;
     return (schema ? facts.scope.types().instance(schema) : EvaluatedValue())
         .with_marks(is_ephemeral ? EvaluatedMarks::ephemeral : EvaluatedMarks::none);
   }

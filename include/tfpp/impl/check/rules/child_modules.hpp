@@ -119,9 +119,9 @@ class ChildModuleCheck : public RuleCheck {
     for (const CheckedFile& file : module_.files()) {
       if (file.document->kind() != FileKind::configuration) continue;
       for (const BlockView& block : file.document->blocks()) {
-        if (&block.row() == &grammar::import_block) check_nested_import(block);
+        if (block.row() == grammar::import_block) check_nested_import(block);
         for (const BlockView& backend : block.blocks(grammar::backend_block.name)) {
-          if (&backend.row() != &grammar::backend_block) continue;
+          if (backend.row() != grammar::backend_block) continue;
           problems_.add({rules::backend_in_child_module,
                          "Terraform ignores the backend of a child module and uses the root "
                          "module's backend for all state. Remove this block."},
@@ -203,7 +203,7 @@ class ChildModuleCheck : public RuleCheck {
     for (const grammar::BlockType* evaluated :
          {&grammar::output_block, &grammar::locals_block, &grammar::module_block,
           &grammar::resource_block, &grammar::data_block, &grammar::ephemeral_block}) {
-      if (evaluated == &row) return true;
+      if (evaluated == row) return true;
     }
     return false;
   }

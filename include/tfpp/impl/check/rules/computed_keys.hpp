@@ -38,8 +38,8 @@ class ComputedKeyCheck : public RuleCheck {
  private:
   static bool has_instances(const BlockView& block) noexcept {
     const grammar::BlockType* row = &block.row();
-    return row == &grammar::resource_block || row == &grammar::data_block ||
-           row == &grammar::module_block || row == &grammar::ephemeral_block;
+    return row == grammar::resource_block || row == grammar::data_block ||
+           row == grammar::module_block || row == grammar::ephemeral_block;
   }
 
   void check_object(const ValueReader& text, const SyntaxNode& object) {

@@ -31,11 +31,11 @@ class ConditionCheck : public RuleCheck {
   void check_within(const BlockView& top, const BlockView& block) {
     for_each_block_in(block, [&](const BlockView& nested) {
       const grammar::BlockType& row = nested.row();
-      if (&row == &grammar::validation_block) {
+      if (row == grammar::validation_block) {
         check_has_reference(nested);
         check_validation(top.label(0), nested);
-      } else if (&row == &grammar::precondition_block || &row == &grammar::postcondition_block ||
-                 &row == &grammar::assert_block) {
+      } else if (row == grammar::precondition_block || row == grammar::postcondition_block ||
+                 row == grammar::assert_block) {
         check_has_reference(nested);
       } else {
         check_within(top, nested);

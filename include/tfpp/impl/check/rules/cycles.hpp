@@ -150,7 +150,7 @@ class CycleCheck : public RuleCheck {
   }
 
   static bool is_of(const BlockView& block, const grammar::BlockType& row) noexcept {
-    return &block.row() == &row;
+    return block.row() == row;
   }
   static bool is_resource(const BlockView& block) noexcept {
     return is_of(block, grammar::resource_block) || is_of(block, grammar::data_block) ||

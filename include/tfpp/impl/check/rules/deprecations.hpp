@@ -44,11 +44,11 @@ class DeprecationCheck : public RuleCheck {
 
   void on_block(const BlockView& block) override {
     const grammar::BlockType& row = block.row();
-    if (&row == &grammar::module_block) check_call(block);
-    if (&row != &grammar::variable_block && &row != &grammar::output_block) return;
+    if (row == grammar::module_block) check_call(block);
+    if (row != grammar::variable_block && row != grammar::output_block) return;
     const ValueReader note = block.get("deprecated");
     if (!note) return;
-    const bool is_output = &row == &grammar::output_block;
+    const bool is_output = row == grammar::output_block;
     if (is_output && is_root_ && module_.is_for_terraform()) {
       problems_.add({rules::deprecated_root_output,
                      "Only the outputs of a child module can be deprecated. Remove the argument."},
@@ -93,7 +93,7 @@ class DeprecationCheck : public RuleCheck {
     if (!output || !output.get("deprecated")) return;
     // A deprecated output may pass on a deprecated value.
     const BlockView& user = expression.block();
-    if (&user.row() == &grammar::output_block && user.get("deprecated")) return;
+    if (user.row() == grammar::output_block && user.get("deprecated")) return;
     problems_.add({rules::deprecated, "Deprecated value used",
                    joined({"The output \"", steps[name], "\" of the module \"", steps[1],
                            "\" is deprecated.", deprecation_note(output)})},

@@ -23,8 +23,8 @@ class EncryptionCheck : public RuleCheck {
   explicit EncryptionCheck(const RuleContext& context) : RuleCheck(context) {
     for (const BlockView& encryption : blocks_of(module_.merged())) {
       for (const BlockView& block : encryption.blocks()) {
-        if (&block.row() == &grammar::key_provider_block) key_providers_.insert(name_of(block));
-        if (&block.row() == &grammar::encryption_method_block) methods_.insert(name_of(block));
+        if (block.row() == grammar::key_provider_block) key_providers_.insert(name_of(block));
+        if (block.row() == grammar::encryption_method_block) methods_.insert(name_of(block));
       }
     }
   }
@@ -43,7 +43,7 @@ class EncryptionCheck : public RuleCheck {
     return root == grammar::key_provider_block.name &&
            expression
                .enclosing(
-                   [](const grammar::BlockType& row) { return &row == &grammar::encryption_block; })
+                   [](const grammar::BlockType& row) { return row == grammar::encryption_block; })
                .exists();
   }
 
@@ -60,8 +60,8 @@ class EncryptionCheck : public RuleCheck {
   }
 
   void check_block(const BlockView& block) {
-    const bool is_key_provider = &block.row() == &grammar::key_provider_block;
-    if (is_key_provider || &block.row() == &grammar::encryption_method_block)
+    const bool is_key_provider = block.row() == grammar::key_provider_block;
+    if (is_key_provider || block.row() == grammar::encryption_method_block)
       return check_values(block, is_key_provider);
     check_target(block);
   }

@@ -60,7 +60,7 @@ class EvaluationCheck : public RuleCheck {
   void check_file(const Document& document, bool is_override) {
     for (const BlockView& block : document.blocks()) {
       if (problems_.is_full()) return;
-      if (&block.row() == &grammar::variable_block) {
+      if (block.row() == grammar::variable_block) {
         check_default_of(block);
         if (is_override && overrides_.is_last(block)) check_merged_default(block);
       }
@@ -80,9 +80,9 @@ class EvaluationCheck : public RuleCheck {
   void check_top(const BlockView& block) {
     scope_.enter(block);
     const grammar::BlockType& row = block.row();
-    if (&row == &grammar::locals_block) return check_locals(block);
+    if (row == grammar::locals_block) return check_locals(block);
     check_body(block, block);
-    if (&row == &grammar::output_block) check_preconditions(block);
+    if (row == grammar::output_block) check_preconditions(block);
   }
 
   void check_locals(const BlockView& block) {
@@ -136,7 +136,7 @@ class EvaluationCheck : public RuleCheck {
 
   /// @param top the top-level block that contains `body`, or `body` itself
   void check_body(const BlockView& top, const BlockView& body) {
-    if (&body.row() == &grammar::import_block) ImportCheck(module_, scope_, problems_).check(body);
+    if (body.row() == grammar::import_block) ImportCheck(module_, scope_, problems_).check(body);
     const bool has_schema = provider_bodies_.check(body);
     const bool is_open = body.row().content == grammar::Content::provider_schema;
     body.for_each_argument([&](std::string_view name, const ValueReader& value) {
@@ -165,8 +165,7 @@ class EvaluationCheck : public RuleCheck {
   [[nodiscard]] bool is_evaluated(const BlockView& body, std::string_view name) const {
     const grammar::Role role = grammar::role_of(body.row(), name);
     if (role == grammar::Role::import_id) return false;
-    return is_planning_ || &body.row() != &grammar::assert_block ||
-           role != grammar::Role::condition;
+    return is_planning_ || body.row() != grammar::assert_block || role != grammar::Role::condition;
   }
 
   void check_argument(const BlockView& top, const BlockView& body, const ArgumentView& argument) {
@@ -178,8 +177,7 @@ class EvaluationCheck : public RuleCheck {
     if (!result.ok()) return;
     report(argument.value, role_problem(body.row(), role, result.value));
     report(argument.value, check_type(body.row(), argument.name, result.value));
-    if (&body.row() == &grammar::output_block)
-      check_output_type(body, argument.value, result.value);
+    if (body.row() == grammar::output_block) check_output_type(body, argument.value, result.value);
     if (role == grammar::Role::error_message && is_message_evaluated(top, body))
       report(argument.value, check_error_message(result.value));
   }
@@ -218,8 +216,8 @@ class EvaluationCheck : public RuleCheck {
   [[nodiscard]] bool is_message_evaluated(const BlockView& top, const BlockView& body) const {
     const ValueReader condition = body.get("condition");
     if (!condition || !refers_to_anything(condition)) return false;
-    if (&top.row() == &grammar::check_block || &top.row() == &grammar::output_block) return true;
-    return is_planning_ && &body.row() != &grammar::validation_block;
+    if (top.row() == grammar::check_block || top.row() == grammar::output_block) return true;
+    return is_planning_ && body.row() != grammar::validation_block;
   }
 
   /// Checks a value against the rule for its argument's role, if there is such a rule.
@@ -236,8 +234,7 @@ class EvaluationCheck : public RuleCheck {
       case grammar::Role::import_for_each:
         return check_import_for_each(value);
       case grammar::Role::condition:
-        return &row == &grammar::validation_block ? check_validation_condition(value)
-                                                  : std::nullopt;
+        return row == grammar::validation_block ? check_validation_condition(value) : std::nullopt;
       default:
         return std::nullopt;
     }

@@ -77,7 +77,7 @@ class FeatureCheck : public RuleCheck {
   }
 
   void check_connection(const ValuePosition& position) {
-    if (position.nested.empty() || &position.nested.back().row() != &grammar::connection_block ||
+    if (position.nested.empty() || position.nested.back().row() != grammar::connection_block ||
         position.value.place().name != "type" || position.value.try_as<std::string>() != "winrm" ||
         !module_.has(grammar::removed_winrm_since))
       return;

@@ -68,7 +68,7 @@ class GivenValues {
     for (const CheckedFile& file : module.files()) {
       if (file.document->kind() != FileKind::configuration) continue;
       for (const BlockView& block : file.document->blocks()) {
-        if (&block.row() != &grammar::variable_block) continue;
+        if (block.row() != grammar::variable_block) continue;
         Variable& variable = variables_[std::string(block.label(0))];
         if (!file.is_override || !variable.block) variable.block = block;
         variable.is_secret = is_secret_variable(module.merged_block(block));
@@ -131,7 +131,7 @@ class GivenValues {
 
   static bool has_validations(const BlockView& block) {
     for (const BlockView& nested : block.blocks()) {
-      if (&nested.row() == &grammar::validation_block) return true;
+      if (nested.row() == grammar::validation_block) return true;
     }
     return false;
   }
@@ -152,7 +152,7 @@ class GivenValues {
                          CheckProblems& problems) {
     if (!variable.validated) return;
     for (const BlockView& validation : variable.validated.blocks()) {
-      if (&validation.row() != &grammar::validation_block || problems.is_full()) continue;
+      if (validation.row() != grammar::validation_block || problems.is_full()) continue;
       const ValueReader condition = validation.get("condition");
       // `ConditionCheck` already reports a condition without references.
       if (!condition || !refers_to_anything(condition)) continue;

@@ -44,8 +44,8 @@ class MarkCheck : public RuleCheck {
   void check(const BlockView& block) {
     scope_.enter(block);
     const grammar::BlockType& row = block.row();
-    if (&row == &grammar::output_block) check_output(block);
-    if (&row == &grammar::module_block) check_call(block);
+    if (row == grammar::output_block) check_output(block);
+    if (row == grammar::module_block) check_call(block);
   }
 
   /// Returns the marks that a value is certain to have in a type. A value with errors has no marks,

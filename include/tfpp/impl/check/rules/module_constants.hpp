@@ -31,8 +31,8 @@ class ModuleConstantCheck : public RuleCheck {
 
   void on_block(const BlockView& block) override {
     if (!is_evaluated()) return;
-    if (&block.row() == &grammar::variable_block) check_declaration(block);
-    if (&block.row() != &grammar::module_block) return;
+    if (block.row() == grammar::variable_block) check_declaration(block);
+    if (block.row() != grammar::module_block) return;
     check_arguments(block);
     for (const std::string_view argument : {"source", "version"}) {
       if (!overrides_.replace(block, argument)) check(argument, block.get(argument));

@@ -31,8 +31,7 @@ class ModuleSourceCheck : public RuleCheck {
 
   /// Checks a top-level block, or the `module` block of a run.
   void on_block(const BlockView& block) override {
-    if (&block.row() != &grammar::module_block && &block.row() != &grammar::run_module_block)
-      return;
+    if (block.row() != grammar::module_block && block.row() != grammar::run_module_block) return;
     const ValueReader source = block.get("source");
     if (!source) return;
     // The loader reports this if the target reads sources literally.
@@ -67,7 +66,7 @@ class ModuleSourceCheck : public RuleCheck {
   }
 
   [[nodiscard]] bool may_be_template(const BlockView& block) const noexcept {
-    return &block.row() == &grammar::module_block &&
+    return block.row() == grammar::module_block &&
            module_.evaluates(grammar::Reading::module_address);
   }
 

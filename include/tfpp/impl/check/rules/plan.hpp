@@ -57,8 +57,8 @@ class PlanCheck : public RuleCheck {
   [[nodiscard]] bool has_instances() const {
     for (const BlockView& block : module_.merged().blocks()) {
       const grammar::BlockType& row = block.row();
-      if (&row == &grammar::module_block) return true;
-      if (&row != &grammar::resource_block && &row != &grammar::data_block) continue;
+      if (row == grammar::module_block) return true;
+      if (row != grammar::resource_block && row != grammar::data_block) continue;
       const bool is_repeated = block.get("count") || block.get("for_each");
       if (is_repeated || block.block(grammar::resource_lifecycle_block.name)) return true;
     }
@@ -151,11 +151,10 @@ class PlanCheck : public RuleCheck {
     const BlockView block = module_.around(part).block();
     if (!block) return false;
     const grammar::BlockType& row = block.row();
-    if (&row == &grammar::locals_block || &row == &grammar::output_block ||
-        &row == &grammar::check_block)
+    if (row == grammar::locals_block || row == grammar::output_block || row == grammar::check_block)
       return true;
-    const bool is_repeatable = &row == &grammar::resource_block || &row == &grammar::data_block ||
-                               &row == &grammar::ephemeral_block || &row == &grammar::module_block;
+    const bool is_repeatable = row == grammar::resource_block || row == grammar::data_block ||
+                               row == grammar::ephemeral_block || row == grammar::module_block;
     return is_repeatable && is_planned_in(tree, block, part);
   }
   bool is_planned_in(InstanceTree& tree, const BlockView& block, const DocumentPart& part) {

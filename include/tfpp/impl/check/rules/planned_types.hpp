@@ -43,19 +43,19 @@ class PlannedTypeCheck : public RuleCheck {
  private:
   void check_block(const BlockView& block) {
     const grammar::BlockType& row = block.row();
-    if (&row == &grammar::variable_block) {
+    if (row == grammar::variable_block) {
       for (const BlockView& validation : block.blocks(grammar::validation_block.name)) {
         check_conversion(validation.get("condition"), EvaluatedType::boolean(),
                          rules::invalid_validation_result);
       }
-    } else if (&row == &grammar::check_block) {
+    } else if (row == grammar::check_block) {
       for (const BlockView& assertion : block.blocks(grammar::assert_block.name))
         check_assertion(assertion.get("condition"));
-    } else if (&row == &grammar::locals_block || &row == &grammar::output_block) {
+    } else if (row == grammar::locals_block || row == grammar::output_block) {
       check_arguments(block);
       check_preconditions(block);
-    } else if (&row == &grammar::resource_block || &row == &grammar::data_block ||
-               &row == &grammar::module_block) {
+    } else if (row == grammar::resource_block || row == grammar::data_block ||
+               row == grammar::module_block) {
       if (!overrides_.replace(block, "count"))
         check_conversion(block.get("count"), EvaluatedType::number(), rules::value_type);
       const ValueReader source = InstanceList::source_in(module_.merged_block(block));
@@ -70,7 +70,7 @@ class PlannedTypeCheck : public RuleCheck {
 
   void check_arguments(const BlockView& block) {
     const CheckedModule* child =
-        &block.row() == &grammar::module_block ? children_.called(block.label(0)) : nullptr;
+        block.row() == grammar::module_block ? children_.called(block.label(0)) : nullptr;
     block.for_each_argument([&](std::string_view name, const ValueReader& value) {
       if (!may_refer_to_anything(value) || value.place().reading != grammar::Reading::expression ||
           overrides_.replace(block, name))

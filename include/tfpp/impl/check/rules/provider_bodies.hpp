@@ -36,7 +36,7 @@ class ProviderBodyCheck {
 
   /// Returns whether nested blocks of this row belong to the part that a provider defines.
   static bool covers(const grammar::BlockType& row) noexcept {
-    return row.content == grammar::Content::provider_schema || &row == &grammar::dynamic_block;
+    return row.content == grammar::Content::provider_schema || row == grammar::dynamic_block;
   }
 
   /// Skips everything that cannot depend on the scope, for a second pass over the module.
@@ -59,7 +59,7 @@ class ProviderBodyCheck {
       body.is_in_override = true;
     }
     // Terraform does not validate an empty provider configuration.
-    if (&block.row() != &grammar::provider_block || !body.is_empty) finish(body);
+    if (block.row() != grammar::provider_block || !body.is_empty) finish(body);
     return true;
   }
 
@@ -89,7 +89,7 @@ class ProviderBodyCheck {
 
     /// Returns a description for messages: `aws_instance`, `the block "ingress"`.
     [[nodiscard]] std::string noun() const {
-      if (&block.row() == &grammar::provider_block)
+      if (block.row() == grammar::provider_block)
         return joined({"The provider \"", block.label(0), "\""});
       const bool is_nested = schema.is_block() || schema.is_attribute_as_blocks();
       return is_nested ? joined({"The block \"", schema.name(), "\""}) : std::string(schema.name());
@@ -159,8 +159,8 @@ class ProviderBodyCheck {
   // Nested blocks.
 
   void add_block(Body& body, const BlockView& nested, const BlockView& top) {
-    const bool is_dynamic = &nested.row() == &grammar::dynamic_block;
-    if (!is_dynamic && &nested.row() != &grammar::provider_nested_block)
+    const bool is_dynamic = nested.row() == grammar::dynamic_block;
+    if (!is_dynamic && nested.row() != grammar::provider_nested_block)
       return add_items(body, nested, top);
     body.is_empty = false;
     if (top && overrides_.replace(top, nested)) return;
@@ -209,7 +209,7 @@ class ProviderBodyCheck {
     Body body{schema, block, parent.is_legacy && scope_.types().is_legacy(schema)};
     body.outermost = parent.outermost;
     if (!body.outermost.node) {
-      const bool is_generated = &block.row() == &grammar::dynamic_content_block;
+      const bool is_generated = block.row() == grammar::dynamic_content_block;
       body.outermost = is_generated ? part_of(parent.block, DocumentPart::closing)
                                     : part_of(block, DocumentPart::definition);
     }
@@ -383,7 +383,7 @@ class ProviderBodyCheck {
       const BlockView& surplus = use.blocks[schema.max_items()];
       if (!schema.type().is_collection())
         return report_.name_error(*finding, part_of(surplus, DocumentPart::definition));
-      const BlockView own = &surplus.row() == &grammar::dynamic_block
+      const BlockView own = surplus.row() == grammar::dynamic_block
                                 ? surplus.block(grammar::dynamic_content_block.name)
                                 : surplus;
       report_.value_error(*finding, part_of(own ? own : surplus, DocumentPart::closing));

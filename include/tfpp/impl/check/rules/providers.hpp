@@ -56,23 +56,23 @@ class ProviderCheck : public RuleCheck {
 
   void on_block(const BlockView& block) override {
     const grammar::BlockType& row = block.row();
-    const bool is_resource = &row == &grammar::resource_block || &row == &grammar::data_block;
-    const bool is_other = &row == &grammar::ephemeral_block || &row == &grammar::import_block;
+    const bool is_resource = row == grammar::resource_block || row == grammar::data_block;
+    const bool is_other = row == grammar::ephemeral_block || row == grammar::import_block;
     if (is_resource || is_other) {
       const ValueReader provider = module_.merged_block(block).get("provider");
       if (provider) check_configuration(block, provider);
       if (is_resource && !provider) check_implied(block);
     }
-    if (&row == &grammar::module_block) {
+    if (row == grammar::module_block) {
       const ValueReader passed = block.get("providers");
       const bool counts = passed && is_root_ && module_.is_whole() &&
                           module_.merged_block(block).get("providers").json() == passed.json();
       for (const ObjectMember& member : passed.members())
         if (check_instance_key(member.value, row.name) && counts) check_passed(member.value);
     }
-    if (&row != &grammar::check_block) return;
+    if (row != grammar::check_block) return;
     for (const BlockView& data : block.blocks(grammar::scoped_data_block.name)) {
-      if (&data.row() != &grammar::scoped_data_block) continue;
+      if (data.row() != grammar::scoped_data_block) continue;
       check_configuration(data, data.get("provider"));
       if (!data.get("provider")) check_implied(data);
     }
@@ -134,7 +134,7 @@ class ProviderCheck : public RuleCheck {
   void check_configuration(const BlockView& block, const ValueReader& provider) {
     const ValueReader own = block.get("provider");
     if (!own || !module_.is_whole() || text_in(own) != text_in(provider)) return;
-    const bool is_import = &block.row() == &grammar::import_block;
+    const bool is_import = block.row() == grammar::import_block;
     if (!is_import && !check_instance_key(own, grammar::resource_block.name)) return;
     check_alias(own);
   }

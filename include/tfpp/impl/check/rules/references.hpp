@@ -40,9 +40,9 @@ inline ReferenceScope scope_of(const CheckedModule& module, const CheckedExpress
   scope.has_self = expression
                        .enclosing([](const grammar::BlockType& row) {
                          return is_row_named(row, grammar::provisioner_block) ||
-                                &row == &grammar::connection_block ||
-                                &row == &grammar::action_trigger_block ||
-                                &row == &grammar::postcondition_block;
+                                row == grammar::connection_block ||
+                                row == grammar::action_trigger_block ||
+                                row == grammar::postcondition_block;
                        })
                        .exists();
   return scope;
@@ -150,7 +150,7 @@ class ReferenceCheck : public RuleCheck {
 
   /// Checks a reference to `caller`.
   void check_caller(const CheckedExpression& expression, const Steps& steps) {
-    if (&expression.block().row() == &grammar::action_block && !expression.position.nested.empty())
+    if (expression.block().row() == grammar::action_block && !expression.position.nested.empty())
       return;
     report(expression, steps, 0,
            {rules::caller_out_of_place,
@@ -317,7 +317,7 @@ class ReferenceCheck : public RuleCheck {
     BlockView resource = module_.find(declaring_block(kind).name, {type, name});
     if (!resource && kind == AddressKind::data) {
       if (const auto* scoped = module_.find_scoped_data(type, name)) {
-        const bool is_inside = &expression.block().row() == &grammar::check_block &&
+        const bool is_inside = expression.block().row() == grammar::check_block &&
                                expression.block().label(0) == scoped->check.label(0);
         if (!is_inside) return report_scoped(expression, steps, first + 1, *scoped);
         resource = scoped->data;
@@ -365,13 +365,13 @@ class ReferenceCheck : public RuleCheck {
   void check_condition(const CheckedExpression& expression, const Steps& steps, std::size_t last,
                        const BlockView& resource) {
     const BlockView condition = expression.enclosing([](const grammar::BlockType& row) {
-      return &row == &grammar::precondition_block || &row == &grammar::postcondition_block;
+      return row == grammar::precondition_block || row == grammar::postcondition_block;
     });
     if (!condition || resource.address() != expression.block().address()) return;
     report(expression, steps, last,
            {rules::condition_self_reference, joined({"Invalid reference in ", condition.type()}),
             joined({"A ", condition.type(), " of ", resource.address(),
-                    &condition.row() == &grammar::postcondition_block
+                    condition.row() == grammar::postcondition_block
                         ? " must refer to that resource as self."
                         : " cannot refer to that resource, because it is checked before the "
                           "resource is evaluated."})});

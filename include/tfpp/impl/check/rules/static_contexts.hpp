@@ -22,8 +22,8 @@ namespace detail {
 inline std::unordered_set<std::string> static_variables(const CheckedModule& module) {
   std::vector<ValueReader> pending;
   for (const BlockView& block : module.merged().blocks()) {
-    if (&block.row() == &grammar::provider_block) pending.push_back(block.get("for_each"));
-    if (&block.row() == &grammar::module_block)
+    if (block.row() == grammar::provider_block) pending.push_back(block.get("for_each"));
+    if (block.row() == grammar::module_block)
       pending.insert(pending.end(), {block.get("source"), block.get("version")});
   }
   std::unordered_map<std::string_view, ValueReader> locals;
@@ -83,13 +83,13 @@ class StaticContextCheck : public RuleCheck {
     using grammar::Reading;
     if (module_.is_for_terraform()) return false;
     const grammar::BlockType& row = expression.block().row();
-    if (&row == &grammar::provider_block) return expression.is_argument_of_top("for_each");
-    if (&row == &grammar::terraform_block && is_root_ && !expression.position.nested.empty()) {
+    if (row == grammar::provider_block) return expression.is_argument_of_top("for_each");
+    if (row == grammar::terraform_block && is_root_ && !expression.position.nested.empty()) {
       const grammar::BlockType& setting = expression.position.nested.front().row();
-      return (&setting == &grammar::encryption_block && is_live(expression.reading())) ||
+      return (setting == grammar::encryption_block && is_live(expression.reading())) ||
              (module_.target() && expression.reading() == Reading::backend_argument);
     }
-    if (!module_.target() || &row != &grammar::module_block) return false;
+    if (!module_.target() || row != grammar::module_block) return false;
     return expression.reading() == Reading::module_address ||
            expression.reading() == Reading::module_version || is_static_argument(expression);
   }

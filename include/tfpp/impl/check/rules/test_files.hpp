@@ -27,14 +27,14 @@ class TestFileNames {
   TestFileNames(const Document& document, ModulesUnderTest& modules) {
     for (const BlockView& block : document.blocks()) {
       const grammar::BlockType& row = block.row();
-      if (&row == &grammar::run_block) {
+      if (row == grammar::run_block) {
         ModuleUnderTest* module = modules.tested_by(block);
         runs_.emplace(block.label(0), Run{runs_.size(), module});
         has_other_modules_ = has_other_modules_ || module != &modules.own();
       }
-      if (&row == &grammar::variables_block) add_variables(block);
-      if (&row == &grammar::variable_block) variables_.insert(block.label(0));
-      if (&row == &grammar::test_provider_block || &row == &grammar::mock_provider_block)
+      if (row == grammar::variables_block) add_variables(block);
+      if (row == grammar::variable_block) variables_.insert(block.label(0));
+      if (row == grammar::test_provider_block || row == grammar::mock_provider_block)
         add_provider(block);
     }
   }
@@ -94,7 +94,7 @@ class TestFileCheck : public RuleCheck {
 
  private:
   void check(const TestFileNames& names, const BlockView& block) {
-    const bool is_run = &block.row() == &grammar::run_block;
+    const bool is_run = block.row() == grammar::run_block;
     ModuleUnderTest* module = names.has_other_modules() ? nullptr : &modules_.own();
     if (is_run) {
       module = modules_.tested_by(block);
@@ -120,7 +120,7 @@ class TestFileCheck : public RuleCheck {
     if (is_override(block)) targets.check_override(block, is_known);
     for (const BlockView& nested : block.blocks()) {
       if (is_override(nested)) targets.check_override(nested, is_known);
-      if (&nested.row() == &grammar::plan_options_block) targets.check_options(nested);
+      if (nested.row() == grammar::plan_options_block) targets.check_options(nested);
     }
   }
   /// The versions that read the values of overrides as literals require an object at once.
@@ -142,10 +142,10 @@ class TestFileCheck : public RuleCheck {
   }
 
   static bool is_override(const BlockView& block) noexcept {
-    return &block.row() == &grammar::override_resource_block ||
-           &block.row() == &grammar::override_data_block ||
-           &block.row() == &grammar::override_ephemeral_block ||
-           &block.row() == &grammar::override_module_block;
+    return block.row() == grammar::override_resource_block ||
+           block.row() == grammar::override_data_block ||
+           block.row() == grammar::override_ephemeral_block ||
+           block.row() == grammar::override_module_block;
   }
 
   void check_providers(const TestFileNames& names, const BlockView& run) {
@@ -166,14 +166,14 @@ class TestFileCheck : public RuleCheck {
   /// @param module the module under test, or null if it is unknown
   void check(const TestFileNames& names, const CheckedExpression& expression,
              ModuleUnderTest* module) {
-    if (&expression.block().row() != &grammar::run_block) return;
+    if (expression.block().row() != grammar::run_block) return;
     const bool is_assert =
         expression
-            .enclosing([](const grammar::BlockType& row) { return &row == &grammar::assert_block; })
+            .enclosing([](const grammar::BlockType& row) { return row == grammar::assert_block; })
             .exists();
     const bool is_value = expression
                               .enclosing([](const grammar::BlockType& row) {
-                                return &row == &grammar::variables_block;
+                                return row == grammar::variables_block;
                               })
                               .exists();
     const bool is_expected = expression.argument_role() == grammar::Role::expected_failures;

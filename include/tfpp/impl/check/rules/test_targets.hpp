@@ -96,15 +96,15 @@ class TestTargetCheck {
 
   static bool can_override(const BlockView& block, const TestTarget& target) noexcept {
     using enum TestTarget::Kind;
-    if (&block.row() == &grammar::override_module_block) return target.kind == module;
-    if (&block.row() == &grammar::override_data_block) return target.kind == data;
-    if (&block.row() == &grammar::override_ephemeral_block) return target.kind == ephemeral;
+    if (block.row() == grammar::override_module_block) return target.kind == module;
+    if (block.row() == grammar::override_data_block) return target.kind == data;
+    if (block.row() == grammar::override_ephemeral_block) return target.kind == ephemeral;
     return target.kind == resource;
   }
   static std::string_view replaced_by(const BlockView& block) noexcept {
-    if (&block.row() == &grammar::override_module_block) return "modules";
-    if (&block.row() == &grammar::override_ephemeral_block) return "ephemeral resources";
-    return &block.row() == &grammar::override_data_block ? "data sources" : "managed resources";
+    if (block.row() == grammar::override_module_block) return "modules";
+    if (block.row() == grammar::override_ephemeral_block) return "ephemeral resources";
+    return block.row() == grammar::override_data_block ? "data sources" : "managed resources";
   }
 
   /// Returns whether the target is declared. Objects inside child modules are assumed to exist.

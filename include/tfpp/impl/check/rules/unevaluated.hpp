@@ -59,24 +59,24 @@ class UnevaluatedParts : public RuleCheck {
     const DocumentIndex::Found found = module_.around(part);
     const BlockView block = found.block();
     if (!block) return {};
-    if (&block.row() == &grammar::import_block && is_ignored_import(problem))
+    if (block.row() == grammar::import_block && is_ignored_import(problem))
       return " This version of Terraform ignores the import blocks of a child module.";
     if (!is_in_body(part, block) && part.offset != DocumentPart::closing) return {};
     // OpenTofu evaluates the `for_each` of every provider.
-    if (&block.row() == &grammar::provider_block && !providers_.is_used(block) &&
+    if (block.row() == grammar::provider_block && !providers_.is_used(block) &&
         !problem.violates(rules::invalid_for_each_argument, rules::invalid_for_each_set))
       return " No resource uses this configuration, so Terraform does not evaluate it.";
-    if (&block.row() == &grammar::resource_block && is_in_unused_connection(block, part))
+    if (block.row() == grammar::resource_block && is_in_unused_connection(block, part))
       return " No provisioner uses this value, so Terraform does not evaluate it.";
-    if (&block.row() == &grammar::terraform_block && is_in_unused_provider_meta(block, part))
+    if (block.row() == grammar::terraform_block && is_in_unused_provider_meta(block, part))
       return " No resource uses this provider, so Terraform does not evaluate it.";
-    if (&block.row() == &grammar::removed_block && is_in_part_of_removed(block, part))
+    if (block.row() == grammar::removed_block && is_in_part_of_removed(block, part))
       return " Terraform does not evaluate it until the resource is removed.";
-    if (&block.row() == &grammar::variable_block &&
+    if (block.row() == grammar::variable_block &&
         DocumentAccess::source(*found.document).syntax == Syntax::json &&
         problem.rule->stage == RuleStage::evaluation && is_in_validation_message(block, part))
       return literal_message_note;
-    if (&block.row() == &grammar::import_block && needs_evaluation(problem) &&
+    if (block.row() == grammar::import_block && needs_evaluation(problem) &&
         is_in_id_without_elements(block, part))
       return " This is an error as soon as for_each has an element.";
     if (needs_evaluation(problem) && is_in_latent_content(block, part))
@@ -114,7 +114,7 @@ class UnevaluatedParts : public RuleCheck {
 
   void find_latent(const BlockView& body, std::vector<DocumentPart>& out) {
     for_each_block_in(body, [&](const BlockView& nested) {
-      if (&nested.row() != &grammar::dynamic_block) return find_latent(nested, out);
+      if (nested.row() != grammar::dynamic_block) return find_latent(nested, out);
       const EvaluatedValue all = scope_.evaluate(nested.get("for_each")).value;
       const BlockView content = nested.block(grammar::dynamic_content_block.name);
       if (!content) return;
@@ -137,7 +137,7 @@ class UnevaluatedParts : public RuleCheck {
       if (!local_names_) {
         local_names_.emplace();
         for_each_provider_block(module_.merged(), [this](const BlockView& block) {
-          if (&block.row() != &grammar::provider_block)
+          if (block.row() != grammar::provider_block)
             local_names_->insert(module_.schemas().local_name(block));
         });
       }

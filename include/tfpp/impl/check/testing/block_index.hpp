@@ -36,9 +36,9 @@ class BlockIndex {
     for (const BlockView& block : document.blocks()) {
       by_address_[block.address()].push_back(block);
       add(block);
-      if (&block.row() != &grammar::check_block) continue;
+      if (block.row() != grammar::check_block) continue;
       for (const BlockView& nested : block.blocks())
-        if (&nested.row() == &grammar::scoped_data_block) add(nested);
+        if (nested.row() == grammar::scoped_data_block) add(nested);
     }
   }
 
@@ -66,7 +66,7 @@ class BlockIndex {
     NameIndex& names = names_[std::string(block.type())];
     if (block.label_count() == 1) names.add({}, block.label(0));
     if (block.label_count() == 2) names.add(block.label(0), block.label(1));
-    if (&block.row() == &grammar::provider_block && !alias_of(block.node()).empty())
+    if (block.row() == grammar::provider_block && !alias_of(block.node()).empty())
       names.add(block.label(0), alias_of(block.node()));
   }
 

@@ -384,7 +384,7 @@ TFPP_INLINE Place Place::in_body(const BlockView& body, std::string_view name) c
   std::vector<BlockView> generators;
   for (const BlockView& block : body.blocks()) {
     if (block.type() == name) nested.push_back(block);
-    if (&block.row() == &grammar::dynamic_block && block.label(0) == name)
+    if (block.row() == grammar::dynamic_block && block.label(0) == name)
       generators.push_back(block);
   }
   const ValueReader value = body.get(name);
@@ -449,7 +449,7 @@ TFPP_INLINE std::string shortened(std::string text) {
 }
 
 TFPP_INLINE bool Place::is_declared_sensitive(const BlockView& block) {
-  return (&block.row() == &grammar::variable_block || &block.row() == &grammar::output_block) &&
+  return (block.row() == grammar::variable_block || block.row() == grammar::output_block) &&
          block.get("sensitive").try_as<bool>().value_or(false);
 }
 

@@ -56,11 +56,11 @@ TFPP_INLINE std::string Selector::problem() const {
                            parent->name, " blocks, and name it in a path"});
   }
   if (row == nullptr && type_ != "local") return {};
-  if (row == &grammar::provider_block && name_.find('/') != std::string::npos)
+  if (row == grammar::provider_block && name_.find('/') != std::string::npos)
     return invalid("is a source address; write the local name");
   if (name_.ends_with(']')) return invalid("has an instance key; omit it, or test a plan");
   const std::size_t most =
-      row == nullptr ? 1 : row->labels.size() + (row == &grammar::provider_block ? 1 : 0);
+      row == nullptr ? 1 : row->labels.size() + (row == grammar::provider_block ? 1 : 0);
   if (name_.empty() || name_.ends_with('.') || (parts_.size() > most && name_ != "*"))
     return invalid(detail::joined({"cannot be that of any ", noun_}));
   return {};

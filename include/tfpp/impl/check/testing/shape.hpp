@@ -139,8 +139,8 @@ struct Shape {
  private:
   static bool lacks_hyphen(std::string provisioner) {
     const std::size_t at = provisioner.find('_');
-    return at != std::string::npos && &grammar::provisioner_block_of(provisioner.replace(
-                                          at, 1, "-")) != &grammar::provisioner_block;
+    return at != std::string::npos && grammar::provisioner_block_of(provisioner.replace(
+                                          at, 1, "-")) != grammar::provisioner_block;
   }
 
   [[nodiscard]] std::string hidden() const {

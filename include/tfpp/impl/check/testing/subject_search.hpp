@@ -36,7 +36,7 @@ class SubjectSearch {
     if (std::string problem = selector_.problem(); !problem.empty())
       return testing::Verdict::cannot_tell(std::move(problem));
     choose_schemas();
-    const bool checks_inputs = check_.body.row == &grammar::module_block && expected.size() != 0 &&
+    const bool checks_inputs = check_.body.row == grammar::module_block && expected.size() != 0 &&
                                quantifier != Quantifier::some;
     BlockSearch search(selector_.description(), expected, select(checks_inputs),
                        [this] { return suggestion(); });
@@ -139,15 +139,15 @@ class SubjectSearch {
       key.append(".").append(parts[i]);
     for (const BlockView& block : index.starting_with(key)) {
       std::vector<std::string_view> names = block.labels();
-      if (&block.row() == &grammar::provider_block) names.push_back(alias_of(block.node()));
+      if (block.row() == grammar::provider_block) names.push_back(alias_of(block.node()));
       if (!selector_.selects(names)) continue;
       Candidate& found = found_.emplace_back(
           Candidate{block.address(), {}, Place(block, schema_of(block, document), &module)});
-      if (&block.row() == &grammar::module_block) {
+      if (block.row() == grammar::module_block) {
         const auto child = module.called.find(block.label(0));
         called_.insert(child == module.called.end() ? nullptr : child->second->document);
       }
-      if (check_.kind || &block.row() == &grammar::provider_block) found.type = block.label(0);
+      if (check_.kind || block.row() == grammar::provider_block) found.type = block.label(0);
       if (block.where().line() != 0) found.origin = joined({" (", to_text(block.where()), ")"});
     }
   }

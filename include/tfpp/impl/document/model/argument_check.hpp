@@ -96,14 +96,14 @@ class ThrowingReport {
 /// A provider's nested block may have an attribute called `dynamic`. A single value can only be
 /// that.
 inline bool may_be_attribute(const grammar::BlockType& row, ValueRef value) noexcept {
-  return (&row == &grammar::provider_nested_block || &row == &grammar::dynamic_content_block) &&
+  return (row == grammar::provider_nested_block || row == grammar::dynamic_content_block) &&
          !value.is_compound();
 }
 
 /// Throws unless `row` allows an argument that it does not list.
 TFPP_NOINLINE inline void check_unlisted(const grammar::BlockType& row, std::string_view name,
                                          ValueRef value) {
-  const bool is_block = &row != &grammar::unplaced_body &&
+  const bool is_block = row != grammar::unplaced_body &&
                         grammar::find_block(row, name) != nullptr &&
                         row.content != grammar::Content::free_form && !may_be_attribute(row, value);
   if (row.content == grammar::Content::closed || is_block || grammar::is_reserved(row, name))

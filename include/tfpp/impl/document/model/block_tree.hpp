@@ -62,7 +62,7 @@ class BlockTree {
   /// Returns the entry of the first block with the same type and labels as `block`, or `none`.
   [[nodiscard]] std::uint32_t find_equal(TapeOrigin base, BlockRef block) const {
     std::uint32_t at = find_child(base, 0, block.type());
-    if (!block.any_row().ordered) {
+    if (!block.row().ordered) {
       for (const ValueRef label : block.labels())
         if (at != none) at = find_child(base, at, label.text());
     }
@@ -77,7 +77,7 @@ class BlockTree {
     std::uint32_t at = 0;
     std::uint32_t* recent = recent_;
     ValueRef key = block.type_node();
-    for (const ValueRef label : block.any_row().ordered ? NodeRange<ValueRef>() : block.labels()) {
+    for (const ValueRef label : block.row().ordered ? NodeRange<ValueRef>() : block.labels()) {
       // Blocks of one type are usually added consecutively, so try the previous path first.
       const std::string_view text = key.text();
       if (groups_[*recent].parent != at ||

@@ -29,7 +29,7 @@ TFPP_NOINLINE inline const grammar::BlockType& other_top_level_row(FileKind kind
     fail({describe_with_place(block.node()), ": ", joined(why)});
   };
   // Block types that the grammar does not know are allowed in any file that has blocks.
-  if (&block.row() == &grammar::provider_nested_block && !file.row->blocks.empty())
+  if (block.row() == grammar::provider_nested_block && !file.row->blocks.empty())
     return block.row();
   if (!grammar::is_top_level(block.row()))
     reject(
@@ -48,10 +48,10 @@ TFPP_NOINLINE inline const grammar::BlockType& other_top_level_row(FileKind kind
 }
 
 TFPP_INLINE const grammar::BlockType& top_level_row(FileKind kind, const BodyStore& block) {
-  if (kind == FileKind::configuration && &block.any_row() == &grammar::resource_block) [[likely]]
+  if (kind == FileKind::configuration && block.row() == grammar::resource_block) [[likely]]
     return grammar::resource_block;
   for (const grammar::NestedBlock& place : file_row(kind).row->blocks) {
-    if (place.type == &block.row()) return block.row();
+    if (place.type == block.row()) return block.row();
   }
   return other_top_level_row(kind, block);
 }
@@ -61,7 +61,7 @@ TFPP_INLINE void append_top_level(Tape& tape, const BodyStore& block,
   const std::size_t at = tape.size();
   tape.append(block.tape().items());
   finish_block(tape, at);
-  if (&row == &block.any_row() || &row == &block.row()) return;
+  if (row == block.row()) return;
   try {
     adopt_row(tape, tape.cursor<BlockRef>(at), row);
   } catch (const Error& error) {
@@ -71,7 +71,7 @@ TFPP_INLINE void append_top_level(Tape& tape, const BodyStore& block,
 
 /// Returns the row that the program uses. A linker may share the grammar between binaries but not
 /// the variables, so both the stack of iterators and the mark of their content come from this row.
-inline const grammar::BlockType& linked_content_row() noexcept {
+TFPP_NOINLINE inline const grammar::BlockType& linked_content_row() noexcept {
   const grammar::BlockType* row = &grammar::dynamic_content_block;
   TFPP_HIDE_VALUE(row);
   return *row;
@@ -92,13 +92,16 @@ TFPP_INLINE bool OpenIterator::is_open(std::string_view name) noexcept {
   return false;
 }
 
-TFPP_INLINE void OpenIterator::check_content(Items items) const {
+TFPP_INLINE void OpenIterator::check_added(const BodyStore& owner, Items before,
+                                           Items after) const {
   if (name_.empty()) return;
-  for_each_content(items, [&](const GeneratedContent& inner) {
+  for_each_content(after, [&](const GeneratedContent& inner) {
     if (inner.iterator != name_ || !inner.word.is_filled_content() ||
-        inner.word.text().data() == linked_content_row().name.data())
+        inner.word.text().data() == linked_content_row().name.data() ||
+        before.has_copy_of(inner.body))
       return;
-    fail({"a dynamic block from another shared library has the iterator \"", name_,
+    fail({owner.is_block() ? describe_with_place(owner.node()) : owner.describe(),
+          ": a dynamic block from another shared library has the iterator \"", name_,
           "\", which shadows the enclosing one; give one of them another name with iterator()"});
   });
 }
@@ -124,7 +127,7 @@ TFPP_INLINE void Dynamic::fill_content(const std::source_location& where,
     const detail::OpenIterator open(name);
     Body body;
     fill(body, Iterator(name));
-    open.check_content(body.items());
+    open.check_added(*this, Body().items(), body.items());
     if (name != detail::iterator_of(node()))
       throw Error("the iterator was changed inside content(); call iterator() before content()");
     block(detail::text::KeyText::from_marked_identifier(detail::linked_content_row().name), body,

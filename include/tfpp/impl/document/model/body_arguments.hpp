@@ -125,7 +125,7 @@ TFPP_NOINLINE inline void add_new_argument(BodyStorage& body, const Name& name,
 TFPP_NOINLINE inline void set_argument(BodyStorage& body, const Name& name, const ValueView& value,
                                        std::source_location where) {
   const text::KeyText& key = name.key();
-  if (!is_usual_argument(body.any_row(), key) || !body.index().is_new(key) ||
+  if (!is_usual_argument(body.row(), key) || !body.index().is_new(key) ||
       !body.tape().has_room(simple_value_room)) [[unlikely]]
     return set_any_argument(body, name, value, where);
   if (!append_simple_argument(body.open_tape(), key, value, where))
@@ -164,7 +164,7 @@ inline void extend_list(BodyStorage& body, const Name& name,
 
 /// Wraps in `toset` the lists that a standalone body could not know to be `for_each` arguments.
 inline void make_sets_of_instances(BodyStorage& body) {
-  for (const grammar::Argument& listed : body.any_row().arguments) {
+  for (const grammar::Argument& listed : body.row().arguments) {
     if (listed.role != grammar::Role::for_each) continue;
     const Name name(listed.name);
     const ArgumentRef argument = body.argument(name.key());

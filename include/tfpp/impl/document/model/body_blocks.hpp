@@ -71,10 +71,10 @@ inline void finish_nested(BodyStorage& parent, std::size_t at, const grammar::Bl
   const auto block = tape.cursor<BlockRef>(at);
   if (!validated) adopt_row(tape, block, row);
   // No row lists these two.
-  if (&row != &grammar::provider_nested_block && &row != &grammar::dynamic_block &&
+  if (row != grammar::provider_nested_block && row != grammar::dynamic_block &&
       parent.first_block()) {
     const bool may_repeat = parent.index().may_be_block(type.key());
-    check_siblings(parent.any_row(), parent.items().before(block),
+    check_siblings(parent.row(), parent.items().before(block),
                    may_repeat ? parent.first_block() : BlockRef(), block);
   }
   parent.note_depth(static_cast<std::uint16_t>(depth + 1));
@@ -93,7 +93,7 @@ inline void nest_body(BodyStorage& parent, const Name& type, Labels labels, cons
     append_block_head(tape, row, type.key(), labels, where);
     if (body.generates_blocks()) parent.mark_generating(at);
     tape.append(body.items());
-    const bool validated = &row == &grammar::provider_nested_block && !body.needs_validation();
+    const bool validated = row == grammar::provider_nested_block && !body.needs_validation();
     finish_nested(parent, at, row, type, body.depth(), validated);
   });
 }
@@ -191,9 +191,9 @@ inline void nest_block(BodyStorage& parent, const BodyStorage& nested) {
     const grammar::BlockType& outer = parent.row();
     const grammar::BlockType& row =
         is_listed_row(outer, own) ? own : nested_row(outer, name, labels);
-    const bool keeps_row = &row == &own;
+    const bool keeps_row = row == own;
     // A built-in block type is allowed only where the grammar lists it.
-    if (!keeps_row && &row == grammar::unlisted_block(outer)) fail_unknown(outer, "block", type);
+    if (!keeps_row && grammar::unlisted_block(outer) == row) fail_unknown(outer, "block", type);
     if (!keeps_row) check_labels(row, type, labels);
     if (parent.index().may_hold(name.key()) &&
         extend_argument(parent, name, labels, nested.items())) [[unlikely]]

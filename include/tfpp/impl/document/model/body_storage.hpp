@@ -30,9 +30,7 @@ class BodyStorage {
   /// Gives an empty body the head of `model`.
   void start_block(BlockRef model);
 
-  [[nodiscard]] const grammar::BlockType& row() const noexcept { return grammar::own_row(*row_); }
-  /// Returns the row as it is stored, which may be another binary's copy.
-  [[nodiscard]] const grammar::BlockType& any_row() const noexcept { return *row_; }
+  [[nodiscard]] const grammar::BlockType& row() const noexcept { return *row_; }
   [[nodiscard]] const Tape& tape() const noexcept { return tape_; }
   /// Returns the block, or a null cursor for a plain body.
   [[nodiscard]] BlockRef block() const noexcept {

@@ -131,7 +131,7 @@ TFPP_NOINLINE TFPP_INLINE void BodyStorage::relink() {
 TFPP_INLINE void BodyStorage::mark_moved_from() noexcept { row_ = &grammar::moved_from_row; }
 
 TFPP_INLINE bool BodyStorage::is_moved_from() const noexcept {
-  return &row() == &grammar::moved_from_row;
+  return row() == grammar::moved_from_row;
 }
 
 TFPP_INLINE void BodyStorage::link(std::size_t at, std::uint32_t hash_of_type) {
@@ -144,7 +144,7 @@ TFPP_INLINE void BodyStorage::link(std::size_t at, std::uint32_t hash_of_type) {
   last_block_ = at;
   arguments_.note_block(hash_of_type);
   const auto block = tape_.cursor<BlockRef>(at);
-  if (block.label_count() == 0 || &block.row() != &grammar::dynamic_block) return;
+  if (block.label_count() == 0 || block.row() != grammar::dynamic_block) return;
   generates_ = true;
   if (items_ != 0) mark_generating(0);
 }

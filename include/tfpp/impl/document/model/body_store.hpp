@@ -64,9 +64,9 @@ class BodyStore : public ExpressionOperators {
   /// Returns this block or body with other `items`, which are not validated.
   [[nodiscard]] BodyStore with_items(Items items) const { return copy_of(row(), node(), items); }
 
-  [[nodiscard]] const grammar::BlockType& row() const noexcept { return storage_.row(); }
-  /// See `BodyStorage::any_row`.
-  [[nodiscard]] const grammar::BlockType& any_row() const noexcept { return storage_.any_row(); }
+  [[nodiscard]] const grammar::BlockType& row() const noexcept {
+    return grammar::own_row(storage_.row());
+  }
   [[nodiscard]] const Tape& tape() const noexcept { return storage_.tape(); }
   [[nodiscard]] bool is_block() const noexcept { return storage_.items_offset() != 0; }
   /// Returns the block, or a null cursor for a plain body.

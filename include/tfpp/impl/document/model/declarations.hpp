@@ -46,7 +46,7 @@ class Declarations {
   template <class Report>
   void enter(BlockTree& tree, TapeOrigin base, BlockRef block, std::uint32_t origin,
              const Report& report) {
-    const grammar::BlockType& row = block.any_row();
+    const grammar::BlockType& row = block.row();
     const bool unique = row.uniqueness == grammar::Uniqueness::labels && !row.ordered;
     Tape declares;
     if (!unique || row.content == grammar::Content::closed || nested_labels_)
@@ -215,7 +215,7 @@ class Declarations {
     const grammar::BlockType& row = block.row();
     const ArgumentRef item = block.items().argument(row.identity);
     // Terraform reports a duplicate import at its `to` argument, and other duplicates at the block.
-    const bool is_alone = &row == &grammar::import_block;
+    const bool is_alone = row == grammar::import_block;
     collector.declare(item ? with_identity(name, item) : joined({name, " without ", row.identity}),
                       is_alone ? item : ArgumentRef());
   }

@@ -15,6 +15,8 @@ struct GeneratedContent {
   std::string_view iterator;
   /// The `dynamic` block, or the object that stands for it.
   NodeRef generator;
+  /// Its `for_each`, the one part where the iterator is not in scope. May be null.
+  ValueRef collection;
   /// The block type or key "content"; see `ValueRef::is_filled_content`.
   ValueRef word;
   NodeRef body;
@@ -27,9 +29,8 @@ inline std::string_view iterator_of(BlockRef dynamic) noexcept {
 }
 /// Like the overload above, for an object that stands for a `dynamic` block of `type`.
 inline std::string_view iterator_of(ValueRef dynamic, std::string_view type) noexcept {
-  for (const MemberRef member : dynamic.members())
-    if (member.key.text() == "iterator" && member.value.is_text()) return member.value.text();
-  return type;
+  const ValueRef named = dynamic.member("iterator");
+  return named && named.is_text() ? named.text() : type;
 }
 
 /// @param key The name that `value` has, ignoring lists.
@@ -41,7 +42,8 @@ void for_each_content(ValueRef value, std::string_view key, std::string_view out
   for (const MemberRef member : value.members()) {
     const std::string_view name = member.key.text();
     if (outer_key == grammar::dynamic_block.name && name == grammar::dynamic_content_block.name)
-      found(GeneratedContent{iterator_of(value, key), value, member.key, member.value});
+      found(GeneratedContent{iterator_of(value, key), value, value.member("for_each"), member.key,
+                             member.value});
     for_each_content(member.value, name, key, found);
   }
 }
@@ -55,8 +57,9 @@ void for_each_content(Items items, const Found& found, BlockRef parent = {}) {
       for_each_content(argument.value(), argument.name(), {}, found);
     const BlockRef block = item.as_block();
     if (!block) continue;
-    if (parent && &parent.row() == &grammar::dynamic_block)
-      found(GeneratedContent{iterator_of(parent), parent, block.type_node(), block});
+    if (parent && parent.row() == grammar::dynamic_block)
+      found(GeneratedContent{iterator_of(parent), parent, parent.items().value("for_each"),
+                             block.type_node(), block});
     for_each_content(block.items(), found, block);
   }
 }

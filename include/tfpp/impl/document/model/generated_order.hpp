@@ -46,7 +46,7 @@ class NameNumbers {
 
 inline bool is_dynamic_block(ItemRef item) noexcept {
   const BlockRef block = item.as_block();
-  return block && &block.row() == &grammar::dynamic_block;
+  return block && block.row() == grammar::dynamic_block;
 }
 
 inline bool is_generator_of(ItemRef item, std::string_view type) noexcept {

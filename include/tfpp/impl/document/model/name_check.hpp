@@ -22,7 +22,7 @@ inline constexpr grammar::Version newest_common_version{1, 11};
 /// Throws an error that explains why `row` has no argument or block (`what`) with this name.
 [[noreturn]] inline void fail_unknown(const grammar::BlockType& row, std::string_view what,
                                       std::string_view name) {
-  if (&row == &grammar::moved_from_row)
+  if (row == grammar::moved_from_row)
     fail({"cannot add the ", what, " \"", name, "\" to a moved-from block"});
   if (grammar::find_argument(row, name) != nullptr) {
     fail({"\"", name, "\" is an argument here, not a block; set it"});
@@ -73,8 +73,7 @@ inline void check_labels(const grammar::BlockType& row, std::string_view type, L
     fail({"a block cannot have more than ", std::to_string(max_labels), " labels"});
   }
   if (labels.size() != row.labels.size()) {
-    const grammar::BlockType* const own = &grammar::own_row(row);
-    if (own == &grammar::provider_nested_block || own == &grammar::encryption_nested_block) return;
+    if (row == grammar::provider_nested_block || row == grammar::encryption_nested_block) return;
     fail({"a \"", type, "\" block takes ", std::to_string(row.labels.size()), " labels, not ",
           std::to_string(labels.size())});
   }

@@ -20,7 +20,7 @@ inline const grammar::BlockType& nested_row(const grammar::BlockType& parent, co
   const bool unlisted = !type.is_listed() && parent.content != grammar::Content::closed;
   if (!unlisted) {
     if (const grammar::BlockType* row = grammar::find_block(parent, type.view())) {
-      if (row == &grammar::provisioner_block && labels.size() == 1) {
+      if (row == grammar::provisioner_block && labels.size() == 1) {
         return grammar::provisioner_block_of(labels[0]);
       }
       return *row;
@@ -39,7 +39,7 @@ inline const grammar::BlockType& nested_row(const grammar::BlockType& parent, co
 inline bool is_listed_row(const grammar::BlockType& parent,
                           const grammar::BlockType& row) noexcept {
   for (const grammar::NestedBlock& place : parent.blocks)
-    if (place.type == &row) return row.labels.empty();
+    if (place.type == row) return row.labels.empty();
   return false;
 }
 
@@ -71,7 +71,7 @@ inline void check_siblings(const grammar::BlockType& parent, Items earlier, Bloc
                            BlockRef block) {
   // Comparing rows is faster than comparing names.
   const grammar::NestedBlock* place = parent.blocks.begin();
-  while (place != parent.blocks.end() && place->type != &block.any_row()) ++place;
+  while (place != parent.blocks.end() && place->type != block.row()) ++place;
   if (place == parent.blocks.end()) place = grammar::find_nested_block(parent, block.type());
   if (place == nullptr) return;
   if (first_similar && is_single(*place)) check_occurrence(earlier.from(first_similar), block);

@@ -93,8 +93,8 @@ class ReadingCheck {
         return is_deferred || is_bool(value);
       case Reading::literal_identifier:
         // Terraform parses an iterator as native syntax, but reads an alias as a plain string.
-        return is_text && text::is_identifier(&row_ == &grammar::dynamic_block ? native_text(value)
-                                                                               : value.text());
+        return is_text && text::is_identifier(row_ == grammar::dynamic_block ? native_text(value)
+                                                                             : value.text());
       case Reading::literal_data:
         return !holds_expression(value);
       case Reading::version_constraint:

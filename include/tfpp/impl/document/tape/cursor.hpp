@@ -303,11 +303,7 @@ class BlockRef : public ItemRef {
     for (++index; index > 0; --index) word = after_value(word);
     return text_of(word);
   }
-  [[nodiscard]] const grammar::BlockType& row() const noexcept {
-    return grammar::own_row(any_row());
-  }
-  /// Returns the row as it is stored, which may be another binary's copy.
-  [[nodiscard]] const grammar::BlockType& any_row() const noexcept { return *read_head(at_).row; }
+  [[nodiscard]] const grammar::BlockType& row() const noexcept { return *read_head(at_).row; }
   /// Returns the C++ location that created the block.
   [[nodiscard]] std::source_location where() const noexcept { return read_head(at_).where; }
   [[nodiscard]] Items items() const noexcept;
@@ -342,6 +338,10 @@ class Items : public NodeRange<ItemRef> {
   [[nodiscard]] NodeRange<BlockRef> blocks() const noexcept { return {first_, end_}; }
   [[nodiscard]] NodeRange<CommentRef> comments() const noexcept { return {first_, end_}; }
 
+  /// Returns whether a node at any depth is stored like `node`.
+  [[nodiscard]] bool has_copy_of(NodeRef node) const noexcept {
+    return may_hold_text(node.bytes());
+  }
   /// See `NodeRef::may_hold_text`.
   [[nodiscard]] bool may_hold_text(std::string_view part) const noexcept {
     return bytes().find(part) != std::string_view::npos;

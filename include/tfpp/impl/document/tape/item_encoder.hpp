@@ -79,11 +79,9 @@ inline void append_block_head(Tape& tape, const grammar::BlockType& row, const t
   } else {
     tape.advance(fixed);
     const std::string_view name = type.view();
-    if (type.is_static()) {
-      tape.append_static(
-          Node{Tag::text, static_cast<std::uint8_t>(NameFlag::is_static | type.needs()), 0,
-               node_size(name.size())},
-          name.data());
+    if (type.is_marked()) {
+      tape.append_static(Node{Tag::text, NameFlag::is_static, 0, node_size(name.size())},
+                         name.data());
     } else {
       append_labels(tape, at, {&name, 1});
     }

@@ -86,7 +86,7 @@ class PieceEncoder {
 
   /// Appends an object key and returns its `text::hash`.
   std::uint32_t key(const text::KeyText& name) {
-    if (!name.is_static() || mode_ == EncodeMode::raw) {
+    if (!name.is_static() || (mode_ == EncodeMode::raw && !name.is_marked())) {
       text(name.view(), false);
       return name.hash();
     }

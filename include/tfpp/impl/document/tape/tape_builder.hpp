@@ -78,8 +78,12 @@ class TapeBuilder {
   /// Starts a block. Append its items next.
   std::size_t open_block(const grammar::BlockType& row, std::string_view type, Labels labels,
                          const std::source_location& where) {
+    return open_block(row, text::KeyText::from_text(type), labels, where);
+  }
+  std::size_t open_block(const grammar::BlockType& row, const text::KeyText& type, Labels labels,
+                         const std::source_location& where) {
     const std::size_t at = tape_.size();
-    append_block_head(tape_, row, text::KeyText::from_text(type), labels, where);
+    append_block_head(tape_, row, type, labels, where);
     return at;
   }
   /// Starts a copy of `model` without its items.
@@ -122,7 +126,7 @@ class TapeBuilder {
       if (previous != nullptr)
         set_next_of_block(previous, static_cast<std::uint32_t>(own - previous));
       previous = own;
-      if (&nested.row() == &grammar::dynamic_block)
+      if (nested.row() == grammar::dynamic_block)
         add_flag(tape_.bytes_at(at), BlockFlag::generates_blocks);
     }
     return tape_.cursor<BlockRef>(at);

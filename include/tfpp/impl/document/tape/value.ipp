@@ -81,16 +81,20 @@ TFPP_INLINE Object& Object::set(const BasicKey<true>& key,
   PieceEncoder pieces(single, EncodeMode::any);
   key.send(pieces);
   const std::uint16_t depth = append_value(single, EncodeMode::any, value, 1);
-  const std::size_t added_size = value.is_absent() ? 0 : single.size();
   std::size_t at = tape_.size();
   std::size_t removed = 0;
   for (const MemberRef member : node().members()) {
     if (!same_text(member.key, single.cursor<ValueRef>())) continue;
+    if (member.key.is_filled_content() && !value.is_absent()) {
+      Tape marked;
+      marked.append(member.key);
+      single.replace(0, single.cursor<ValueRef>().byte_size(), marked.bytes_at(0), marked.size());
+    }
     at = tape_.offset_of(member.key);
     removed = member.key.byte_size() + member.value.byte_size();
     break;
   }
-  tape_.replace(at, removed, single.bytes_at(0), added_size);
+  tape_.replace(at, removed, single.bytes_at(0), value.is_absent() ? 0 : single.size());
   const std::uint16_t before = node().depth();
   finish_compound(tape_, 0, before > depth ? before : static_cast<std::uint16_t>(depth + 1));
   return *this;

@@ -31,8 +31,8 @@ std::vector<BlockView> blocks_where(const Document& document, const Matches& mat
 TFPP_INLINE std::vector<BlockView> blocks_of(const Document& document,
                                              const grammar::BlockType& row, std::string_view first,
                                              std::string_view second) {
-  return blocks_where(document, [&, own = &grammar::own_row(row)](BlockRef block) {
-    return &block.row() == own && matches_glob(first, block.label(0)) &&
+  return blocks_where(document, [&](BlockRef block) {
+    return block.row() == row && matches_glob(first, block.label(0)) &&
            (second == "*" || matches_glob(second, block.label(1)));
   });
 }

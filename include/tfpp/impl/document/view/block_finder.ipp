@@ -51,7 +51,7 @@ TFPP_INLINE void BlockFinder::fail_missing(std::string_view address) const {
   };
   for (const BlockTree::Entry& entry : tree_.entries()) {
     const BlockRef node = block_of(document_, entry);
-    if (&node.row() != &grammar::locals_block) {
+    if (node.row() != grammar::locals_block) {
       consider(BlockAddress::of(node));
       continue;
     }

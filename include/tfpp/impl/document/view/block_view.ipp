@@ -182,7 +182,7 @@ TFPP_INLINE detail::BodyStore BlockView::store() const {
       Tape comment;
       value.is_text() ? append_comment(comment, value.text()) : append_comment(comment, value);
       body.append_items(comment.items());
-    } else if (value.is_compound() && grammar::find_block(row(), name) == &grammar::dynamic_block) {
+    } else if (value.is_compound() && grammar::find_block(row(), name) == grammar::dynamic_block) {
       add_generators(body, value);
     } else if (!body.find_value(name)) {
       body.set(name, Stored{value});

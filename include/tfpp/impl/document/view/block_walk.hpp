@@ -16,12 +16,11 @@ namespace detail {
 
 /// Returns whether `parent` is a `dynamic` block whose iterator is in scope in `nested`.
 inline bool sees_iterator(BlockRef parent, BlockRef nested) noexcept {
-  return &parent.row() == &grammar::dynamic_block &&
-         &nested.row() == &grammar::dynamic_content_block;
+  return parent.row() == grammar::dynamic_block && nested.row() == grammar::dynamic_content_block;
 }
 /// `labels` is evaluated once per generated block, so it can use the iterator too.
 inline bool sees_iterator(BlockRef parent, ArgumentRef argument) {
-  return &parent.row() == &grammar::dynamic_block &&
+  return parent.row() == grammar::dynamic_block &&
          grammar::role_of(grammar::dynamic_block, argument.name()) ==
              grammar::Role::generated_labels;
 }

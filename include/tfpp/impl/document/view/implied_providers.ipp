@@ -41,7 +41,7 @@ class ImpliedProviders {
   void add_block(const BlockView& block) {
     add_type(block);
     for (const BlockView& data : block.blocks(grammar::scoped_data_block.name))
-      if (&data.row() == &grammar::scoped_data_block) add_type(data);
+      if (data.row() == grammar::scoped_data_block) add_type(data);
     walk_block(block.node(), [&](const ValuePosition& position) {
       const TextRole role = role_at(position);
       if (role == TextRole::data) return;
@@ -59,10 +59,10 @@ class ImpliedProviders {
   /// Adds a block's default provider, which is named by the first word of the resource type.
   void add_type(const BlockView& block) {
     const grammar::BlockType* row = &block.row();
-    if (row == &grammar::provider_block) return add(block.label(0));
-    const bool has_type = row == &grammar::resource_block || row == &grammar::data_block ||
-                          row == &grammar::ephemeral_block || row == &grammar::action_block ||
-                          row == &grammar::scoped_data_block;
+    if (row == grammar::provider_block) return add(block.label(0));
+    const bool has_type = row == grammar::resource_block || row == grammar::data_block ||
+                          row == grammar::ephemeral_block || row == grammar::action_block ||
+                          row == grammar::scoped_data_block;
     if (!has_type || block.get("provider")) return;
     const std::string_view type = block.label(0);
     add(grammar::implied_local_name(type));

@@ -49,7 +49,7 @@ namespace detail {
 inline void check_complete(BlockRef block, BlockRef outer, BlockRef around) {
   if (block.where().line() == 0) return;
   // Terraform merges a provisioner's connection block into that of its resource.
-  if (around && &block.row() == &grammar::connection_block &&
+  if (around && block.row() == grammar::connection_block &&
       outer.type() == grammar::provisioner_block.name &&
       around.items().block(grammar::connection_block.name))
     return;
@@ -62,7 +62,7 @@ inline void check_complete(BlockRef block, BlockRef outer, BlockRef around) {
           " if this is an override file"});
   };
   for_each_missing(
-      block.any_row(), block.items(),
+      block.row(), block.items(),
       [&](const grammar::Argument& argument) {
         fail_missing("argument", argument.name, argument.excludes);
       },
@@ -86,8 +86,8 @@ inline void check_default(BlockRef block) {
 
 /// Throws if Terraform would reject a built block as incomplete or inconsistent.
 inline void check_finished(BlockRef block, BlockRef outer, BlockRef around) {
-  if (block.any_row().has_required_items) check_complete(block, outer, around);
-  if (&block.row() == &grammar::variable_block) check_default(block);
+  if (block.row().has_required_items) check_complete(block, outer, around);
+  if (block.row() == grammar::variable_block) check_default(block);
 }
 
 }  // namespace detail

@@ -129,7 +129,7 @@ class BlockStream {
 
   /// Conforms a block to its schema. Only the `terraform` blocks written so far select providers.
   void conform_current(const BodyStore& block) {
-    if (&block.row() == &grammar::terraform_block) {
+    if (block.row() == grammar::terraform_block) {
       settings_.add(block);
       return;
     }

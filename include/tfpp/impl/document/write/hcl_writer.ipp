@@ -188,7 +188,7 @@ TFPP_INLINE bool HclWriter::is_sorted_before(ItemRef a, ItemRef b) {
   const BlockRef x = a.as_block();
   const BlockRef y = b.as_block();
   if (!x || !y) return a.tag() < b.tag();
-  if (x.row().ordered && &x.row() == &y.row()) return false;
+  if (x.row().ordered && x.row() == y.row()) return false;
   return describe_block(x) < describe_block(y);
 }
 

@@ -66,7 +66,7 @@ TFPP_INLINE void JsonWriter::write_element(BlockRef block) {
 
 TFPP_INLINE bool JsonWriter::needs_array(BlockRef block) noexcept {
   const grammar::BlockType* own = &block.row();
-  return own == &grammar::provider_nested_block || own == &grammar::encryption_nested_block;
+  return own == grammar::provider_nested_block || own == grammar::encryption_nested_block;
 }
 
 TFPP_INLINE void JsonWriter::write_labeled(BlockRef block) {
@@ -340,7 +340,7 @@ TFPP_INLINE void JsonWriter::write_member(TapeOrigin base, const BlockTree& tree
   const auto first = base.cursor<BlockRef>(tree.entry(node.first_entry).block);
   if (node.first_child != BlockTree::none) fail_for_labels(first);
   // If order matters across labels, write an array with one labeled object per block.
-  const bool by_label = first.any_row().ordered && first.label_count() != 0;
+  const bool by_label = first.row().ordered && first.label_count() != 0;
   if (node.first_entry == node.last_entry && !by_label) return write_one(first);
   json_.open('[');
   for (std::uint32_t entry = node.first_entry; entry != BlockTree::none;

@@ -58,7 +58,7 @@ class Assumptions {
 
   void find_nested(const BlockView& block) {
     for (const BlockRef nested : block.items().blocks()) {
-      if (&nested.row() != &grammar::provider_nested_block) continue;
+      if (nested.row() != grammar::provider_nested_block) continue;
       add(std::string(nested.type()), NamedPlaces::route_into({}, nested), "a block",
           "Native syntax also accepts blocks for some arguments, for which JSON needs a list of "
           "complete objects.");

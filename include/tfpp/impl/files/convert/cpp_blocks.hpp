@@ -73,7 +73,7 @@ class BlockTranslator {
       const ArgumentRef each = at.items().argument(name);
       if (!each || !is_set_unchanged(at.row(), name, each.value()) ||
           (values_.keeps_spelling() && order[position] != name) ||
-          (own->row == &grammar::removed_block &&
+          (own->row == grammar::removed_block &&
            each.value().text().find('[') != std::string_view::npos))
         return nullptr;
     }
@@ -98,7 +98,7 @@ class BlockTranslator {
                                        const UntypedClass* own) const {
     ++depth_;
     const Pieces all =
-        &block.row() == &grammar::dynamic_block ? dynamic_calls(block, own) : calls(block, own);
+        block.row() == grammar::dynamic_block ? dynamic_calls(block, own) : calls(block, own);
     --depth_;
     return depth_ > deepest_indented ? head + separated(all, "\n") : chained(head, all);
   }
@@ -190,9 +190,9 @@ class BlockTranslator {
     const grammar::BlockType& row = at.row();
     const std::string setter = setter_of(parent, type);
     if (class_of(at) != nullptr)
-      return adding(&row == &grammar::dynamic_block ? ".dynamic"
-                    : setter.empty()                ? ".block"
-                                                    : setter,
+      return adding(row == grammar::dynamic_block ? ".dynamic"
+                    : setter.empty()              ? ".block"
+                                                  : setter,
                     {block(at)});
     if (!setter.empty() && at.items().size() == 2) {
       const ArgumentRef first = at.items().front().as_argument();
@@ -203,8 +203,7 @@ class BlockTranslator {
                                values_.value(second.value(), row.rest)});
     }
     const std::string body = with_items("Body()", at, nullptr);
-    if (!setter.empty() &&
-        (&row == &grammar::dynamic_content_block || &row == &grammar::config_block))
+    if (!setter.empty() && (row == grammar::dynamic_content_block || row == grammar::config_block))
       return adding(setter, {body});
     if (at.label_count() == 0) return adding(".block", {literal(type), body});
     return adding(".block", {literal(type), bracketed("{", labels_of(at), "}"), body});

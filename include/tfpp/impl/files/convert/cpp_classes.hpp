@@ -73,12 +73,13 @@ inline constexpr UntypedClass untyped_classes[] = {
 inline const UntypedClass* untyped_class(const grammar::BlockType& type) {
   const grammar::BlockType* row = &type;
   if (row->name == grammar::provisioner_block.name) row = &grammar::provisioner_block;
-  if (row == &grammar::scoped_data_block) row = &grammar::data_block;
-  if (row == &grammar::test_provider_block) row = &grammar::provider_block;
-  if (row == &grammar::data_lifecycle_block || row == &grammar::ephemeral_lifecycle_block)
+  if (row == grammar::scoped_data_block) row = &grammar::data_block;
+  if (row == grammar::test_provider_block) row = &grammar::provider_block;
+  if (row == grammar::data_lifecycle_block || row == grammar::ephemeral_lifecycle_block)
     row = &grammar::resource_lifecycle_block;
-  const UntypedClass* found = std::ranges::find(untyped_classes, row, &UntypedClass::row);
-  return found == std::end(untyped_classes) ? nullptr : found;
+  for (const UntypedClass& one : untyped_classes)
+    if (one.row == *row) return &one;
+  return nullptr;
 }
 
 /// Returns the enumerator that the setter for `argument` takes for `word`, or an empty string.

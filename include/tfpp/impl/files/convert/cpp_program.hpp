@@ -115,7 +115,7 @@ class Program {
         loaded.document.kind() == FileKind::configuration && !is_override_name(loaded.path);
     for (const BlockView& block : loaded.document.blocks()) {
       Unit& unit = units_.emplace_back(Unit{block, &file});
-      if (declares && &block.row() == &grammar::locals_block) add_locals(block, file);
+      if (declares && block.row() == grammar::locals_block) add_locals(block, file);
       if (!declares || !has_reference(block.row())) continue;
       unit.name = names_.claim(
           snake_case(block.address()),
@@ -138,9 +138,9 @@ class Program {
 
   static bool has_reference(const grammar::BlockType& row) noexcept {
     using namespace grammar;
-    return &row == &resource_block || &row == &data_block || &row == &ephemeral_block ||
-           &row == &variable_block || &row == &module_block || &row == &provider_block ||
-           &row == &action_block;
+    return row == resource_block || row == data_block || row == ephemeral_block ||
+           row == variable_block || row == module_block || row == provider_block ||
+           row == action_block;
   }
 
   /// @param is_visible decides whether the code may name an object

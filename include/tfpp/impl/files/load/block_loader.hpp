@@ -39,9 +39,9 @@ class BlockLoader {
     LoadedLabel* const stored = &label(max_labels - 1) - (max_labels - 1);
     for (std::size_t i = 0; i < labels; ++i) views[i] = stored[i].text();
     const grammar::BlockType& row =
-        &listed == &grammar::provisioner_block    ? grammar::provisioner_block_of(views[0])
-        : &listed == &grammar::provider_map_block ? grammar::provider_nested_block
-                                                  : listed;
+        listed == grammar::provisioner_block    ? grammar::provisioner_block_of(views[0])
+        : listed == grammar::provider_map_block ? grammar::provider_nested_block
+                                                : listed;
 
     Tape& tape = state_.tape();
     const std::size_t at = tape.size();
@@ -55,7 +55,7 @@ class BlockLoader {
     body.items = tape.size();
     if (state_.context().schemas != nullptr) {
       body.schema = state_.context().schemas->of(parent().schema, row, type, views[0], views[1]);
-      if (&row == &grammar::provider_nested_block && parent().array_row != nullptr)
+      if (row == grammar::provider_nested_block && parent().array_row != nullptr)
         add_flag(tape.bytes_at(at), BlockFlag::in_array);
     }
     body.is_open = row.content == grammar::Content::provider_schema && !body.schema;
@@ -114,7 +114,7 @@ class BlockLoader {
     outer.last_block = body.at;
     if (outer.row->content == grammar::Content::closed)
       outer.blocks.push_back({body.at - outer.at, body.token, body.label});
-    outer.generates = outer.generates || body.row == &grammar::dynamic_block;
+    outer.generates = outer.generates || body.row == grammar::dynamic_block;
   }
 
   void add_to_document(const OpenBody& body) {

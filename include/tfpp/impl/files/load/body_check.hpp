@@ -76,7 +76,7 @@ class BodyCheck {
       }
     }
     const bool is_limited =
-        is_single(*nested) || (body_.row == &grammar::removed_lifecycle_block && is_for_opentofu());
+        is_single(*nested) || (body_.row == grammar::removed_lifecycle_block && is_for_opentofu());
     if (!is_limited || !earlier.block(type)) return;
     reporter_.add({rules::repeated_block, repeated_block_summary(*parent.row, type),
                    joined({"Only one ", type, " block is allowed here."})},
@@ -103,7 +103,7 @@ class BodyCheck {
         [&](const grammar::NestedBlock& nested) {
           reporter_.add({rules::missing_block, missing_block_summary(*body_.row, nested.type->name),
                          joined({"At least one ", nested.type->name, " block is required here."})},
-                        body_.row == &grammar::dynamic_block ? state_.token() : body_.token);
+                        body_.row == grammar::dynamic_block ? state_.token() : body_.token);
         });
   }
 

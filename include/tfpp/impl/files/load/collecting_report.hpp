@@ -210,7 +210,7 @@ class CollectingReport {
   }
 
   [[nodiscard]] Finding invalid_identifier(ValueRef value) const {
-    if (state_.bodies().top().row != &grammar::dynamic_block) {
+    if (state_.bodies().top().row != grammar::dynamic_block) {
       return expectation(converts_to_string(value.tag()) ? Reading::literal_identifier
                                                          : Reading::literal_string);
     }

@@ -90,7 +90,7 @@ class FileSelection {
                                         const std::vector<SelectedFile>& files) {
     const FileName file(name);
     return std::ranges::any_of(file_suffixes, [&](const FileSuffixes& other) {
-      return other.is_opentofu && &other != file.suffixes && other.kind == file.kind &&
+      return other.is_opentofu && !file.suffixes->is_opentofu && other.kind == file.kind &&
              std::binary_search(files.begin(), files.end(),
                                 SelectedFile{joined({file.stem, other.of(file.syntax)})}, by_name);
     });

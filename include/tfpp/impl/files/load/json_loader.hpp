@@ -182,7 +182,7 @@ class JsonLoader {
       case Kind::blocks:
         // An unused connection is not read, but it counts as a block.
         if (is_null ? top().row->content != grammar::Content::free_form
-                    : top().row == &grammar::connection_block) {
+                    : top().row == grammar::connection_block) {
           begin_block(*top().row, top().labels, top().token);
           if (!is_null) report_type(expected_body);
           return blocks_.end_block();
@@ -247,7 +247,7 @@ class JsonLoader {
 
   void open_file(bool is_object) {
     if (!is_object && holds_values(*state_.context().file)) {
-      report_type(state_.context().file == &grammar::tfvars_file
+      report_type(state_.context().file == grammar::tfvars_file
                       ? "Variable values must be in a single JSON object."
                       : "Backend settings must be in a single JSON object.");
       push(Kind::skipped);

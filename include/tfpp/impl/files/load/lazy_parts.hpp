@@ -21,8 +21,8 @@ class LazyParts {
 
   /// Returns the part that a new finding belongs to. A top-level block must be open.
   [[nodiscard]] LazyPart classify(const Finding& finding) const noexcept {
-    const bool is_removed = bodies_[1].row == &grammar::removed_block;
-    if (!is_removed && bodies_[1].row != &grammar::resource_block) return LazyPart::none;
+    const bool is_removed = bodies_[1].row == grammar::removed_block;
+    if (!is_removed && bodies_[1].row != grammar::resource_block) return LazyPart::none;
     // Terraform counts blocks and native arguments even if it does not read them.
     if (finding.violates(rules::repeated_block, rules::redefined_argument)) return LazyPart::none;
     if (is_in_connection(2)) return LazyPart::resource_connection;
@@ -38,7 +38,7 @@ class LazyParts {
     std::erase_if(findings,
                   [&](const LoadProblem& finding) { return is_merged_away(finding, usage); });
 
-    const bool is_resource = block.row == &grammar::resource_block;
+    const bool is_resource = block.row == grammar::resource_block;
     // The provisioners of an override file's resource may be in another file.
     const bool is_used = is_resource && (usage.has_provisioner || state_.context().is_override);
     for (LoadProblem& finding : findings) {
@@ -83,8 +83,8 @@ class LazyParts {
 
   /// Returns whether a connection, or an array of them, is open at this depth.
   [[nodiscard]] bool is_in_connection(std::size_t depth) const noexcept {
-    if (bodies_.size() > depth) return bodies_[depth].row == &grammar::connection_block;
-    return bodies_.size() == depth && bodies_.top().array_row == &grammar::connection_block;
+    if (bodies_.size() > depth) return bodies_[depth].row == grammar::connection_block;
+    return bodies_.size() == depth && bodies_.top().array_row == grammar::connection_block;
   }
 
   /// Returns whether the finding concerns an argument that is specific to a provisioner's type.

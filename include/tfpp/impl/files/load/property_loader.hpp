@@ -118,7 +118,7 @@ class PropertyLoader {
         reading = listed->reading;
       } else if (const grammar::BlockType* block = state_.context().find_block(row, name)) {
         // An attribute called `dynamic` takes precedence over such blocks.
-        if (block == &grammar::dynamic_block && state_.bodies().top().schema &&
+        if (block == grammar::dynamic_block && state_.bodies().top().schema &&
             start_provider_item(name, hash))
           return;
         property.type = PropertyType::block;

@@ -31,7 +31,7 @@ class ReservedBlockCheck {
     if (!may_spell_blocks(block)) return reporter_.reserved_scalar(state_.token_of(block));
     // In this one case, Terraform points at the body instead of the name.
     const bool is_at_body =
-        &row == &grammar::scoped_data_block && name == grammar::data_lifecycle_block.name;
+        row == grammar::scoped_data_block && name == grammar::data_lifecycle_block.name;
     reporter_.unknown_property(row, name, is_at_body ? property.value_token : property.token);
   }
 

@@ -71,7 +71,7 @@ class LoadState {
 
   /// Returns whether blocks of this row are of a top-level type that the grammar does not know.
   [[nodiscard]] bool is_unknown_type(const grammar::BlockType& row) const noexcept {
-    return &row == &grammar::provider_nested_block && bodies_.size() == 1;
+    return row == grammar::provider_nested_block && bodies_.size() == 1;
   }
   /// Returns the type of the blocks of this row that the innermost body's current property holds.
   [[nodiscard]] std::string_view block_type(const grammar::BlockType& row) const noexcept {

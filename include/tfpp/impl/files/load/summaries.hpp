@@ -42,7 +42,7 @@ inline std::string_view label_summary(const grammar::BlockType& row, std::size_t
   if (row.labels[label].kind == grammar::NameKind::provider_local_name)
     return rules::invalid_provider_local_name.summary;
   for (const LabelSummary& entry : label_summaries) {
-    if (entry.row == &row && entry.label == label) return entry.summary;
+    if (entry.row == row && entry.label == label) return entry.summary;
   }
   return "Invalid name";
 }
@@ -59,7 +59,7 @@ inline std::string keyword_summary(const grammar::BlockType& row, const grammar:
   const bool is_word = text::is_identifier(word);
   if (argument.name == grammar::language_block.name)
     return is_word ? "Unsupported language edition" : "Invalid language edition";
-  if (&row == &grammar::action_trigger_block && argument.reading == grammar::Reading::keyword_list)
+  if (row == grammar::action_trigger_block && argument.reading == grammar::Reading::keyword_list)
     return joined({"Invalid \"event\" value ", is_word ? word : ""});
   return joined({"Invalid \"", argument.name, "\" keyword"});
 }
@@ -121,14 +121,14 @@ inline std::string unknown_property_summary(const grammar::BlockType& row, std::
     return std::string(item == Tag::block      ? rules::unsupported_block.summary
                        : item == Tag::argument ? native_unsupported_argument
                                                : rules::unsupported_argument.summary);
-  if (&row == &grammar::module_file) return "Invalid required_providers block";
-  if (&row == &grammar::data_lifecycle_block) return "Invalid data resource lifecycle argument";
-  if (&row == &grammar::ephemeral_lifecycle_block) return std::string(ephemeral_lifecycle_summary);
-  if (&row == &grammar::scoped_data_block && name != grammar::locals_block.name)
+  if (row == grammar::module_file) return "Invalid required_providers block";
+  if (row == grammar::data_lifecycle_block) return "Invalid data resource lifecycle argument";
+  if (row == grammar::ephemeral_lifecycle_block) return std::string(ephemeral_lifecycle_summary);
+  if (row == grammar::scoped_data_block && name != grammar::locals_block.name)
     return name == grammar::data_lifecycle_block.name
                ? "Invalid lifecycle block"
                : joined({"Invalid \"", name, "\" attribute"});
-  if (&row == &grammar::output_block) return "Postconditions are not allowed";
+  if (row == grammar::output_block) return "Postconditions are not allowed";
   return joined(
       {is_reserved_block(row, name) ? "Reserved block type name in " : "Reserved argument name in ",
        row.name, " block"});
@@ -145,8 +145,8 @@ inline std::string reserved_label_summary(const grammar::BlockType& row, std::si
 /// Returns the summary for a second block where only one is allowed.
 inline std::string repeated_block_summary(const grammar::BlockType& parent, std::string_view type) {
   if (type == grammar::argument_escape_block.name) return "Duplicate escaping block";
-  if (&parent == &grammar::dynamic_block) return "Extraneous dynamic content block";
-  if (&parent == &grammar::check_block) return "Multiple data resource blocks";
+  if (parent == grammar::dynamic_block) return "Extraneous dynamic content block";
+  if (parent == grammar::check_block) return "Multiple data resource blocks";
   if (type == grammar::backend_block.name) return std::string(second_backend_summary);
   if (type == grammar::cloud_block.name) return std::string(second_cloud_summary);
   if (type == grammar::variables_block.name) return "Multiple \"variables\" blocks";
@@ -155,8 +155,8 @@ inline std::string repeated_block_summary(const grammar::BlockType& parent, std:
 
 /// Returns the summary for a missing required block.
 inline std::string missing_block_summary(const grammar::BlockType& parent, std::string_view type) {
-  if (&parent == &grammar::dynamic_block) return "Missing dynamic content block";
-  if (&parent == &grammar::check_block) return "Zero assert blocks";
+  if (parent == grammar::dynamic_block) return "Missing dynamic content block";
+  if (parent == grammar::check_block) return "Zero assert blocks";
   return joined({"Missing ", type, " block"});
 }
 
@@ -165,30 +165,30 @@ inline std::string collision_summary(BlockRef block, const Collision& collision)
   const grammar::BlockType& row = block.row();
   const std::string_view type = collision.is_within_block ? collision.item.name() : block.type();
   if (collision.is_within_block) return joined({"Duplicate ", type, " block"});
-  if (&row == &grammar::variable_block) return "Duplicate variable declaration";
-  if (&row == &grammar::output_block) return "Duplicate output definition";
-  if (&row == &grammar::module_block) return "Duplicate module call";
-  if (&row == &grammar::locals_block) return "Duplicate local value definition";
-  if (&row == &grammar::provider_block) return "Duplicate provider configuration";
-  if (&row == &grammar::mock_provider_block) return "Duplicate provider block";
-  if (&row == &grammar::terraform_block && collision.item.as_block()) {
+  if (row == grammar::variable_block) return "Duplicate variable declaration";
+  if (row == grammar::output_block) return "Duplicate output definition";
+  if (row == grammar::module_block) return "Duplicate module call";
+  if (row == grammar::locals_block) return "Duplicate local value definition";
+  if (row == grammar::provider_block) return "Duplicate provider configuration";
+  if (row == grammar::mock_provider_block) return "Duplicate provider block";
+  if (row == grammar::terraform_block && collision.item.as_block()) {
     const grammar::BlockType* nested = &collision.item.as_block().row();
-    if (nested == &grammar::required_providers_block)
+    if (nested == grammar::required_providers_block)
       return "Duplicate required providers configuration";
-    if (nested == &grammar::backend_block || nested == &grammar::cloud_block ||
-        nested == &grammar::provider_meta_block)
+    if (nested == grammar::backend_block || nested == grammar::cloud_block ||
+        nested == grammar::provider_meta_block)
       return repeated_block_summary(row, nested->name);
   }
-  if (&row == &grammar::run_block) return "Duplicate \"run\" block names";
+  if (row == grammar::run_block) return "Duplicate \"run\" block names";
   const std::string_view label = block.label(0);
-  if (&row == &grammar::resource_block || &row == &grammar::data_block ||
-      &row == &grammar::ephemeral_block || &row == &grammar::check_block)
+  if (row == grammar::resource_block || row == grammar::data_block ||
+      row == grammar::ephemeral_block || row == grammar::check_block)
     return joined({"Duplicate ", type, " \"", label, "\" configuration"});
-  if (&row == &grammar::import_block && collision.item) {
+  if (row == grammar::import_block && collision.item) {
     return joined({"Duplicate import configuration for \"",
                    collision.item.as_argument().value().text(), "\""});
   }
-  if (&row == &grammar::variables_block || &row == &grammar::test_block)
+  if (row == grammar::variables_block || row == grammar::test_block)
     return joined({"Multiple \"", type, "\" blocks"});
   return joined({"Duplicate ", type, " block"});
 }

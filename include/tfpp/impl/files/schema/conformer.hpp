@@ -40,6 +40,8 @@ class Conformer {
     /// The value, unless the item is a block or a comment.
     ValueRef value{};
     std::source_location where{};
+    /// The node of `name`, for a block or a member.
+    ValueRef word{};
   };
   using Properties = std::vector<Property>;
 
@@ -49,7 +51,7 @@ class Conformer {
     if (const ArgumentRef argument = item.as_argument())
       return {Tag::argument, argument.name(), item, argument.value(), argument.where()};
     if (const BlockRef block = item.as_block())
-      return {Tag::block, block.type(), item, {}, block.where()};
+      return {Tag::block, block.type(), item, {}, block.where(), block.type_node()};
     return {Tag::comment, {}, item};
   }
 
@@ -67,7 +69,8 @@ class Conformer {
     for (const ValueRef part : body.elements()) add_members(out, part);
     for (const auto [key, value] : body.members()) {
       const std::string_view name = key.text();
-      out.push_back({name == comment_property ? Tag::comment : Tag::argument, name, {}, value});
+      out.push_back(
+          {name == comment_property ? Tag::comment : Tag::argument, name, {}, value, {}, key});
     }
   }
 
@@ -88,11 +91,13 @@ class Conformer {
     for (std::size_t i = 0; i < body.label_count; ++i)
       labels[i] = texts[i] = written_label(body, i);
     const SchemaItem schema = schemas_.of(parent, *body.row, property.name, labels[0], labels[1]);
+    const text::KeyText type =
+        property.word ? property.word.as_key() : text::KeyText::from_text(property.name);
     const std::size_t at =
-        builder_.open_block(*body.row, property.name, {labels, body.label_count}, property.where);
+        builder_.open_block(*body.row, type, {labels, body.label_count}, property.where);
     if (const BlockRef block = body.at.as_block()) builder_.copy_flags(at, block);
     append_items(*body.row, schema, properties_of(body));
-    if (body.row == &grammar::provider_nested_block && schema.is_block())
+    if (body.row == grammar::provider_nested_block && schema.is_block())
       builder_.set_in_array(at, schema.max_items() != 1 && schema.nesting() != NestingMode::map);
     builder_.close_block(at);
   }
@@ -123,7 +128,7 @@ class Conformer {
     for (const Property& property : properties) {
       const BlockRef block = property.item.as_block();
       if (!block) continue;
-      if (&block.row() == &grammar::dynamic_block) out.insert(block.label(0));
+      if (block.row() == grammar::dynamic_block) out.insert(block.label(0));
       if (block.generates_blocks()) out.insert(property.name);
     }
     return out;

@@ -28,10 +28,9 @@ TFPP_INLINE const SchemaKindRow& row_of(SchemaKind kind) noexcept {
 }
 
 TFPP_INLINE std::optional<SchemaKind> schema_kind_of(const grammar::BlockType& row) noexcept {
-  const grammar::BlockType* const own = &grammar::own_row(row);
-  if (own == &grammar::scoped_data_block) return SchemaKind::data_source;
+  if (row == grammar::scoped_data_block) return SchemaKind::data_source;
   for (const SchemaKind kind : schema_kinds)
-    if (row_of(kind).block == own) return kind;
+    if (row_of(kind).block == row) return kind;
   return std::nullopt;
 }
 

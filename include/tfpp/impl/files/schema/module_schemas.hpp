@@ -48,8 +48,8 @@ void for_each_version_constraint(const Document& document, const F& f) {
 template <class F>
 void for_each_provider_block(const Document& document, const F& f) {
   for (const BlockView& block : document.blocks()) {
-    if (&block.row() == &grammar::provider_block || schema_kind_of(block.row())) f(block);
-    if (&block.row() != &grammar::check_block) continue;
+    if (block.row() == grammar::provider_block || schema_kind_of(block.row())) f(block);
+    if (block.row() != grammar::check_block) continue;
     for (const BlockView& data : block.blocks(grammar::scoped_data_block.name)) f(data);
   }
 }

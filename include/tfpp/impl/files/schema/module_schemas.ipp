@@ -39,7 +39,7 @@ TFPP_INLINE ModuleSchemas::ModuleSchemas(const Document& module, const Schemas* 
 
 TFPP_INLINE void ModuleSchemas::add_blocks(const Document& file) {
   for_each_provider_block(file, [&](const BlockView& block) {
-    if (&block.row() == &grammar::provider_block) return;
+    if (block.row() == grammar::provider_block) return;
     const std::string_view name = provider_name(text_in(block.get("provider"))).name;
     if (!name.empty() && name != grammar::implied_local_name(block.label(0)))
       chosen_[key(block.row(), block.label(0), block.label(1))] = name;
@@ -67,13 +67,13 @@ TFPP_INLINE bool ModuleSchemas::rules_out(std::string_view local_name,
 TFPP_INLINE SchemaItem ModuleSchemas::of(SchemaItem parent, const grammar::BlockType& row,
                                          std::string_view type, std::string_view first_label,
                                          std::string_view second_label) const {
-  if (&row == &grammar::provider_nested_block) return parent[type];
-  if (&row == &grammar::dynamic_block) return parent[first_label];
-  if (&row == &grammar::dynamic_content_block || &row == &grammar::schema_escape_block ||
-      &row == &grammar::config_block)
+  if (row == grammar::provider_nested_block) return parent[type];
+  if (row == grammar::dynamic_block) return parent[first_label];
+  if (row == grammar::dynamic_content_block || row == grammar::schema_escape_block ||
+      row == grammar::config_block)
     return parent;
   const std::optional<SchemaKind> kind = schema_kind_of(row);
-  if (!kind && &row != &grammar::provider_block) return {};
+  if (!kind && row != grammar::provider_block) return {};
   const ProviderSchema* found = provider(local_name(row, first_label, second_label));
   if (found == nullptr) return {};
   return kind ? found->find(*kind, first_label) : found->configuration();
@@ -87,7 +87,7 @@ TFPP_INLINE bool ModuleSchemas::describes(const Document& file) const {
 
 TFPP_INLINE void ModuleSchemas::for_each_in(const BlockView& block, Found found) const {
   if (!schemas_) return;
-  if (&block.row() == &grammar::check_block)
+  if (block.row() == grammar::check_block)
     for (const BlockView& data : block.blocks(grammar::scoped_data_block.name))
       for_each_in(data, found);
   SchemaItem schema = of(block);
@@ -146,7 +146,7 @@ TFPP_INLINE std::string ModuleSchemas::key(const grammar::BlockType& row, std::s
 TFPP_INLINE std::string_view ModuleSchemas::local_name(const grammar::BlockType& row,
                                                        std::string_view type,
                                                        std::string_view name) const {
-  if (&row == &grammar::provider_block) return type;
+  if (row == grammar::provider_block) return type;
   const auto found = chosen_.empty() ? chosen_.end() : chosen_.find(key(row, type, name));
   return found == chosen_.end() ? grammar::implied_local_name(type)
                                 : std::string_view(found->second);

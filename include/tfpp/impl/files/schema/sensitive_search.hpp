@@ -43,9 +43,9 @@ class SensitiveSearch {
       iterates = in_member(argument.name, argument.value, schema) || iterates;
     }
     for (const BlockView& nested : body.blocks()) {
-      const bool is_dynamic = &nested.row() == &grammar::dynamic_block;
+      const bool is_dynamic = nested.row() == grammar::dynamic_block;
       const std::string_view name = is_dynamic ? nested.label(0) : nested.type();
-      const bool is_wrapper = !schema[name] || &nested.row() == &grammar::dynamic_content_block;
+      const bool is_wrapper = !schema[name] || nested.row() == grammar::dynamic_content_block;
       if (is_top) member_ = name;
       // A map may be written as a block by mistake.
       if (!is_wrapper && is_secret(schema[name]))

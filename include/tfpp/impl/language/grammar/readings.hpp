@@ -58,7 +58,7 @@ constexpr bool is_unquoted(const grammar::BlockType& row, grammar::Reading readi
   using enum grammar::Reading;
   const grammar::Reading element = element_reading(reading);
   // An iterator is a bare name, but an alias is a string.
-  if (element == literal_identifier) return &row == &grammar::dynamic_block;
+  if (element == literal_identifier) return row == grammar::dynamic_block;
   return element == traversal || element == keyword || element == native_expression ||
          element == type_expression || element == provider_reference ||
          element == provider_references;

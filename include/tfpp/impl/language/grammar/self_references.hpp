@@ -14,7 +14,7 @@ namespace detail {
 /// block's value: a variable's validation, or the provisioners and the `depends_on` of a resource.
 constexpr bool may_refer_to_owner(const grammar::BlockType& owner, std::string_view item) {
   if (grammar::role_of(owner, item) == grammar::Role::dependencies)
-    return &owner != &grammar::module_block;
+    return owner != grammar::module_block;
   if (item == grammar::schema_escape_block.name || item == grammar::dynamic_block.name)
     return false;
   return grammar::find_nested_block(owner, item) != nullptr;

@@ -33,7 +33,7 @@ class Respelling {
     const SyntaxNode root = argument.tree.root();
     const TextSpan span = argument.extent(root).outer;
     const bool is_type =
-        depth_ == 1 && top_ == &grammar::variable_block &&
+        depth_ == 1 && top_ == grammar::variable_block &&
         grammar::reading_of(*top_, argument.name.in(text_)) == grammar::Reading::type_expression;
     if (is_type) {
       skip(span);

@@ -28,7 +28,7 @@ TFPP_INLINE void BodyParts::add_item(ItemRef item, const grammar::BlockType& row
                   argument.is_never_blocks()},
                  row);
   } else if (const BlockRef block = item.as_block()) {
-    if (&block.row() == &grammar::dynamic_block && block.label_count() == 1) {
+    if (block.row() == grammar::dynamic_block && block.label_count() == 1) {
       parts_.push_back({block.label(0), BodyPart::Kind::generator, {}, block});
     } else {
       parts_.push_back({block.type(), BodyPart::Kind::block, {}, block});
@@ -136,7 +136,7 @@ TFPP_INLINE bool BodyElements::add_labeled(ValueRef value, const BodyElement& el
   for (const auto [key, member] : value.members()) {
     BodyElement labeled = element;
     labeled.labels[labeled.label_count++] = key;
-    if (row_ == &grammar::provisioner_block)
+    if (row_ == grammar::provisioner_block)
       labeled.row = &grammar::provisioner_block_of(key.text());
     if (!add_labeled(member, labeled)) return false;
   }

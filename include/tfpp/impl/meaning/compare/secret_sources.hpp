@@ -44,11 +44,11 @@ class SecretSources {
     }
     for (const BlockView& block : document.blocks()) {
       const grammar::BlockType* row = &block.row();
-      if (row == &grammar::variable_block || row == &grammar::output_block) {
+      if (row == grammar::variable_block || row == grammar::output_block) {
         add_declaration(block);
-      } else if (row == &grammar::module_block) {
+      } else if (row == grammar::module_block) {
         add_call(block);
-      } else if (row != &grammar::locals_block) {
+      } else if (row != grammar::locals_block) {
         add_object(block);
       }
       if (block.node().may_hold_text("sensitive(") || block.node().may_hold_text("://") ||
@@ -259,11 +259,11 @@ class SecretSources {
       add_argument(member, block, address, argument);
     }
     for (const BlockView& nested : block.blocks()) {
-      const bool is_dynamic = &nested.row() == &grammar::dynamic_block;
+      const bool is_dynamic = nested.row() == grammar::dynamic_block;
       add_nested(declare(is_dynamic ? nested.label(0) : nested.type()), block, address, nested);
     }
     add_flow("for_each." + address, address + ".for_each");
-    if (&block.row() == &grammar::data_block && reads_local_file(block.label(0)) &&
+    if (block.row() == grammar::data_block && reads_local_file(block.label(0)) &&
         block.label(0).find("sensitive") != std::string_view::npos)
       mark(any_file);
     if (block.label(0) == grammar::data_resource_type)
@@ -292,9 +292,9 @@ class SecretSources {
     if (!given.is_expr() && !given.is_list() && !given.is_object()) return false;
     const std::string value = given.json();
     add_sources(member, value, address);
-    const bool is_provider = &block.row() == &grammar::provider_block;
+    const bool is_provider = block.row() == grammar::provider_block;
     const bool has_backend =
-        &block.row() == &grammar::terraform_block || block.label(0) == grammar::remote_state_type;
+        block.row() == grammar::terraform_block || block.label(0) == grammar::remote_state_type;
     const auto is_credential = [&](std::string_view name) {
       if (is_provider) return names_provider_credential(name);
       return has_backend ? names_credential(name)

@@ -42,7 +42,7 @@ bool is_of_class(const BlockView& block, [[maybe_unused]] std::string_view patte
   if constexpr (requires { B::tfpp_source; }) {
     if (pattern != block.label(0) && !calls_module(block, B::tfpp_source)) return false;
   }
-  return &block.row() == row_of_class<B>();
+  return row_of_class<B>() == block.row();
 }
 
 /// Matches the labels of a block against the dot-separated parts of `pattern`.

@@ -42,7 +42,7 @@ class Merger {
     const grammar::BlockType& row = store.row();
     // Terraform combines blocks of these types, so skip only the conflicting items.
     const bool merges =
-        row.uniqueness == grammar::Uniqueness::arguments || &row == &grammar::terraform_block;
+        row.uniqueness == grammar::Uniqueness::arguments || row == grammar::terraform_block;
     if (merges) {
       conflicts.clear();
       const BodyStore rest = with_items(store, [&](ItemRef item) {
@@ -95,7 +95,7 @@ class Merger {
   /// Returns whether `earlier` already contains everything that `later` declares.
   static bool same(const BlockView& earlier, const BlockView& later) {
     if (earlier.row().uniqueness != grammar::Uniqueness::arguments &&
-        &earlier.row() != &grammar::terraform_block)
+        earlier.row() != grammar::terraform_block)
       return earlier.store() == later.store();
     for (const ArgumentView& argument : later.arguments()) {
       const ValueReader other = earlier.get(argument.name);

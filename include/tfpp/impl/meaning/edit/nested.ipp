@@ -79,7 +79,7 @@ class BodyReplacer {
   };
 
   void copy_block(const grammar::BlockType& parent, BlockRef head, BlockRef nested) {
-    const bool iterates = head && &parent == &grammar::dynamic_block;
+    const bool iterates = head && parent == grammar::dynamic_block;
     const Body* const body =
         replace_(BlockView(nested).copy<Body>(), iterates ? iterator_of(head) : "");
     if (body == nullptr) return tape_.append(nested);
@@ -139,7 +139,7 @@ inline void edit_copies(BodyStore& block, const std::string& type, BodyEdit edit
     const OpenIterator open(iterators[i]);
     edit(after[i]);
     if (is_same(before[i], after[i])) continue;
-    open.check_content(after[i].items());
+    open.check_added(block, before[i].items(), after[i].items());
     ++pending;
   }
   if (pending == 0) return;

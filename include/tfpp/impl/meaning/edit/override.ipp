@@ -41,12 +41,12 @@ class Overrider {
     const grammar::BlockType* row = &block.row();
     const grammar::BlockOverride rule = grammar::block_override(*row);
     // `terraform` blocks are merged afterwards, setting by setting.
-    if (rule.effect == grammar::OverrideEffect::ignored || row == &grammar::terraform_block) return;
-    if (row == &grammar::locals_block) return override_locals(block);
-    if (row == &grammar::provider_block) return override_provider(block);
+    if (rule.effect == grammar::OverrideEffect::ignored || row == grammar::terraform_block) return;
+    if (row == grammar::locals_block) return override_locals(block);
+    if (row == grammar::provider_block) return override_provider(block);
     if (rule.effect == grammar::OverrideEffect::merges)
       return override_block(block, rule.missing_base);
-    if (row == &grammar::check_block)
+    if (row == grammar::check_block)
       return report(block, "Can't override check blocks",
                     "An override file cannot change or add check blocks. Move this block to an "
                     "ordinary file.");
@@ -141,7 +141,7 @@ class Overrider {
       for (const BlockView& nested : block.blocks(row.name)) found.push_back(nested);
     if (found.empty()) return;
     if (found.size() > 1) {
-      const bool is_cloud = &row == &grammar::cloud_block;
+      const bool is_cloud = row == grammar::cloud_block;
       const std::string_view summary = is_cloud ? second_cloud_summary : second_backend_summary;
       problems_.push_back(
           {{rules::override, summary,
@@ -168,7 +168,7 @@ class Overrider {
   [[nodiscard]] std::vector<std::uint32_t> terraform_blocks() const {
     std::vector<std::uint32_t> out;
     for (std::uint32_t entry = 0; entry < base_.tree().entries().size(); ++entry)
-      if (&BlockView(editor_.block(entry)).row() == &grammar::terraform_block) out.push_back(entry);
+      if (BlockView(editor_.block(entry)).row() == grammar::terraform_block) out.push_back(entry);
     return out;
   }
 

@@ -30,8 +30,8 @@ class OverriddenBody {
   }
   /// Returns whether a nested block is defined by the provider rather than by the language.
   [[nodiscard]] bool is_open(BlockRef block) const {
-    return &block.row() == grammar::unlisted_block(body_.row()) ||
-           &block.row() == &grammar::dynamic_block;
+    return grammar::unlisted_block(body_.row()) == block.row() ||
+           block.row() == grammar::dynamic_block;
   }
   /// Returns a nested block's type, or the generated type for a `dynamic` block.
   static std::string_view effective_type(BlockRef block) noexcept;

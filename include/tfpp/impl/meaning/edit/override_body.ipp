@@ -31,7 +31,7 @@ TFPP_INLINE OverriddenBody::OverriddenBody(BodyStore base, const BlockView& over
 }
 
 TFPP_INLINE std::string_view OverriddenBody::effective_type(BlockRef block) noexcept {
-  return &block.row() == &grammar::dynamic_block ? block.label(0) : block.type();
+  return block.row() == grammar::dynamic_block ? block.label(0) : block.type();
 }
 
 TFPP_INLINE void OverriddenBody::replace_blocks(const BlockView& over) {
@@ -67,8 +67,8 @@ TFPP_INLINE void OverriddenBody::apply(ItemRef item) {
   if (is_open(block)) return body_.add_block(BlockView(block).store());
   const grammar::BlockType& row = block.row();
   // The constructor merges the escape block.
-  if (&row == &grammar::schema_escape_block || &row == &grammar::argument_escape_block) return;
-  if (&row == &grammar::config_block) {
+  if (row == grammar::schema_escape_block || row == grammar::argument_escape_block) return;
+  if (row == grammar::config_block) {
     const BlockView over(block);
     return body_.edit_block(type, over.where(), [&](BodyStore& config) {
       config = OverriddenBody(config, over, problems_).take();

@@ -68,7 +68,7 @@ class Renamer {
       return replacement(text, role, names);
     };
     editor.rebuild([&](BlockRef block, std::uint32_t entry, Tape& tape) {
-      if (!successor.empty() && &block.row() == &grammar::moved_block)
+      if (!successor.empty() && block.row() == grammar::moved_block)
         return bypass_new_name(block, successor, tape);
       if (entry != entry_ && !may_mention(block)) return DocumentEditor::Fate::kept;
       const std::size_t at = tape.size();
@@ -109,7 +109,7 @@ class Renamer {
 
   /// Returns whether `block` is a run whose references are to a module of its own choice.
   static bool tests_other_module(BlockRef block) {
-    if (&block.row() != &grammar::run_block) return false;
+    if (block.row() != grammar::run_block) return false;
     const auto modules = BlockView(block).blocks(grammar::module_block.name);
     if (modules.empty()) return false;
     const std::string_view source = argument_text_of(modules[0].node(), "source");
@@ -191,7 +191,7 @@ class Renamer {
 
   /// Returns whether the old name occurs in the block's bytes. This avoids parsing most blocks.
   [[nodiscard]] bool may_mention(BlockRef block) const {
-    if (options_.moved && &block.row() == &grammar::moved_block) return false;
+    if (options_.moved && block.row() == grammar::moved_block) return false;
     if (entry_ == BlockTree::none && tests_other_module(block)) return false;
     return block.may_hold_text(last_name(from_));
   }

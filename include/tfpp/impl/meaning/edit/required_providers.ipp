@@ -25,7 +25,7 @@ inline bool declare_providers(Document& document, const Body& missing,
   std::uint32_t home = BlockTree::none;
   for (std::uint32_t entry = 0; entry < document.size(); ++entry) {
     const BlockView block(editor.block(entry));
-    if (&block.row() != &grammar::terraform_block) continue;
+    if (block.row() != grammar::terraform_block) continue;
     if (home == BlockTree::none || block.block(grammar::required_providers_block.name))
       home = entry;
   }

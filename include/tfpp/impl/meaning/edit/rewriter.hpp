@@ -30,7 +30,7 @@ inline constexpr std::string_view former_name_note = "from";
 /// Returns the addresses by which expressions refer to what `block` declares.
 inline std::vector<std::string> declared_by(BlockRef block) {
   std::vector<std::string> addresses;
-  if (&block.row() == &grammar::locals_block) {
+  if (block.row() == grammar::locals_block) {
     for (const ArgumentRef local : block.items().arguments())
       addresses.push_back(BlockAddress::of_local(local.name()).text());
   } else if (const auto address = BlockAddress::of(block).reference()) {

@@ -74,10 +74,10 @@ class ScopeAddition {
     ScopeNotes notes = old;
     for (const std::string& address : addresses_in(block.node())) {
       const ScopeMention& mention = use.mentions.emplace_back(scope_.look_up(address));
-      if (&block.row() == &grammar::moved_block || &block.row() == &grammar::removed_block)
+      if (block.row() == grammar::moved_block || block.row() == grammar::removed_block)
         note_former_name(mention, notes);
       // A validation has to refer to its own variable.
-      if (&block.row() != &grammar::variable_block || address != block.view().address())
+      if (block.row() != grammar::variable_block || address != block.view().address())
         note(notes, old, address, mention);
     }
     for (const std::string& address : declared_by(block.node())) {
@@ -251,7 +251,7 @@ class ScopeAddition {
 
   [[nodiscard]] BodyStore with_prefix(const BodyStore& block) const {
     const BlockView view(block);
-    if (&block.row() == &grammar::locals_block) {
+    if (block.row() == grammar::locals_block) {
       Locals locals(block.where());
       for (const std::string& comment : view.comments()) locals.comment(comment);
       for (const ArgumentView& local : view.arguments())
@@ -259,7 +259,7 @@ class ScopeAddition {
                    block.items().argument(local.name).where());
       return locals;
     }
-    if (view.label_count() == 0 || &block.row() == &grammar::provider_block) return block;
+    if (view.label_count() == 0 || block.row() == grammar::provider_block) return block;
     std::vector<std::string_view> labels = view.labels();
     const std::string last = scope_.name(labels.back());
     labels.back() = last;

@@ -75,9 +75,9 @@ class OfflinePlanner {
   /// Returns the blocks with instances that a top-level block is or contains.
   static std::vector<BlockView> repeatable(const BlockView& block) {
     const grammar::BlockType* const row = &block.row();
-    if (row == &grammar::check_block) return block.blocks(grammar::scoped_data_block.name);
-    if (row == &grammar::resource_block || row == &grammar::data_block ||
-        row == &grammar::module_block)
+    if (row == grammar::check_block) return block.blocks(grammar::scoped_data_block.name);
+    if (row == grammar::resource_block || row == grammar::data_block ||
+        row == grammar::module_block)
       return {block};
     return {};
   }
@@ -87,7 +87,7 @@ class OfflinePlanner {
   void expand(ModuleInstance& module) {
     for (const BlockView& block : module.facts.blocks) {
       if (!plan_.spend(1, module.site(block))) return;
-      if (&block.row() != &grammar::variable_block) continue;
+      if (block.row() != grammar::variable_block) continue;
       plan_.variable(module, block);
       conditions_.check(module, block);
     }
@@ -175,12 +175,12 @@ class OfflinePlanner {
     for (const BlockView& block : module.facts.blocks) {
       if (!plan_.findings.has_stack(module.depth, module.site(block))) return;
       for (const BlockView& one : repeatable(block)) complete(plan_.instances(module, one));
-      if (&block.row() == &grammar::ephemeral_block || is_used_provider(module, block))
+      if (block.row() == grammar::ephemeral_block || is_used_provider(module, block))
         evaluate_settings(plan_.instances(module, block));
       TriggerFindings::report(plan_, module, block);
-      if (&block.row() == &grammar::check_block) conditions_.check(module, block);
-      if (&block.row() == &grammar::output_block) complete_output(module, block);
-      if (&block.row() != &grammar::locals_block) continue;
+      if (block.row() == grammar::check_block) conditions_.check(module, block);
+      if (block.row() == grammar::output_block) complete_output(module, block);
+      if (block.row() != grammar::locals_block) continue;
       block.for_each_argument(
           [&](std::string_view name, const ValueReader&) { plan_.local(module, name); });
     }
@@ -188,7 +188,7 @@ class OfflinePlanner {
 
   void complete(BlockInstances& block) {
     const Site site = block.site();
-    const bool is_resource = &block.block.row() == &grammar::resource_block;
+    const bool is_resource = block.block.row() == grammar::resource_block;
     if (!block.is_call() && !plan_.planned(block).objects.empty()) {
       if (is_resource) writer_.resources.push_back(&block);
       warn_of_missing_schema(block);
@@ -234,7 +234,7 @@ class OfflinePlanner {
   }
 
   bool is_used_provider(const ModuleInstance& module, const BlockView& block) {
-    if (&block.row() != &grammar::provider_block ||
+    if (block.row() != grammar::provider_block ||
         (module.call == nullptr && plan_.inputs.mocks.replaces(ModuleProviders::joined_name(
                                        block.label(0), alias_of(block)))))
       return false;

@@ -96,13 +96,13 @@ class PendingChanges {
   }
 
   void enter(ModuleInstance& module, const BlockView& block) {
-    if (&block.row() == &grammar::resource_block) note_resource(module, block);
+    if (block.row() == grammar::resource_block) note_resource(module, block);
     if (!is_found_) follow(module, block, Reach::all);
-    if (&block.row() != &grammar::module_block) return;
+    if (block.row() != grammar::module_block) return;
     for (ModuleInstance* child : plan_.instances(module, block).children) {
       if (child == nullptr) continue;
       for (const BlockView& inner : child->facts.blocks)
-        if (&inner.row() == &grammar::resource_block || &inner.row() == &grammar::module_block)
+        if (inner.row() == grammar::resource_block || inner.row() == grammar::module_block)
           add({child, inner});
     }
   }
@@ -123,8 +123,8 @@ class PendingChanges {
   void follow(ModuleInstance& module, const SyntaxNode& reference, Reach reach) {
     const ReferenceSteps steps(reference);
     const BlockView block = ReferencedBlock::of(module.facts.module, steps).block;
-    const bool is_call = block && &block.row() == &grammar::module_block;
-    if (block && &block.row() == &grammar::resource_block) note_resource(module, block);
+    const bool is_call = block && block.row() == grammar::module_block;
+    if (block && block.row() == grammar::resource_block) note_resource(module, block);
     if (reach == Reach::resources || (reach == Reach::listed && block && !is_call)) return;
     if (steps.starts_with(AddressKind::local))
       add({&module, {}, module.facts.scope.local_source(steps[1])});

@@ -49,7 +49,7 @@ class PlanConditions {
     std::optional<Status> worst;
     std::vector<std::string> messages;
     for_each_block_in(owner, [&](const BlockView& nested) {
-      if (nested.get("condition") && &nested.row() != &grammar::scoped_data_block)
+      if (nested.get("condition") && nested.row() != grammar::scoped_data_block)
         worst = (std::max)(worst.value_or(Status::pass), check_one(scope, nested, messages));
     });
     if (!worst || !scope.spend(steps_per_result)) return;
@@ -59,7 +59,7 @@ class PlanConditions {
   }
 
   Status check_one(PlanScope& scope, const BlockView& block, std::vector<std::string>& messages) {
-    const bool is_validation = &block.row() == &grammar::validation_block;
+    const bool is_validation = block.row() == grammar::validation_block;
     const ValueReader source = block.get("condition");
     const Traced condition = scope.evaluate(source);
     // Terraform reports the errors in the message even if the condition holds.
@@ -104,9 +104,9 @@ class PlanConditions {
 
   static Finding failure(const BlockView& owner, const BlockView& block,
                          const std::string& message) {
-    if (&block.row() == &grammar::validation_block) return {rules::failed_validation, message};
-    if (&owner.row() == &grammar::output_block) return {rules::failed_precondition, message};
-    if (&owner.row() != &grammar::check_block)
+    if (block.row() == grammar::validation_block) return {rules::failed_validation, message};
+    if (owner.row() == grammar::output_block) return {rules::failed_precondition, message};
+    if (owner.row() != grammar::check_block)
       return {rules::failed_condition, joined({"Resource ", block.type(), " failed"}), message};
     Finding finding(rules::failed_condition, "Check block assertion failed", message);
     finding.severity = Severity::warning;

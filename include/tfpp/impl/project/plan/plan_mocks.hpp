@@ -130,7 +130,7 @@ class PlanMocks {
     if (table_.empty() && plan_.inputs.test->configurations.empty()) return;
     const CheckedModule& root = plan_.root_module;
     for_each_provider_block(root.merged(), [&](const BlockView& block) {
-      root_names_.insert(&block.row() == &grammar::provider_block
+      root_names_.insert(block.row() == grammar::provider_block
                              ? ModuleProviders::joined_name(block.label(0), alias_of(block))
                              : root_provider(block, {}));
     });
@@ -198,8 +198,8 @@ class PlanMocks {
   }
 
   static Mock::Kind kind_of(const BlockView& block) {
-    if (&block.row() == &grammar::module_block) return Mock::Kind::module;
-    if (&block.row() == &grammar::resource_block) return Mock::Kind::resource;
+    if (block.row() == grammar::module_block) return Mock::Kind::module;
+    if (block.row() == grammar::resource_block) return Mock::Kind::resource;
     return block.type() == grammar::data_block.name ? Mock::Kind::data : Mock::Kind::function;
   }
 
@@ -217,7 +217,7 @@ class PlanMocks {
   void declare_providers(const CheckedModule& module) {
     if (plan_.inputs.test->configurations.empty()) return;
     for_each_provider_block(module.merged(), [&](const BlockView& block) {
-      const bool is_own = &block.row() == &grammar::provider_block;
+      const bool is_own = block.row() == grammar::provider_block;
       table_.declare_provider(is_own ? block.label(0)
                                      : provider_name(root_provider(block, {})).name);
     });
@@ -245,16 +245,16 @@ class PlanMocks {
     open_.insert(&module);
     for (const BlockView& block : facts.blocks) {
       const grammar::BlockType* const row = &block.row();
-      if (row == &grammar::resource_block || row == &grammar::data_block ||
-          row == &grammar::module_block)
+      if (row == grammar::resource_block || row == grammar::data_block ||
+          row == grammar::module_block)
         declare(facts, place.site(block));
-      if (row == &grammar::ephemeral_block && !module.is_for_opentofu() &&
+      if (row == grammar::ephemeral_block && !module.is_for_opentofu() &&
           has_mock_provider(place.site(block))) {
         plan_.findings.warn("Ephemeral resource of a mock provider",
                             "terraform test may refuse it. Use the real provider.",
                             place.site(block), part_of(block));
       }
-      if (row != &grammar::check_block) continue;
+      if (row != grammar::check_block) continue;
       for (const BlockView& data : block.blocks(grammar::scoped_data_block.name))
         declare(facts, place.site(data));
     }
@@ -264,7 +264,7 @@ class PlanMocks {
   void declare(ModuleFacts& facts, const Site& site) {
     constexpr std::size_t steps_per_block = 64;
     if (!plan_.spend(steps_per_block, site)) return;
-    const bool is_call = &site.block.row() == &grammar::module_block;
+    const bool is_call = site.block.row() == grammar::module_block;
     if (!is_call && !may_be_mocked(site.block)) return;
     const CheckedModule* const called =
         is_call ? plan_.folders().child_of(facts.module, site.block) : nullptr;

@@ -79,7 +79,7 @@ class PlanPlugins {
   void check_provisioner(const CheckedModule& module, const BlockView& resource,
                          const BlockView& provisioner) {
     const std::string_view type = provisioner.label(0);
-    if (&grammar::provisioner_block_of(type) != &grammar::provisioner_block ||
+    if (grammar::provisioner_block_of(type) != grammar::provisioner_block ||
         !plan_.findings.is_new(joined({"provisioner ", type})))
       return;
     ModuleInstance place{plan_.facts_of(module), {}};

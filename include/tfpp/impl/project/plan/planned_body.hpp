@@ -79,7 +79,7 @@ class PlannedBody {
         report_null(schema, schema[name], value, Severity::error);
     });
     for_each_block_in(body, [&](const BlockView& nested) {
-      if (&nested.row() == &grammar::provider_nested_block && schema[nested.type()].is_block())
+      if (nested.row() == grammar::provider_nested_block && schema[nested.type()].is_block())
         validate(nested, schema[nested.type()]);
     });
   }
@@ -141,7 +141,7 @@ class PlannedBody {
   }
 
   [[nodiscard]] bool is_in(const grammar::BlockType& row) const {
-    return &scope_.site().block.row() == &row;
+    return scope_.site().block.row() == row;
   }
 
   // Arguments.
@@ -333,8 +333,8 @@ class PlannedBody {
 
   void add_block(std::map<std::string_view, Blocks>& types, const BlockView& nested,
                  SchemaItem schema, const EvaluatedValue& mock) {
-    const bool is_dynamic = &nested.row() == &grammar::dynamic_block;
-    if (!is_dynamic && &nested.row() != &grammar::provider_nested_block) return;
+    const bool is_dynamic = nested.row() == grammar::dynamic_block;
+    if (!is_dynamic && nested.row() != grammar::provider_nested_block) return;
     const std::string_view type = is_dynamic ? nested.label(0) : nested.type();
     const SchemaItem item = schema[type];
     if (schema && !item.is_block() && !item.is_attribute_as_blocks()) return;

@@ -85,7 +85,7 @@ class BlockContents : private RootFolders, protected InstanceTree {
   /// Returns the body of a resource, a data source or a module call, with its providers.
   std::string content_of(const BlockView& block, Scope& scope) {
     std::string text = text_of_value(body_value(block, scope));
-    if (&block.row() != &grammar::module_block) {
+    if (block.row() != grammar::module_block) {
       const std::string_view named = text_in(block.get("provider"));
       const std::string_view type = block.label(0);
       return text + provider_of(named.empty() ? type.substr(0, type.find('_')) : named, scope);
@@ -155,7 +155,7 @@ class BlockContents : private RootFolders, protected InstanceTree {
 
   /// Leaves out the meta-arguments, which do not describe the object.
   EvaluatedValue body_value(const BlockView& body, Scope& scope) {
-    const bool is_dynamic = &body.row() == &grammar::dynamic_block;
+    const bool is_dynamic = body.row() == grammar::dynamic_block;
     std::vector<EvaluatedValue::Member> members;
     for (const ArgumentView& argument : body.arguments()) {
       if (is_dynamic || grammar::find_argument(body.row(), argument.name) == nullptr)

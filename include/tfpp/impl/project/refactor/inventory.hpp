@@ -103,8 +103,8 @@ class Inventory final : private OpenContents {
     if (is_first) note_skipped_files(module, place);
     for (const BlockView& block : module.facts.blocks) {
       const grammar::BlockType* row = &block.row();
-      if (row == &grammar::module_block || row == &grammar::resource_block ||
-          row == &grammar::data_block) {
+      if (row == grammar::module_block || row == grammar::resource_block ||
+          row == grammar::data_block) {
         add_block(module, block, place, unknowns);
       } else if (is_first) {
         add_statement(block, pattern);
@@ -120,18 +120,18 @@ class Inventory final : private OpenContents {
       address.steps.insert(address.steps.begin(), module.steps.begin(), module.steps.end());
       return address;
     };
-    if (&block.row() == &grammar::moved_block) {
+    if (block.row() == grammar::moved_block) {
       const auto from = end("from");
       const auto to = end("to");
       if (from && to) declarations_.moves.push_back(MoveStatement::written(*from, *to, module));
-    } else if (&block.row() == &grammar::removed_block) {
+    } else if (block.row() == grammar::removed_block) {
       const bool destroys = block.block("lifecycle").get("destroy").try_as<bool>().value_or(true);
       const auto from = end("from");
       if (!from) return;
       const InstanceAddress pattern = absolute(with_any_keys(*from));
       (destroys ? declarations_.removed : declarations_.forgotten).add(pattern);
       if (!destroys) declarations_.forgets.push_back(pattern);
-    } else if (&block.row() == &grammar::import_block) {
+    } else if (block.row() == grammar::import_block) {
       if (const auto to = end("to")) declarations_.imported.add(absolute(*to));
     }
   }
@@ -139,7 +139,7 @@ class Inventory final : private OpenContents {
   void add_block(ModuleInstance& module, const BlockView& block, InstanceAddress place,
                  std::vector<std::string> unknowns) {
     place.steps.push_back({address_after({}, block)});
-    if (&block.row() == &grammar::resource_block && !block.get("for_each"))
+    if (block.row() == grammar::resource_block && !block.get("for_each"))
       declarations_.is_counted.emplace(place.without_keys(), block.get("count").exists());
     BlockInstances& all = instances(module, block);
     const InstanceList& list = all.list;
@@ -183,12 +183,12 @@ class Inventory final : private OpenContents {
         joined({block.type(), " ", is_call ? text_in(block.get("source")) : block.label(0)}),
         std::string(block.label(block.label_count() - 1)),
         is_open() ? "" : content_of(block, scope),
-        &block.row() != &grammar::data_block,
+        block.row() != grammar::data_block,
         unknowns};
     if (is_call)
       item.unknowns.push_back(joined(
           {text_in(block.get("version")), is_open() ? item.kind + content_of(block, scope) : ""}));
-    if (&block.row() == &grammar::resource_block && block.label(0) == grammar::data_resource_type &&
+    if (block.row() == grammar::resource_block && block.label(0) == grammar::data_resource_type &&
         !block.block("lifecycle").get("ignore_changes")) {
       const EvaluatedValue trigger = value_of(block.get(grammar::replacement_trigger), scope);
       if (is_open() ? !trigger.is_null() : !has_mark(trigger.deep_marks(), ValueSymbol::mark))

@@ -92,7 +92,7 @@ class OpenContents : protected BlockContents {
   static BlockView leader_of(const ModuleInstance& module, const BlockView& block) {
     BlockView leader;
     const ValueReader source = block.get("count") ? block.get("count") : block.get("for_each");
-    if (!source || &block.row() != &grammar::resource_block) return leader;
+    if (!source || block.row() != grammar::resource_block) return leader;
     with_syntax_of(source, false, [&](const SyntaxTree& tree) {
       SyntaxNode node = tree.root();
       if (node.kind() == SyntaxKind::call && node.text() == "length" && !node.empty())
@@ -214,7 +214,7 @@ class OpenContents : protected BlockContents {
   }
 
   static bool is_state(const BlockInstances& block) {
-    return &block.block.row() == &grammar::data_block &&
+    return block.block.row() == grammar::data_block &&
            grammar::reads_root_outputs(block.block.label(0));
   }
 
@@ -247,7 +247,7 @@ class OpenContents : protected BlockContents {
 
   /// Describes what decides an attribute of an object. An empty `name` stands for all.
   std::string source_of(const BlockView& block, std::string_view name, Scope& scope) {
-    if (&block.row() == &grammar::data_block) {
+    if (block.row() == grammar::data_block) {
       const EvaluatedValue file = value_of(block.get("filename"), scope);
       return joined({block.label(0), content_of(block, scope),
                      file.is_null()
@@ -256,7 +256,7 @@ class OpenContents : protected BlockContents {
     }
     const std::string address = address_after(scope.module().prefix, block);
     std::string out = ValueSymbol::of_object(block_address_of(address)).as_string();
-    if (&block.row() != &grammar::resource_block)
+    if (block.row() != grammar::resource_block)
       return joined({out, text_in(block.get("version")), content_of(block, scope)});
     if (block.get(name)) return out + text_of_value(value_of(block.get(name), scope));
     // A computed value may change whenever the object does. Only a provider knows more.

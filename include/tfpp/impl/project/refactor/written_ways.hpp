@@ -103,18 +103,18 @@ class WrittenWays {
   void add_body(const BlockView& body, const Place& place) {
     const grammar::BlockType* const row = &body.row();
     for (const ArgumentView& argument : body.arguments()) {
-      if (row == &grammar::module_block && argument.name == "source") continue;
+      if (row == grammar::module_block && argument.name == "source") continue;
       const std::size_t steps = steps_in(argument.value, place, false);
       if (steps == 0) continue;
       const std::string name(argument.name);
-      if (row == &grammar::locals_block) {
+      if (row == grammar::locals_block) {
         note({place.path, AddressKind::local, name}, steps);
-      } else if (row == &grammar::variable_block || row == &grammar::output_block) {
-        note({place.path,
-              row == &grammar::output_block ? AddressKind::module : AddressKind::variable,
-              std::string(body.label(0))},
-             steps);
-      } else if (row == &grammar::module_block && !called_by(body, place.path).empty()) {
+      } else if (row == grammar::variable_block || row == grammar::output_block) {
+        note(
+            {place.path, row == grammar::output_block ? AddressKind::module : AddressKind::variable,
+             std::string(body.label(0))},
+            steps);
+      } else if (row == grammar::module_block && !called_by(body, place.path).empty()) {
         note({called_by(body, place.path), AddressKind::variable, name}, steps);
       }
     }
