@@ -246,7 +246,8 @@ BOOST_AUTO_TEST_CASE(reports_a_hidden_iterator_in_labels_and_after_changes) {
   const Schemas schemas = *parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
     "registry.terraform.io/hashicorp/t": {"resource_schemas": {"t_r": {"block": {"block_types": {
       "m": {"nesting_mode": "list", "block": {"block_types": {
-        "rule": {"nesting_mode": "list", "block": {}}}}}}}}}}}})");
+        "rule": {"nesting_mode": "list", "block": {"block_types": {
+          "rule": {"nesting_mode": "map", "block": {}}}}}}}}}}}}}}})");
   for (const Document& one : {doc, conform(doc, schemas)})
     BOOST_TEST(says(warnings(one, rules::shadowed_iterator), {"t_r.a", "t_r.b"}));
 }
