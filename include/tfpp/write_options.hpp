@@ -91,9 +91,13 @@ class Layout {
 
   constexpr Layout() noexcept = default;
   template <detail::Included Header>
-  constexpr Layout(ProvidedBy<Header> /*layout*/) noexcept : rewrite_(&Header::write) {}
+  constexpr Layout(ProvidedBy<Header> /*layout*/) noexcept
+      : keeps_text_(true), rewrite_(&Header::write) {}
 
-  friend constexpr bool operator==(const Layout&, const Layout&) = default;
+  friend constexpr bool operator==(const Layout& a, const Layout& b) noexcept {
+    // Each shared library may have its own copy of the writer.
+    return a.is_compact_ == b.is_compact_ && a.keeps_text_ == b.keeps_text_;
+  }
 
  private:
   friend detail::LayoutAccess;
@@ -101,6 +105,7 @@ class Layout {
   explicit constexpr Layout(bool is_compact) noexcept : is_compact_(is_compact) {}
 
   bool is_compact_ = false;
+  bool keeps_text_ = false;
   detail::DocumentWriter rewrite_ = nullptr;
 };
 inline constexpr Layout Layout::pretty{false};

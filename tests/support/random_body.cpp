@@ -17,7 +17,7 @@ std::string RandomBody::comment() {
 std::vector<std::string> RandomBody::labels(const grammar::BlockType& row) {
   std::vector<std::string> labels;
   for (const grammar::Label& label : row.labels) {
-    if (&row == &grammar::provisioner_block) {
+    if (row == grammar::provisioner_block) {
       constexpr std::string_view types[] = {"local-exec", "remote-exec", "file", "mine"};
       labels.emplace_back(values_.random().pick(types));
     } else if (label.kind == grammar::NameKind::provider_local_name) {

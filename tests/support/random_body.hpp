@@ -83,7 +83,7 @@ class RandomBody {
       case Item::Kind::argument:
         if (!values_.random().flip() || !set_typed(body, item.name, depth))
           body.set(item.name, values_.value_for(item.argument->reading, item.argument, depth));
-        if (&row == &tfpp::grammar::variable_block) fit_type(body);
+        if (row == tfpp::grammar::variable_block) fit_type(body);
         return;
       case Item::Kind::unlisted_argument:
         set_unlisted(body, row, item.name, depth);
@@ -128,7 +128,7 @@ class RandomBody {
   template <class B>
   void add_listed_block(B& body, const tfpp::grammar::BlockType& row, int depth) {
     const std::vector<std::string> labels = this->labels(row);
-    const tfpp::grammar::BlockType& own = &row == &tfpp::grammar::provisioner_block
+    const tfpp::grammar::BlockType& own = row == tfpp::grammar::provisioner_block
                                               ? tfpp::grammar::provisioner_block_of(labels[0])
                                               : row;
     add_block(body, std::string(row.name), labels, own, depth);

@@ -54,7 +54,7 @@ class RandomBlocks {
 
   /// Adds a typed block to a test file or mock data file.
   void add_typed_test(const grammar::BlockType& file, int depth) {
-    switch (&file == &grammar::test_file ? values_.random().between(0, 8) : 8) {
+    switch (file == grammar::test_file ? values_.random().between(0, 8) : 8) {
       case 0:
         return add(bodies_.filled(tfpp::Variables(), depth));
       case 1:
@@ -74,7 +74,7 @@ class RandomBlocks {
         break;
     }
     const bool has_ephemeral =
-        values_.is_known(grammar::mock_ephemeral_block.since) && &file == &grammar::mock_file;
+        values_.is_known(grammar::mock_ephemeral_block.since) && file == grammar::mock_file;
     switch (values_.random().between(0, has_ephemeral ? 5 : 3)) {
       case 0:
         return add(bodies_.filled(tfpp::MockResource("aws_x"), depth), file);
@@ -230,11 +230,11 @@ RandomDocument any_document(Random& random, Parts& parts) {
       const std::string comment = values.text();
       if (parts.next()) out.document.comment(comment);
     }
-    if (is_typed && &file == &grammar::query_file) {
+    if (is_typed && file == grammar::query_file) {
       blocks.add_typed_query(depth);
-    } else if (is_typed && &file != &grammar::module_file) {
+    } else if (is_typed && file != grammar::module_file) {
       blocks.add_typed_test(file, depth);
-    } else if (&file != &grammar::module_file || values.one_in(3)) {
+    } else if (file != grammar::module_file || values.one_in(3)) {
       blocks.add_listed(file, depth);
     } else if (values.one_in(40)) {
       blocks.add_unknown(depth);

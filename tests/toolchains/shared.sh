@@ -14,6 +14,7 @@ g++ "${flags[@]}" -fPIC -c "$work/src.cpp" -o "$work/src.o"
 g++ "${flags[@]}" $separate main.cpp parts.cpp "$work/src.o" -o "$work/whole"
 "$work/whole" >"$work/shared-state"
 grep -q '^2 resources' "$work/shared-state"
+grep -q '^10 of two values' "$work/shared-state"
 [[ $(grep -c '^a name outside its scope is refused' "$work/shared-state") == 2 ]]
 # Binaries that share no symbol cannot choose distinct iterators, and must say so.
 sed 's/^renamed$/refused/' "$work/shared-state" >"$work/own-state"

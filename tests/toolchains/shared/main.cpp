@@ -8,6 +8,7 @@
 
 #include <iostream>
 #include <string>
+#include <utility>
 
 using namespace tfpp;
 
@@ -24,6 +25,13 @@ void print_document() {
   }
   parts::rename(doc);
   std::cout << doc.resources().size() << " resources\n" << to_json(doc) << to_hcl(doc);
+}
+
+void print_moved_from() {
+  Value value = List{1};
+  const Value other = std::move(value);
+  // NOLINTNEXTLINE(bugprone-use-after-move,clang-analyzer-cplusplus.Move)
+  std::cout << parts::accepts(other) << parts::accepts(value) << " of two values can be used\n";
 }
 
 void print_order() {
@@ -133,6 +141,7 @@ int main() {
   try {
     print_document();
     print_order();
+    print_moved_from();
     print_stray_mark(parts::with_stray_mark());
     print_stray_mark(Document().add(Output("o").value(parts::stray_variable())));
     print_loops();

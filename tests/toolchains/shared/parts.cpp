@@ -58,6 +58,15 @@ Expr stray_variable() {
   return kept;
 }
 
+bool accepts(const ValueView& value) {
+  try {
+    Body().set("a", value);
+  } catch (const Error&) {
+    return false;
+  }
+  return true;
+}
+
 void rename(Document& document) { document.rename("var.cidr", "var.range"); }
 
 Resource around(Resource resource) {

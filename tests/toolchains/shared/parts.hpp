@@ -24,6 +24,8 @@ PARTS_API tfpp::Body body_with_value(const tfpp::Expr& outer, int way);
 PARTS_API tfpp::Document with_stray_mark();
 PARTS_API tfpp::Expr stray_variable();
 PARTS_API void extend(tfpp::Document& document);
+/// Returns whether `value` can be used.
+PARTS_API bool accepts(const tfpp::ValueView& value);
 PARTS_API void rename(tfpp::Document& document);
 /// Adds a static and a `dynamic` block of one type, whose order matters.
 PARTS_API tfpp::Resource around(tfpp::Resource resource);

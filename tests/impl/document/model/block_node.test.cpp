@@ -37,7 +37,7 @@ BOOST_AUTO_TEST_CASE(keeps_its_head) {
   const Block block("x", {"a"});
   std::string bytes(block.node().bytes());
   detail::BlockHead head = detail::read_head(bytes.data());
-  BOOST_TEST((head.row == &block.row()));
+  BOOST_TEST((head.row == block.row()));
   BOOST_TEST(head.items == bytes.size());
   head.next = 77;
   detail::write_head(bytes.data(), head);

@@ -55,6 +55,10 @@ struct ValueFlag {
   /// The value replaced a collection, and lacks some of its elements.
   static constexpr std::uint8_t discards = 64;
 };
+struct NullFlag {
+  /// The node stands for a moved-from value, and is on no tape.
+  static constexpr std::uint8_t moved_from = 32;
+};
 struct BooleanFlag {
   static constexpr std::uint8_t is_true = 32;
 };

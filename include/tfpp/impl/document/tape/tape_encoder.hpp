@@ -59,10 +59,10 @@ struct Stored {
   }
 };
 
-/// The sentinel node of a moved-from value.
-inline constexpr char moved_from_node[sizeof(Node)] = {};
+/// The node of a moved-from value. Its flag tells it from null, since each binary may have a copy.
+inline constexpr std::uint32_t moved_from_node[] = {head_of(Tag::null, NullFlag::moved_from), 0};
 inline void check_not_moved_from(const char* node) {
-  if (node == moved_from_node) [[unlikely]]
+  if (read_node_head(node) == moved_from_node[0]) [[unlikely]]
     fail({"cannot use a moved-from value"});
 }
 

@@ -44,7 +44,8 @@ TFPP_INLINE void StoredValue::emit_stored(ValueSink& sink, const void* id) {
 }
 
 TFPP_INLINE ValueRef StoredValue::node() const noexcept {
-  return ValueRef(NodeBytes{tape_.empty() ? moved_from_node : tape_.bytes_at(0)});
+  return ValueRef(NodeBytes{tape_.empty() ? reinterpret_cast<const char*>(moved_from_node)
+                                          : tape_.bytes_at(0)});
 }
 
 TFPP_INLINE void StoredValue::store(const ValueView& value, ValueKind expected) {

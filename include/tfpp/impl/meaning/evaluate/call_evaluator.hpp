@@ -33,7 +33,8 @@ class CallEvaluator {
 
   EvaluatedValue evaluate() {
     const std::string_view name = without_core(node_.text());
-    const BuiltInFunction* function = find_function(name);
+    const std::size_t index = function_index(name);
+    const BuiltInFunction* function = index == function_count ? nullptr : &function_table[index];
     if (function != nullptr && evaluator_.checks_versions()) {
       const std::optional<grammar::Target> target = evaluator_.scope().target();
       if (target && !grammar::available(function->since, *target)) return call_other(name);
@@ -46,8 +47,7 @@ class CallEvaluator {
     if (name == "try") return call_try();
     if (name == "can") return call_can(function->signature());
     if (name == "templatestring" && !has_usable_template()) return {};
-    return call_signature(function->signature(), function->traits,
-                          functions::behaviors.of(*function));
+    return call_signature(function->signature(), function->traits, functions::behaviors.of(index));
   }
 
  private:

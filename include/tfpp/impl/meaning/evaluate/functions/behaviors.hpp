@@ -41,9 +41,7 @@ class Behaviors {
     (add(families, Sizes), ...);
   }
 
-  [[nodiscard]] Behavior of(const BuiltInFunction& row) const noexcept {
-    return by_row_[&row - function_table];
-  }
+  [[nodiscard]] Behavior of(std::size_t index) const noexcept { return by_row_[index]; }
 
  private:
   constexpr void add(const NamedBehavior* rows, std::size_t size) {
