@@ -45,6 +45,8 @@ class BasicKey {
     detail::reject_value<T, Expressions>();
   }
   // NOLINTEND(google-explicit-constructor)
+  /// Internal. Makes a key that is stored as `key` says.
+  explicit BasicKey(const detail::text::KeyText& key) noexcept : text_(key) {}
 
 #ifndef emit  // A macro of Qt.
   /// Internal: the name of `send` up to release 0.3.

@@ -87,6 +87,10 @@ void as_changed_value(Body& body, const Expr& outer) {
   body = parts::body_with_value(outer, 0);
   body.set_in("match[0].dynamic.rule.content.note", "changed");
 }
+void as_merged_value(Body& body, const Expr& outer) {
+  body.set("match", {{"dynamic", {{"rule", {{"content", {{"port", 1}}}}}}}});
+  body.merge("match", parts::body_with_value(outer, 0).get("match")[0]);
+}
 void as_raw_value(Body& body, const Expr& outer) {
   body.set("match", raw(parts::body_with_value(outer, 0).get("match")));
 }
@@ -149,7 +153,8 @@ int main() {
     for (const Nesting nest :
          {named_alike, directly, in_generated_block, in_list, as_value<0>, as_value<1>, as_value<2>,
           as_finished_value<0>, as_finished_value<1>, as_finished_value<2>, as_copied_value,
-          as_edited_value, as_changed_value, as_raw_value, through_a_document, filled})
+          as_edited_value, as_changed_value, as_merged_value, as_raw_value, through_a_document,
+          filled})
       print_dynamic_blocks(nest);
   } catch (...) {
     return 1;

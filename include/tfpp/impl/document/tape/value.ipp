@@ -86,7 +86,7 @@ TFPP_INLINE Object& Object::set(const BasicKey<true>& key,
   std::size_t removed = 0;
   for (const MemberRef member : node().members()) {
     if (!same_text(member.key, single.cursor<ValueRef>())) continue;
-    if (member.key.is_filled_content() && !value.is_absent()) {
+    if (member.key.is_filled_content() && !key.text().is_marked()) {
       Tape marked;
       marked.append(member.key);
       single.replace(0, single.cursor<ValueRef>().byte_size(), marked.bytes_at(0), marked.size());

@@ -55,7 +55,8 @@ inline Object merged_members(const ValueReader& before, const ValueReader& added
   for (const ObjectMember& member : added.members()) {
     const std::optional<std::string_view> name = constant_name(member);
     if (const ObjectMember own = name ? find_member(before, *name) : ObjectMember(); own.key) {
-      set_member(merged, own, deep_merge(own.value, member.value));
+      set_member(merged, member.key.node().is_filled_content() ? member : own,
+                 deep_merge(own.value, member.value));
     } else {
       set_member(merged, member,
                  base == nullptr ? member.value.to_value() : member_over(*base, member));

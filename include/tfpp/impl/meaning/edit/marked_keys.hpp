@@ -72,6 +72,8 @@ inline void set_named(Object& object, std::string_view name, const ValueView& va
 
 /// Sets the member that has the same key as `member`.
 inline void set_member(Object& object, const ObjectMember& member, const ValueView& value) {
+  if (const ValueRef key = member.key.node(); key.is_filled_content())
+    return static_cast<void>(object.set(BasicKey<true>(key.as_key()), value));
   if (const std::optional<std::string_view> name = constant_name(member))
     return set_named(object, *name, value);
   object.set(member.key.as_expr(), value);
