@@ -140,8 +140,8 @@ class PatternCache {
 
 class Library final : public PatternLibrary {
  public:
-  const CompiledPattern& compile(std::string_view pattern, ClassNames names,
-                                 std::size_t& work) const override {
+  TFPP_HIDDEN const CompiledPattern& compile(std::string_view pattern, ClassNames names,
+                                             std::size_t& work) const override {
     thread_local PatternCache cache;
     return cache.compile(pattern, names, work);
   }

@@ -16,3 +16,13 @@ cmake --install "$work/library" --prefix "$work/prefix"
 cmake -S app -B "$work/app" -G Ninja -DCMAKE_PREFIX_PATH="$1;$work/prefix"
 cmake --build "$work/app"
 "$work/app/app" | diff ../expected.tf.json -
+
+# The library can also contain tfpp, and install it. Its archive does not need tfpp's to be built.
+cmake -S vendoring -B "$work/vendoring" -G Ninja -DCMAKE_OPTIMIZE_DEPENDENCIES=ON
+cmake --build "$work/vendoring" --target libparts.a
+rm -r "$work/prefix"
+cmake --install "$work/vendoring" --prefix "$work/prefix"
+[[ -f $work/prefix/share/cmake/tfpp/tfppConfig.cmake && -z $(find "$work/prefix" -name 'tfpp-names*') ]]
+cmake "$work/app"
+cmake --build "$work/app"
+"$work/app/app" | diff ../expected.tf.json -

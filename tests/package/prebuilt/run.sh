@@ -18,6 +18,9 @@ cmake --build "$work/build"
 for program in core whole small; do "$work/build/$program" | diff ../expected.tf.json -; done
 [[ $(nm -C "$work/build/whole") == *JsonLoader* ]] || fail 'the loader has another name'
 [[ $(nm -C "$work/build/small") != *JsonLoader* ]] || fail 'a program that only writes links the loader'
+# A version script for `tfpp::*` would hide the variables but not their guards.
+guards=$(find "$prefix" -name 'libtfpp*.a' -exec readelf -sW {} + | awk '$8 ~ /^_ZGVZNK?4tfpp/ && $5 != "LOCAL" { print $6, $8 }')
+[[ $guards == *HIDDEN* && $guards != *DEFAULT* ]] || fail "these need TFPP_HIDDEN: $(grep DEFAULT <<<"$guards" | c++filt)"
 
 # from_source REASON CMAKE-ARG...
 from_source() {

@@ -109,11 +109,15 @@
 #define TFPP_RARE_STEP TFPP_INLINE_EVEN_UNOPTIMIZED
 #endif
 
-/// Marks what the shared libraries of a program should have once, whatever their visibility.
 #if defined(TFPP_HAS_EXTENSIONS) && !defined(_WIN32)
+/// Marks what the shared libraries of a program should have once, whatever their visibility.
 #define TFPP_VISIBLE [[gnu::visibility("default")]]
+/// Marks a function that initializes a static variable at run time. A version script for `tfpp::*`
+/// hides such a variable but not its guard, and a second library would then never initialize it.
+#define TFPP_HIDDEN [[gnu::visibility("hidden")]]
 #else
 #define TFPP_VISIBLE
+#define TFPP_HIDDEN
 #endif
 
 #if defined(TFPP_HAS_EXTENSIONS) && defined(__clang__)

@@ -37,7 +37,7 @@ inline std::uintptr_t find_stack_end() noexcept {
 #endif
 }
 
-inline std::uintptr_t stack_end() noexcept {
+TFPP_HIDDEN inline std::uintptr_t stack_end() noexcept {
   thread_local const std::uintptr_t end = find_stack_end();
   return end;
 }

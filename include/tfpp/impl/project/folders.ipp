@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/impl/base/empty.hpp>
 #include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/project/copied_files.hpp>
@@ -24,9 +25,8 @@ TFPP_INLINE FolderBuilder::FolderBuilder(std::string_view path, const std::sourc
     : content_(Opaque::of(FolderContent{path == "." ? "." : checked_path(path), where})) {}
 
 TFPP_INLINE const FolderContent& FolderBuilder::content() const noexcept {
-  static const FolderContent moved_from;
   const auto* const own = content_.get<FolderContent>();
-  return own == nullptr ? moved_from : *own;
+  return own == nullptr ? lasting_empty<FolderContent>() : *own;
 }
 
 TFPP_INLINE FolderContent& FolderBuilder::content() { return content_.ensure<FolderContent>(); }

@@ -4,6 +4,7 @@
 // Unicode Normalization Form C (NFC), which Terraform applies to all strings.
 // See https://www.unicode.org/reports/tr15/
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/base/text/code_point.hpp>
 #include <tfpp/impl/base/text/tables/normalization_table.hpp>
@@ -100,7 +101,7 @@ inline PlainArray<std::uint64_t> sorted_compositions() {
 }
 
 /// Returns the composition of two code points, or 0 if they do not compose.
-inline std::uint32_t compose(std::uint32_t first, std::uint32_t second) {
+TFPP_HIDDEN inline std::uint32_t compose(std::uint32_t first, std::uint32_t second) {
   const std::uint32_t lead = first - Hangul::leads;
   const std::uint32_t vowel = second - Hangul::vowels;
   if (lead < Hangul::lead_count && vowel < Hangul::vowel_count)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/empty.hpp>
 #include <tfpp/impl/check/instances/instances.hpp>
 #include <tfpp/impl/check/module/unknown_value.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
@@ -351,7 +352,7 @@ class ProviderBodyCheck {
 
   void finish(const Body& body) {
     if (only_references_) return;
-    static const Use unused;
+    const Use& unused = lasting_empty<Use>();
     for (const SchemaItem item : body.schema.items()) {
       if (!item.is_required() && item.max_items() == 0) continue;
       const auto found = body.uses.find(item.name());

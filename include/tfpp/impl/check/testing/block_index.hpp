@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/impl/base/empty.hpp>
 #include <tfpp/impl/check/stamp.hpp>
 #include <tfpp/impl/check/testing/name_index.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
@@ -72,9 +73,8 @@ class BlockIndex {
 
   template <class T>
   static const T& in(const Map<T>& map, std::string_view key) {
-    static const T nothing;
     const auto found = map.find(key);
-    return found == map.end() ? nothing : found->second;
+    return found == map.end() ? lasting_empty<T>() : found->second;
   }
 
   Map<Blocks> by_labels_{};

@@ -32,7 +32,7 @@ class SpareBuffers {
    private:
     /// Makes room at the first use, and returns whether it did. The stack has no destructor,
     /// because static documents are destroyed after the thread's objects. It is closed instead.
-    TFPP_NOINLINE bool open() noexcept {
+    TFPP_HIDDEN TFPP_NOINLINE bool open() noexcept {
       if (!is_enabled || room_ != 0 || of_thread().is_closed_) return false;
       static thread_local const struct Closer {
         ~Closer() {

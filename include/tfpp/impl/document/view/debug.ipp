@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/debug.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/ostream.hpp>
 #include <tfpp/view/block_view.hpp>
@@ -30,8 +31,13 @@ inline std::string text_of_object(std::string_view type, const void* object) {
   return block ? body_text(block.store()) : "<absent>";
 }
 
-TFPP_INLINE const char* debug_text(const char* type, const void* object) noexcept {
+TFPP_HIDDEN inline std::string& last_debug_text() noexcept {
   thread_local std::string text;
+  return text;
+}
+
+TFPP_INLINE const char* debug_text(const char* type, const void* object) noexcept {
+  std::string& text = last_debug_text();
   try {
     try {
       text = text_of_object(type, object);

@@ -3,6 +3,7 @@
 
 #include <tfpp/error.hpp>
 #include <tfpp/grammar.hpp>
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/document/typed/placement.hpp>
@@ -57,7 +58,7 @@ inline NameSet words_of(std::string_view words) {
 }
 
 /// Returns whether `name` cannot be declared in any scope.
-inline bool is_reserved(std::string_view name) {
+TFPP_HIDDEN inline bool is_reserved(std::string_view name) {
   static const NameSet reserved = words_of(joined({keywords, " ", macros, " ", own_namespaces}));
   return reserved.contains(name);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/files/schema/image_builder.hpp>
 #include <tfpp/impl/files/schema/provider_source.hpp>
@@ -82,12 +83,16 @@ class BuiltInSchema {
   ImageBuilder image_{};
 };
 
+TFPP_HIDDEN inline const Schemas& built_in_schemas(bool has_store) {
+  static const Schemas older = BuiltInSchema().build(/*has_store=*/false);
+  static const Schemas newer = BuiltInSchema().build(/*has_store=*/true);
+  return has_store ? newer : older;
+}
+
 }  // namespace detail
 
 TFPP_INLINE const ProviderSchema& built_in_schema(const Target& target) {
-  static const Schemas older = detail::BuiltInSchema().build(/*has_store=*/false);
-  static const Schemas newer = detail::BuiltInSchema().build(/*has_store=*/true);
-  return (grammar::available(grammar::data_store_since, target) ? newer : older)
+  return detail::built_in_schemas(grammar::available(grammar::data_store_since, target))
       .providers()
       .front();
 }

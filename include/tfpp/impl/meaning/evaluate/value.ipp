@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/evaluate/value.hpp>
+#include <tfpp/impl/base/empty.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/base/text/normalization.hpp>
@@ -62,9 +63,8 @@ TFPP_INLINE EvaluatedValue EvaluatedValue::with_open_kind() const {
 }
 
 TFPP_INLINE const EvaluatedValue::Items& EvaluatedValue::items() const noexcept {
-  static const Items none;
   const auto* items = std::get_if<std::shared_ptr<const Items>>(&data_);
-  return items == nullptr ? none : **items;
+  return items == nullptr ? detail::lasting_empty<Items>() : **items;
 }
 
 TFPP_INLINE std::size_t EvaluatedValue::depth() const noexcept {

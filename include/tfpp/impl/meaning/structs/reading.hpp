@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/meaning/structs/shapes.hpp>
 #include <tfpp/impl/meaning/structs/struct_reader.hpp>
 
@@ -142,7 +143,7 @@ struct DataTarget {
   using File = OpenData;
 
   /// Returns the names that the header of a table is compared with.
-  static const MemberNames* columns() {
+  TFPP_HIDDEN static const MemberNames* columns() {
     if constexpr (Range<T> && !KeyedRange<T>) {
       if constexpr (PlainStruct<ElementOf<T>>) {
         static const MemberNames names = member_names<ElementOf<T>>();

@@ -145,7 +145,7 @@ struct NextMember<std::index_sequence<Before...>> {
 };
 
 template <class T, std::size_t... Indexes>
-MemberNames member_names_by(std::index_sequence<Indexes...> /*indexes*/) {
+TFPP_HIDDEN MemberNames member_names_by(std::index_sequence<Indexes...> /*indexes*/) {
   static constexpr const char* signatures[] = {signature<with_members(
       unconstructed<T>.value, NextMember<std::make_index_sequence<Indexes>>())>()...};
   static std::string_view names[sizeof...(Indexes)];
@@ -154,7 +154,7 @@ MemberNames member_names_by(std::index_sequence<Indexes...> /*indexes*/) {
 }
 
 template <class T, template <class...> class List, class... Described>
-MemberNames member_names_by(List<Described...>* /*members*/) {
+TFPP_HIDDEN MemberNames member_names_by(List<Described...>* /*members*/) {
   static constexpr const char* signatures[] = {Described::name..., ""};
   static std::string_view names[sizeof...(Described) + 1];
   static const MemberNames found = find_names(signatures, sizeof...(Described), names);
@@ -201,7 +201,7 @@ struct Candidates<E, List<Described...>> {
 };
 
 template <class E, class List>
-const Enumerators& enumerators_among() {
+TFPP_HIDDEN const Enumerators& enumerators_among() {
   using All = Candidates<E, List>;
   constexpr std::size_t count = All::count;
   static std::string_view names[count];
