@@ -42,6 +42,7 @@ ar rcs libsrc.a src.o
 echo '{ global: _ZN5parts*; local: *; };' >only-parts
 echo '{ local: extern "C++" { tfpp::v1::detail::*; }; };' >no-details
 echo '{ local: extern "C++" { tfpp::v1::grammar::*; }; };' >no-grammar
+echo '{ local: extern "C++" { tfpp::*; }; };' >no-tfpp
 
 # try WHAT EXPECTED LIBRARY-ARGUMENTS PROGRAM-ARGUMENTS
 try() {
@@ -54,6 +55,8 @@ try 'header-only and hidden' shared-state parts-inline.o 'main-inline.o libparts
 try 'header-only with a version script' own-state 'parts-inline.o -Wl,--version-script=only-parts' 'main-inline.o libparts.so'
 try 'header-only with hidden details' shared-state 'parts-inline.o -Wl,--version-script=no-details' 'main-inline.o libparts.so'
 try 'header-only with a hidden grammar' shared-state 'parts-visible.o -Wl,--version-script=no-grammar' \
+  '-rdynamic main-visible.o libparts.so'
+try 'header-only with a hidden namespace' own-state 'parts-visible.o -Wl,--version-script=no-tfpp' \
   '-rdynamic main-visible.o libparts.so'
 try 'which has the definitions' shared-state 'parts.o src.o' 'main.o libparts.so'
 try 'which has them and binds to itself' shared-state 'parts.o src.o -Wl,-Bsymbolic' 'main.o libparts.so'
