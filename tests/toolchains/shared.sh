@@ -41,7 +41,7 @@ cd "$work"
 ar rcs libsrc.a src.o
 echo '{ global: _ZN5parts*; local: *; };' >only-parts
 echo '{ local: extern "C++" { tfpp::v1::detail::*; }; };' >no-details
-echo '{ local: extern "C++" { tfpp::v1::grammar::*; }; };' >no-grammar
+echo '{ global: _ZN5parts*; extern "C++" { tfpp::v1::detail::*; }; local: *; };' >only-details
 echo '{ local: extern "C++" { tfpp::*; }; };' >no-tfpp
 
 # try WHAT EXPECTED LIBRARY-ARGUMENTS PROGRAM-ARGUMENTS
@@ -54,9 +54,9 @@ try() {
 try 'header-only and hidden' shared-state parts-inline.o 'main-inline.o libparts.so'
 try 'header-only with a version script' own-state 'parts-inline.o -Wl,--version-script=only-parts' 'main-inline.o libparts.so'
 try 'header-only with hidden details' shared-state 'parts-inline.o -Wl,--version-script=no-details' 'main-inline.o libparts.so'
-try 'header-only with a hidden grammar' shared-state 'parts-visible.o -Wl,--version-script=no-grammar' \
+try 'header-only with all but the details hidden' shared-state 'parts-visible.o -Wl,--version-script=only-details' \
   '-rdynamic main-visible.o libparts.so'
-try 'header-only with a hidden namespace' own-state 'parts-visible.o -Wl,--version-script=no-tfpp' \
+try 'header-only with a hidden namespace' shared-state 'parts-visible.o -Wl,--version-script=no-tfpp' \
   '-rdynamic main-visible.o libparts.so'
 try 'which has the definitions' shared-state 'parts.o src.o' 'main.o libparts.so'
 try 'which has them and binds to itself' shared-state 'parts.o src.o -Wl,-Bsymbolic' 'main.o libparts.so'
