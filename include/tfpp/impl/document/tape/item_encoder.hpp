@@ -61,6 +61,14 @@ TFPP_NOINLINE inline void append_labels(Tape& tape, std::size_t block, Labels la
               sizeof items);
 }
 
+/// Appends a type that is not known to be an identifier to the head of the block at offset `block`.
+TFPP_NOINLINE inline void append_other_type(Tape& tape, std::size_t block,
+                                            const text::KeyText& type) {
+  const std::string_view name = type.view();
+  if (!type.is_marked()) return append_labels(tape, block, {&name, 1});
+  tape.append_static(Node{Tag::text, NameFlag::is_static, 0, node_size(name.size())}, name.data());
+}
+
 /// Appends everything that precedes a block's items: the node header, `BlockHead`, type and labels.
 inline void append_block_head(Tape& tape, const grammar::BlockType& row, const text::KeyText& type,
                               Labels labels, const std::source_location& where) {
@@ -78,13 +86,7 @@ inline void append_block_head(Tape& tape, const grammar::BlockType& row, const t
     if (!labels.empty()) append_labels(tape, at, labels);
   } else {
     tape.advance(fixed);
-    const std::string_view name = type.view();
-    if (type.is_marked()) {
-      tape.append_static(Node{Tag::text, NameFlag::is_static, 0, node_size(name.size())},
-                         name.data());
-    } else {
-      append_labels(tape, at, {&name, 1});
-    }
+    append_other_type(tape, at, type);
     append_labels(tape, at, labels);
   }
 }
