@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
 # Nothing depends on the address of a table. Runs the unit tests with a copy of each table in every object file,
-# while the linker merges the functions. 
+# while the linker merges the functions.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 work=$(mktemp -d)

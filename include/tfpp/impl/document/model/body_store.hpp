@@ -64,6 +64,7 @@ class BodyStore : public ExpressionOperators {
   /// Returns this block or body with other `items`, which are not validated.
   [[nodiscard]] BodyStore with_items(Items items) const { return copy_of(row(), node(), items); }
 
+  /// Returns this binary's copy of the row, because programs may compare its address.
   [[nodiscard]] const grammar::BlockType& row() const noexcept {
     return grammar::own_row(storage_.row());
   }

@@ -126,8 +126,7 @@ class ValueRef : public NodeRef {
   /// Returns whether a key is known to be an ASCII identifier.
   [[nodiscard]] bool is_ascii_name() const noexcept { return has(NameFlag::is_ascii); }
   /// Returns whether this key or block type introduces the content of a `dynamic` block, and a
-  /// function has built that with an `Iterator`. The address of `text()` then tells in which
-  /// binary.
+  /// function has built that content. The address of `text()` then identifies its binary.
   [[nodiscard]] bool is_filled_content() const noexcept {
     return has(NameFlag::is_static) && !is_ascii_name() &&
            text() == grammar::dynamic_content_block.name;
