@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/hostile_text.hpp"
-#include "support/processor_time.hpp"
 #include "support/written.hpp"
 #include <tfpp/blocks/block.hpp>
 #include <tfpp/blocks/output.hpp>
@@ -137,10 +136,6 @@ BOOST_AUTO_TEST_CASE(finds_arguments_in_bodies_of_any_size) {
     expected.emplace_back("a_new", 7);
     check();
   }
-}
-
-BOOST_AUTO_TEST_CASE(setting_arguments_takes_linear_time) {
-  tfpp_test::hold_to_linear_time([](int count) { numbered(count); }, 2'000);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

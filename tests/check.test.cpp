@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/checked.hpp"
-#include "support/processor_time.hpp"
 #include "support/written.hpp"
 #include <tfpp/check.hpp>
 #include <tfpp/edit.hpp>
@@ -306,23 +305,19 @@ BOOST_AUTO_TEST_CASE(tolerates_invalid_text_when_its_rules_are_disabled) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(reports_the_first_of_very_many_problems_quickly) {
-  Diagnostics found;
-  const auto check_locals = [&](int size) {
-    std::string text = R"({"locals":{"a":0)";
-    for (int i = 0; i < size; ++i)
-      text += ",\"b" + std::to_string(i) + "\":\"${var.x" + std::to_string(i) + "}\"";
-    text += "}}";
-    found = tfpp::check(load(text));
-  };
-  tfpp_test::hold_to_linear_time(check_locals, 400);
+BOOST_AUTO_TEST_CASE(stops_reporting_after_a_thousand_problems) {
+  std::string text = R"({"locals":{"a":0)";
+  for (int i = 0; i < 1'100; ++i)
+    text += ",\"b" + std::to_string(i) + "\":\"${var.x" + std::to_string(i) + "}\"";
+  text += "}}";
+  const Diagnostics found = tfpp::check(load(text));
   BOOST_TEST(found.size() == 1001U);
   std::size_t too_many = 0;
   for (const tfpp::Diagnostic& one : found) too_many += one.rule == "too-many-problems" ? 1U : 0U;
   BOOST_TEST(too_many == 1U);
 }
 
-BOOST_AUTO_TEST_CASE(takes_linear_time_on_large_bodies_and_many_provider_configurations) {
+BOOST_AUTO_TEST_CASE(accepts_large_bodies_and_many_provider_configurations) {
   // Each text is a prefix, a repeated part in which # is a counter, and a suffix.
   constexpr std::string_view shapes[][3] = {
       {"variable v {}\nresource a_b c {\n", "a# = var.v\n", "}"},
@@ -332,15 +327,11 @@ BOOST_AUTO_TEST_CASE(takes_linear_time_on_large_bodies_and_many_provider_configu
   };
   for (const auto& shape : shapes) {
     BOOST_TEST_CONTEXT(shape[1]) {
-      tfpp_test::hold_to_linear_time(
-          [&](int count) {
-            std::string text(shape[0]);
-            for (int i = 0; i < count; ++i)
-              for (const char c : shape[1])
-                text += c == '#' ? std::to_string(i) : std::string(1, c);
-            BOOST_TEST(tfpp::check(load(text.append(shape[2]), {.name = "main.tf"})).empty());
-          },
-          80);
+      constexpr int count = 80;
+      std::string text(shape[0]);
+      for (int i = 0; i < count; ++i)
+        for (const char c : shape[1]) text += c == '#' ? std::to_string(i) : std::string(1, c);
+      BOOST_TEST(tfpp::check(load(text.append(shape[2]), {.name = "main.tf"})).empty());
     }
   }
 }

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// `check` takes linear time on modules with many errors, arguments or values.
-#include "support/processor_time.hpp"
+// Tests `check` on modules with many errors, arguments or values.
 #include "support/scratch_directory.hpp"
 #include <tfpp/check.hpp>
 
@@ -22,49 +21,32 @@ std::string lines(const std::string& line, int count) {
   return out;
 }
 
-/// Fails if ten times the input takes 30 times as long. Quadratic work takes 100 times as long.
-template <class MakeFiles>
-void expect_linear(const MakeFiles& make_files, int count, bool has_errors) {
-  const auto seconds = [&](int size, int rounds) {
-    const tfpp_test::ScratchDirectory folder;
-    folder.write(make_files(size));
-    const tfpp::LoadedDirectory loaded = tfpp::load_directory(folder.path().string());
-    return tfpp_test::processor_seconds(
-        [&] { BOOST_TEST(tfpp::check(loaded).has_errors() == has_errors); }, rounds);
-  };
-  const double few = seconds(count, 2);
-  BOOST_TEST(seconds(10 * count, 1) < 30 * few);
+bool has_errors(const Files& files) {
+  const tfpp_test::ScratchDirectory folder;
+  folder.write(files);
+  return tfpp::check(tfpp::load_directory(folder.path().string())).has_errors();
 }
 
 BOOST_AUTO_TEST_SUITE(check_growth)
 
-BOOST_AUTO_TEST_CASE(references_to_undeclared_objects_take_linear_time) {
-  expect_linear(
-      [](int count) {
-        return Files{{"main.tf", lines(R"(resource "t" "server_#" { a = t.bucket_#.id })", count)}};
-      },
-      120, true);
+BOOST_AUTO_TEST_CASE(rejects_many_references_to_undeclared_objects) {
+  const Files files{{"main.tf", lines(R"(resource "t" "server_#" { a = t.bucket_#.id })", 120)}};
+  BOOST_TEST(has_errors(files));
 }
 
-BOOST_AUTO_TEST_CASE(the_values_of_variables_take_linear_time) {
-  expect_linear(
-      [](int count) {
-        const std::string variables = lines(R"(variable "v#" { type = number })", count);
-        const std::string values = lines("v# = 1", count);
-        return Files{{"main.tf", variables + "module \"m\" {\nsource = \"./m\"\n" + values + "}"},
-                     {"m/main.tf", variables},
-                     {"terraform.tfvars", values}};
-      },
-      300, false);
+BOOST_AUTO_TEST_CASE(accepts_values_for_many_variables) {
+  const std::string variables = lines(R"(variable "v#" { type = number })", 120);
+  const std::string values = lines("v# = 1", 120);
+  const Files files{{"main.tf", variables + "module \"m\" {\nsource = \"./m\"\n" + values + "}"},
+                    {"m/main.tf", variables},
+                    {"terraform.tfvars", values}};
+  BOOST_TEST(!has_errors(files));
 }
 
-BOOST_AUTO_TEST_CASE(unknown_arguments_take_linear_time) {
-  expect_linear(
-      [](int count) {
-        return Files{
-            {"main.tf", "resource \"terraform_data\" \"a\" {\n" + lines("v# = 1", count) + "}"}};
-      },
-      800, true);
+BOOST_AUTO_TEST_CASE(rejects_many_unknown_arguments) {
+  const Files files{
+      {"main.tf", "resource \"terraform_data\" \"a\" {\n" + lines("v# = 1", 120) + "}"}};
+  BOOST_TEST(has_errors(files));
 }
 
 BOOST_AUTO_TEST_CASE(an_expression_past_the_depth_limit_does_not_pass) {

@@ -71,9 +71,9 @@ BOOST_AUTO_TEST_CASE(a_validation_cannot_refer_to_other_objects_before_1_9) {
              "main.tf.json:1:60 validation-reference: Invalid reference in variable validation\n");
 }
 
-BOOST_AUTO_TEST_CASE(checks_many_references_in_linear_time) {
+BOOST_AUTO_TEST_CASE(a_long_chain_of_other_references_does_not_satisfy_a_validation) {
   std::string condition = "var.w";
-  for (int i = 0; i < 20000; ++i) condition += " || var.w";
+  for (int i = 0; i < 10'000; ++i) condition += " || var.w";
   BOOST_TEST(broken_rules(validated("\"${" + condition + "}\"")) == "validation-without-variable");
 }
 

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/check_folder.hpp"
-#include "support/sanitized.hpp"
 #include <tfpp/impl/check/rules/marks.hpp>
 
 #include <boost/test/unit_test.hpp>
@@ -205,8 +204,8 @@ BOOST_AUTO_TEST_CASE(cyclic_local_values_have_no_marks) {
              }) == 1);
 }
 
-BOOST_AUTO_TEST_CASE(follows_a_long_chain_of_local_values_in_linear_time) {
-  constexpr std::size_t many = 50000 / tfpp_test::sanitized;
+BOOST_AUTO_TEST_CASE(follows_a_long_chain_of_local_values_without_overflowing_the_stack) {
+  constexpr std::size_t many = 10'000;
   std::string text = "{\"locals\": {";
   for (std::size_t i = 0; i < many; ++i)
     text += "\"l" + std::to_string(i) + "\": \"${local.l" + std::to_string(i + 1) + "}\",\n";

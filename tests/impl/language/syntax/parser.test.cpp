@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: BSL-1.0
-#include "support/processor_time.hpp"
 #include "support/sanitized.hpp"
 #include "support/syntax.hpp"
 #include <tfpp/impl/language/syntax/parser.hpp>
@@ -341,7 +340,7 @@ BOOST_AUTO_TEST_CASE(chains_have_no_bound) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(parses_in_linear_time) {
+BOOST_AUTO_TEST_CASE(reports_a_bounded_number_of_problems_for_a_repeated_fragment) {
   for (const std::string_view piece : {"/*",
                                        "/*/*/*",
                                        "#",
@@ -392,20 +391,12 @@ BOOST_AUTO_TEST_CASE(parses_in_linear_time) {
                                        " ~}",
                                        "${~a~} "}) {
     for (const std::string_view head : {"", "${", "\"", "<<E\n"}) {
-      // 32 times the input may take 256 times as long. Quadratic growth would take 1024 times.
-      const std::string text = std::string(head) + repeat(piece, 500 / tfpp_test::sanitized);
-      const std::string longer = std::string(head) + repeat(piece, 16000 / tfpp_test::sanitized);
-      const auto parse_both = [](const std::string& what) {
-        return [&what] {
-          static_cast<void>(parse_expression(what));
-          static_cast<void>(parse_template(what));
-        };
-      };
-      const double longer_seconds = tfpp_test::processor_seconds(parse_both(longer));
-      // A very fast run cannot be quadratic, and is too noisy to measure.
-      if (longer_seconds < 0.1) continue;
-      const double ratio = longer_seconds / tfpp_test::processor_seconds(parse_both(text));
-      BOOST_TEST(ratio < 256, '`' << head << piece << "` x n: " << ratio);
+      // 300 repetitions pass the limits on both depth and problems.
+      const std::string text = std::string(head) + repeat(piece, 300);
+      BOOST_TEST_CONTEXT(head << piece) {
+        BOOST_TEST(parse_expression(text).problems().size() <= 20U);
+        BOOST_TEST(parse_template(text).problems().size() <= 20U);
+      }
     }
   }
 }

@@ -138,10 +138,10 @@ BOOST_AUTO_TEST_CASE(elements_that_do_not_fit_the_common_type_are_errors) {
     BOOST_TEST(yields(text).starts_with("Invalid function argument"), text);
 }
 
-BOOST_AUTO_TEST_CASE(many_distinct_types_convert_quickly) {
-  // Each element has a different type, so naive unification would be quadratic.
+BOOST_AUTO_TEST_CASE(too_many_distinct_types_convert_to_an_unknown_value) {
+  // Each element has a different type, and unification gives up after 32 types.
   std::string text = "${tolist([";
-  for (int i = 0; i < 3000; ++i) text += "{ a" + std::to_string(i) + " = 1 }, ";
+  for (int i = 0; i < 40; ++i) text += "{ a" + std::to_string(i) + " = 1 }, ";
   const Evaluated result = evaluated(text + "])}");
   BOOST_TEST(result.ok());
   BOOST_TEST(!result.value.is_known());

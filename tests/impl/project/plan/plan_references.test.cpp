@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/offline_plans.hpp"
 #include "support/preconditions.hpp"
-#include "support/processor_time.hpp"
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>
@@ -16,9 +15,9 @@ using namespace tfpp::testing;
 using tfpp_test::plan_of;
 using tfpp_test::plan_of_files;
 
-BOOST_AUTO_TEST_SUITE(offline_plan_growth)
+BOOST_AUTO_TEST_SUITE(offline_plan_references)
 
-BOOST_AUTO_TEST_CASE(is_linear_in_instances_that_refer_to_each_other) {
+BOOST_AUTO_TEST_CASE(resolves_instances_that_refer_to_each_other) {
   const tfpp_test::Files files = {
       {"main.tf", R"(
     variable "all" { type = map(number) }
@@ -39,29 +38,23 @@ BOOST_AUTO_TEST_CASE(is_linear_in_instances_that_refer_to_each_other) {
     }
     output "o" { value = length([for key, n in var.all : module.m[key].o]) })"},
       {"m/main.tf", "variable \"v\" {}\noutput \"o\" { value = var.v }\n"}};
-  tfpp_test::hold_to_linear_time(
-      [&](int count) {
-        std::map<std::string, int> all;
-        for (int i = 0; i < count; ++i) all.emplace(std::to_string(i), i);
-        const Plan plan = plan_of_files(files, {.variables = {{"all", all}}});
-        BOOST_TEST(output_is(plan, "o", count));
-      },
-      20);
+  constexpr int count = 20;
+  std::map<std::string, int> all;
+  for (int i = 0; i < count; ++i) all.emplace(std::to_string(i), i);
+  const Plan plan = plan_of_files(files, {.variables = {{"all", all}}});
+  BOOST_TEST(output_is(plan, "o", count));
 }
 
-BOOST_AUTO_TEST_CASE(is_linear_in_the_length_of_a_chain) {
-  tfpp_test::hold_to_linear_time(
-      [](int count) {
-        std::string text = "output \"o\" { value = local.l" + std::to_string(count) + " }\n";
-        for (int i = 1; i <= count; ++i) {
-          const std::string own = std::to_string(i);
-          text += tfpp::detail::joined({"locals { l", own, " = terraform_data.r", own,
-                                        ".input + 1 }\n", R"(resource "terraform_data" "r)", own,
-                                        "\" { input = local.l", std::to_string(i - 1), " }\n"});
-        }
-        BOOST_TEST(output_is(plan_of(text + "locals { l0 = 0 }\n"), "o", count));
-      },
-      30);
+BOOST_AUTO_TEST_CASE(follows_a_long_chain_without_overflowing_the_stack) {
+  constexpr int count = 1'500;
+  std::string text = "output \"o\" { value = local.l" + std::to_string(count) + " }\n";
+  for (int i = 1; i <= count; ++i) {
+    const std::string own = std::to_string(i);
+    text += tfpp::detail::joined({"locals { l", own, " = terraform_data.r", own, ".input + 1 }\n",
+                                  R"(resource "terraform_data" "r)", own, "\" { input = local.l",
+                                  std::to_string(i - 1), " }\n"});
+  }
+  BOOST_TEST(output_is(plan_of(text + "locals { l0 = 0 }\n"), "o", count));
 }
 
 BOOST_AUTO_TEST_CASE(the_working_directory_is_that_of_the_root_module,

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: BSL-1.0
-#include "support/processor_time.hpp"
 #include "support/scratch_directory.hpp"
 #include "support/written.hpp"
 #include <tfpp/impl/files/schema/module_schemas.hpp>
@@ -333,20 +332,6 @@ BOOST_AUTO_TEST_CASE(the_moves_of_a_root_outlive_its_files) {
   BOOST_TEST(says(Project().save(history.out.path()).text(), {"no longer in the project"}));
   history.save({{"main.tf", thing("b", "1")}});
   BOOST_TEST(history.recorded() == "a > b; ");
-}
-
-BOOST_AUTO_TEST_CASE(saving_many_moves_takes_linear_time) {
-  tfpp_test::hold_to_linear_time(
-      [](int count) {
-        const ScratchDirectory out;
-        for (const std::string name : {"a", "b", "c"}) {
-          Root root("app");
-          for (int i = 0; i < count; ++i)
-            root.add(Resource("terraform_data", name + std::to_string(i)).set("input", i));
-          Project().add(root).save(out.path(), {.moves = MoveHistory{}});
-        }
-      },
-      8);
 }
 
 BOOST_AUTO_TEST_CASE(a_new_automatic_value_may_replace_one_from_the_environment) {

@@ -27,19 +27,34 @@ using tfpp::detail::run_program;
 using tfpp_test::FakeProgram;
 using tfpp_test::Stopwatch;
 
+/// A run that takes this long has waited for a `sleep 100` or for the whole grace period.
+constexpr auto hang_limit = 50s;
+
 ProgramCall call_of(const FakeProgram& program) {
   ProgramCall call;
   call.program = program.path();
   call.directory = program.folder();
-  call.grace = 10s;
+  call.grace = 60s;
   return call;
 }
 
 ProgramOutcome run(const std::string& script) { return run_program(call_of(FakeProgram(script))); }
 
+/// Runs `call` until it times out. A busy machine may reach the timeout before the script has
+/// started, so a run without output is repeated with a longer timeout.
+ProgramOutcome run_until_timeout(ProgramCall call) {
+  ProgramOutcome outcome;
+  for (const auto timeout : {300ms, 3'000ms, 30'000ms}) {
+    call.timeout = timeout;
+    outcome = run_program(call);
+    if (!outcome.out.empty()) break;
+  }
+  return outcome;
+}
+
 /// Waits for a process that is not our child to exit. A zombie counts as exited.
 bool has_ended(const std::string& process) {
-  for (int attempt = 0; attempt < 500; ++attempt) {
+  for (int attempt = 0; attempt < 5000; ++attempt) {
     std::ifstream status("/proc/" + process + "/stat");
     std::string number;
     std::string name;
@@ -102,14 +117,12 @@ BOOST_AUTO_TEST_CASE(a_listener_exception_stops_the_program_and_propagates) {
   BOOST_CHECK_EXCEPTION(run_program(call), std::runtime_error, [](const std::runtime_error& error) {
     return std::string(error.what()) == "enough";
   });
-  BOOST_TEST((watch.elapsed() < 9s));
+  BOOST_TEST((watch.elapsed() < hang_limit));
 }
 
 BOOST_AUTO_TEST_CASE(allows_a_graceful_exit_after_a_timeout) {
   const FakeProgram program("trap 'echo saved; exit 5' INT; while :; do sleep 0.01; done");
-  ProgramCall call = call_of(program);
-  call.timeout = 300ms;
-  const ProgramOutcome outcome = run_program(call);
+  const ProgramOutcome outcome = run_until_timeout(call_of(program));
   BOOST_TEST((outcome.end == ProgramEnd::timed_out));
   BOOST_TEST(outcome.status == 5);
   BOOST_TEST(outcome.out == "saved\n");
@@ -118,23 +131,20 @@ BOOST_AUTO_TEST_CASE(allows_a_graceful_exit_after_a_timeout) {
 BOOST_AUTO_TEST_CASE(kills_a_program_that_ignores_sigint_and_its_children) {
   const FakeProgram program("trap '' INT; sleep 100 & echo $!; wait; sleep 100");
   ProgramCall call = call_of(program);
-  call.timeout = 300ms;
   call.grace = 200ms;
   const Stopwatch watch;
-  const ProgramOutcome outcome = run_program(call);
+  const ProgramOutcome outcome = run_until_timeout(call);
   BOOST_TEST((outcome.end == ProgramEnd::timed_out));
   BOOST_TEST(outcome.status == SIGKILL);
   BOOST_TEST((watch.elapsed() >= 500ms));
-  BOOST_TEST((watch.elapsed() < 50s));
+  BOOST_TEST((watch.elapsed() < hang_limit));
   BOOST_TEST(has_ended(outcome.out.substr(0, outcome.out.find('\n'))));
 }
 
 BOOST_AUTO_TEST_CASE(stopping_a_program_stops_its_children) {
   // The child ignores SIGINT, but its parent does not.
   const FakeProgram program("(trap '' INT; exec sleep 100) & echo $!; wait");
-  ProgramCall call = call_of(program);
-  call.timeout = 300ms;
-  const ProgramOutcome outcome = run_program(call);
+  const ProgramOutcome outcome = run_until_timeout(call_of(program));
   BOOST_TEST(has_ended(outcome.out.substr(0, outcome.out.find('\n'))));
 }
 
@@ -151,7 +161,7 @@ BOOST_AUTO_TEST_CASE(can_be_canceled_from_another_thread) {
   const ProgramOutcome outcome = run_program(call);
   BOOST_TEST((outcome.end == ProgramEnd::canceled));
   BOOST_TEST(outcome.status == SIGINT);
-  BOOST_TEST((watch.elapsed() < 9s));
+  BOOST_TEST((watch.elapsed() < hang_limit));
 }
 
 BOOST_AUTO_TEST_CASE(stops_if_already_canceled) {
@@ -166,7 +176,7 @@ BOOST_AUTO_TEST_CASE(stops_if_already_canceled) {
 /// Counts its interrupts, and prints more than a pipe holds before it saves the count.
 constexpr const char* saves_slowly =
     "count=0; trap 'count=$((count + 1))' INT; echo $$ >started.tmp; mv started.tmp started; "
-    "while [ $count = 0 ]; do sleep 0.01; done; echo stopping >stopping; "
+    "echo ready; while [ $count = 0 ]; do sleep 0.01; done; echo stopping >stopping; "
     "yes | head -c 200000 || exit; yes | head -c 200000 >&2 || exit; sleep 0.3; "
     "[ -d scratch ] && echo $count >saved";
 
@@ -200,8 +210,10 @@ BOOST_AUTO_TEST_CASE(a_dying_caller_leaves_one_interrupt_and_time_to_save) {
       call.scratch = {program.folder() / "scratch"};
       std::filesystem::create_directory(call.scratch[0]);
       if (signal == 0) {
-        // The caller dies while the program handles the interrupt of a timeout.
-        call.timeout = 1s;
+        // The caller dies while the program handles the interrupt of a cancellation.
+        std::stop_source source;
+        call.stop = source.get_token();
+        call.on_line = [&](std::string_view, bool) { source.request_stop(); };
         kill_caller(call, "stopping", SIGKILL);
       } else {
         kill_caller(call, "started", signal);
@@ -272,9 +284,9 @@ BOOST_AUTO_TEST_CASE(reports_the_terminating_signal) {
 
 BOOST_AUTO_TEST_CASE(does_not_wait_for_background_processes) {
   const Stopwatch watch;
-  const ProgramOutcome outcome = run("sleep 30 & echo done");
+  const ProgramOutcome outcome = run("sleep 100 & echo done");
   BOOST_TEST(outcome.out == "done\n");
-  BOOST_TEST((watch.elapsed() < 20s));
+  BOOST_TEST((watch.elapsed() < hang_limit));
 }
 
 BOOST_AUTO_TEST_CASE(provides_no_input_and_no_terminal) {
@@ -352,7 +364,7 @@ BOOST_AUTO_TEST_CASE(many_threads_may_run_programs) {
     source.request_stop();
   }
   for (const ProgramOutcome& outcome : outcomes) BOOST_TEST(outcome.out.size() == 300000U);
-  BOOST_TEST((watch.elapsed() < 60s));
+  BOOST_TEST((watch.elapsed() < hang_limit));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
