@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: BSL-1.0
+// Workloads that build, edit, compare and write documents.
+#pragma once
+
+#include "comparison.hpp"
+#include "inputs.hpp"
+#include <tfpp/compare.hpp>
+#include <tfpp/diff.hpp>
+#include <tfpp/edit.hpp>
+#include <tfpp/project.hpp>
+#include <tfpp/tfpp.hpp>
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace bench::growth {
+
+inline Seconds set_arguments(int count) {
+  tfpp::Body body;
+  return timed([&] {
+    for (int i = 0; i < count; ++i) body.set(numbered("a#", i), i);
+  });
+}
+
+inline tfpp::Document resources_and_locals(int count) {
+  tfpp::Document document;
+  for (int i = 0; i < count; ++i)
+    document.add(tfpp::Resource("t", numbered("r#", i)).set("x", i),
+                 tfpp::Locals().set(numbered("l#", i), i));
+  return document;
+}
+
+inline Seconds add_blocks(int count) {
+  return timed([&] { resources_and_locals(count); });
+}
+
+inline Seconds edit_blocks(int count) {
+  tfpp::Document document = resources_and_locals(count);
+  return timed([&] {
+    for (int i = 0; i < count; ++i) {
+      document.edit<tfpp::Resource>(numbered("t.r#", i),
+                                    [&](tfpp::Resource& resource) { resource.set("y", i); });
+      document.edit<tfpp::Locals>(numbered("local.l#", i),
+                                  [&](tfpp::Locals& locals) { locals.set(numbered("m#", i), i); });
+    }
+  });
+}
+
+inline Seconds edit_inside_for_each(int count) {
+  tfpp::Root root("app");
+  root.add(servers(count));
+  root.add(tfpp::Locals().set("last", ""));
+  const auto add_companion = [&](tfpp::Resource& server) {
+    root.add(tfpp::Resource("aws_eip", server.set("seen", true).label(1)));
+    root.document().edit<tfpp::Locals>("local.last",
+                                       [&](tfpp::Locals& locals) { locals.set("last", server); });
+  };
+  return timed([&] { root.for_each<tfpp::Resource>("aws_*", add_companion); });
+}
+
+inline Seconds edit_while_holding_views(int count) {
+  tfpp::Document document = resources_and_locals(count);
+  tfpp::Locals copies;
+  std::vector<tfpp::ValueReader> held;
+  return timed([&] {
+    for (const tfpp::BlockView& block : document.resources()) {
+      held.push_back(document.at(block.address()).get("x"));
+      held.push_back(copies.set(block.label(1), held.back()).get(block.label(1)));
+      document.edit<tfpp::Resource>(block.address(), [&](tfpp::Resource& edited) {
+        document.add(tfpp::Output(edited.set("x", "new").label(1)).value(block.get("x")));
+      });
+    }
+  });
+}
+
+inline Seconds compare_reordered_blocks(int count) {
+  const auto add_pair = [](tfpp::Document& document, int number) {
+    document.add(tfpp::Resource("t", numbered("x#", number)).set("n", number),
+                 tfpp::Block("gizmo", {}, {{"n", number}}));
+  };
+  tfpp::Document ascending;
+  tfpp::Document descending;
+  for (int i = 0; i < count; ++i) {
+    add_pair(ascending, i);
+    add_pair(descending, count - 1 - i);
+  }
+  return timed([&] {
+    require(ascending == descending);
+    descending.add(tfpp::Output("o"));
+    require(tfpp::diff(ascending, descending).text() == "+ output.o\n");
+  });
+}
+
+inline Seconds compare_reordered_locals(int count) {
+  tfpp::Locals ascending;
+  tfpp::Locals descending;
+  for (int i = 0; i < count; ++i) ascending.set(numbered("x#", i), i);
+  for (int i = count - 1; i >= 0; --i) descending.set(numbered("x#", i), i);
+  return timed([&] { require(ascending == descending); });
+}
+
+/// Times building and writing a resource in which static and dynamic blocks alternate.
+inline Seconds time_mixed_blocks(std::string_view type_pattern, int count) {
+  return timed([&] {
+    tfpp::Resource resource("a_b", "c");
+    for (int i = 0; i < count; ++i) {
+      const std::string type = numbered(type_pattern, i);
+      resource.block(type, tfpp::Body());
+      resource.dynamic(tfpp::Dynamic(type).for_each(tfpp::var("v")).content(tfpp::Body()));
+    }
+    const tfpp::Document document = tfpp::Document().add(resource);
+    for (const tfpp::Order order : {tfpp::Order::insertion, tfpp::Order::sorted})
+      require(!tfpp::to_json(document, {.order = order}).empty());
+  });
+}
+
+inline Seconds mixed_blocks_of_one_type(int count) { return time_mixed_blocks("d", count); }
+
+inline Seconds mixed_blocks_of_many_types(int count) { return time_mixed_blocks("d#", count); }
+
+inline Comparisons document_comparisons() {
+  return {
+      linear("document/set_arguments", set_arguments, 100'000),
+      linear("document/add_blocks", add_blocks, 50'000),
+      linear("document/edit_blocks", edit_blocks, 20'000),
+      linear("document/edit_inside_for_each", edit_inside_for_each, 3'000),
+      linear("document/edit_while_holding_views", edit_while_holding_views, 5'000),
+      linear("document/compare_reordered_blocks", compare_reordered_blocks, 10'000),
+      linear("document/compare_reordered_locals", compare_reordered_locals, 20'000),
+      linear("document/mixed_blocks_of_one_type", mixed_blocks_of_one_type, 3'000),
+      linear("document/mixed_blocks_of_many_types", mixed_blocks_of_many_types, 3'000),
+  };
+}
+
+}  // namespace bench::growth

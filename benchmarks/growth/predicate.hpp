@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: BSL-1.0
+// Workloads that evaluate one test predicate for each resource.
+#pragma once
+
+#include "comparison.hpp"
+#include "inputs.hpp"
+#include <tfpp/plan.hpp>
+#include <tfpp/project.hpp>
+#include <tfpp/testing.hpp>
+
+namespace bench::growth {
+
+/// Times `predicate(i)` for each `i` below `count`, including any index that the first call builds.
+template <class Predicate>
+Seconds time_each(int count, const Predicate& predicate) {
+  return timed([&] {
+    for (int i = 0; i < count; ++i) require(static_cast<bool>(predicate(i)));
+  });
+}
+
+inline tfpp::Project project_of_servers(int count) {
+  tfpp::Root root("prod");
+  root.add(servers(count));
+  tfpp::Project project;
+  project.add(root);
+  return project;
+}
+
+inline Seconds resources_of_a_document(int count) {
+  const tfpp::Document document = servers(count);
+  return time_each(count,
+                   [&](int i) { return tfpp::testing::has_resource(document, server_address(i)); });
+}
+
+inline Seconds resources_of_a_project(int count) {
+  const tfpp::Project project = project_of_servers(count);
+  return time_each(count,
+                   [&](int i) { return tfpp::testing::has_resource(project, server_address(i)); });
+}
+
+inline Seconds references_of_resources(int count) {
+  const tfpp::Document document = servers(count);
+  return time_each(count, [&](int i) {
+    return tfpp::testing::references(document, server_address(i), "aws_subnet.main");
+  });
+}
+
+inline Seconds absent_resources(int count) {
+  const tfpp::Document document = servers(count);
+  return time_each(count, [&](int i) {
+    return tfpp::testing::none(document,
+                               tfpp::testing::resources(numbered("aws_instance.retired_#", i)));
+  });
+}
+
+inline Seconds changes_of_a_plan(int count) {
+  const tfpp::Plan plan = tfpp::plan_offline(servers(count));
+  return time_each(count, [&](int i) { return tfpp::testing::creates(plan, server_address(i)); });
+}
+
+inline Seconds changes_of_a_project(int count) {
+  const auto plan = tfpp::plan_offline(project_of_servers(count));
+  return time_each(count, [&](int i) { return tfpp::testing::creates(plan, server_address(i)); });
+}
+
+inline Seconds absent_destructions(int count) {
+  const tfpp::Plan plan = tfpp::plan_offline(servers(count));
+  return time_each(count, [&](int i) {
+    return tfpp::testing::none(plan, tfpp::testing::destroys(server_address(i)));
+  });
+}
+
+inline Comparisons predicate_comparisons() {
+  return {
+      linear("predicate/resources_of_a_document", resources_of_a_document, 4'000),
+      linear("predicate/resources_of_a_project", resources_of_a_project, 4'000),
+      linear("predicate/references_of_resources", references_of_resources, 4'000),
+      linear("predicate/absent_resources", absent_resources, 4'000),
+      linear("predicate/changes_of_a_plan", changes_of_a_plan, 4'000),
+      linear("predicate/changes_of_a_project", changes_of_a_project, 4'000),
+      linear("predicate/absent_destructions", absent_destructions, 4'000),
+  };
+}
+
+}  // namespace bench::growth

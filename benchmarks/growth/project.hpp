@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: BSL-1.0
+// Workloads that plan and save projects.
+#pragma once
+
+#include "comparison.hpp"
+#include "inputs.hpp"
+#include <tfpp/load.hpp>
+#include <tfpp/plan.hpp>
+#include <tfpp/project.hpp>
+#include <tfpp/refactor.hpp>
+#include <tfpp/testing.hpp>
+
+#include <map>
+#include <string>
+
+namespace bench::growth {
+
+/// Times loading and planning a directory with `files`.
+inline Seconds time_plan(const Files& files, const tfpp::OfflineOptions& options = {}) {
+  const tfpp::TemporaryDirectory directory = directory_with(files);
+  return timed(
+      [&] { require(tfpp::plan_offline(tfpp::load_directory(directory.path()), options).ok); });
+}
+
+inline Seconds plan_linked_instances(int count) {
+  const std::string root = R"(
+    variable "all" { type = map(number) }
+    resource "terraform_data" "a" {
+      count = length(var.all)
+      input = { name = "a${count.index}" }
+    }
+    resource "terraform_data" "b" {
+      for_each = var.all
+      input = [terraform_data.a[each.value].id, element(terraform_data.a[*].input, each.value),
+               element(terraform_data.a[*].input.name, each.value)]
+      triggers_replace = length(keys(var.all))
+    }
+    module "m" {
+      source   = "./m"
+      for_each = var.all
+      v        = terraform_data.b[each.key].input[2]
+    }
+    output "o" { value = length([for key, n in var.all : module.m[key].o]) })";
+  const std::string child = "variable v {}\noutput o { value = var.v }";
+  std::map<std::string, int> all;
+  for (int i = 0; i < count; ++i) all.emplace(std::to_string(i), i);
+  return time_plan({{"main.tf", root}, {"m/main.tf", child}}, {.variables = {{"all", all}}});
+}
+
+inline Seconds plan_chain(int count) {
+  const std::string links = series(
+      "locals { l@ = terraform_data.r@.input + 1 }\n"
+      "resource terraform_data r@ { input = local.l# }\n",
+      count);
+  const std::string output = numbered("output o { value = local.l# }\n", count);
+  return time_plan({{"main.tf", output + links + "locals { l0 = 0 }"}});
+}
+
+inline Seconds plan_mocked_instances(int count) {
+  tfpp::Mocks mocks;
+  const Seconds mocking = timed([&] {
+    for (int i = 0; i < count; ++i) {
+      const char* pattern = i % 2 == 0 ? "module.m[#].t_a.r" : "*module.m[#].t_a.r";
+      mocks.resource(numbered(pattern, i), {{"id", "x"}});
+    }
+  });
+  const Files files{{"main.tf", numbered("module m {\nsource = \"./m\"\ncount = #\n}", count)},
+                    {"m/main.tf", "resource t_a r {}"}};
+  return mocking + time_plan(files, {.mocks = mocks});
+}
+
+/// Times three saves of a project, with every resource renamed between them.
+inline Seconds save_moves(int count) {
+  const tfpp::TemporaryDirectory directory;
+  return timed([&] {
+    for (const char* name : {"a#", "b#", "c#"}) {
+      tfpp::Root root("app");
+      for (int i = 0; i < count; ++i)
+        root.add(tfpp::Resource("terraform_data", numbered(name, i)).set("input", i));
+      tfpp::Project().add(root).save(directory.path(), {.moves = tfpp::MoveHistory{}});
+    }
+  });
+}
+
+inline Comparisons project_comparisons() {
+  return {
+      linear("project/plan_linked_instances", plan_linked_instances, 1'000),
+      linear("project/plan_chain", plan_chain, 1'500),
+      linear("project/plan_mocked_instances", plan_mocked_instances, 2'000),
+      linear("project/save_moves", save_moves, 400),
+  };
+}
+
+}  // namespace bench::growth
