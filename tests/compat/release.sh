@@ -74,8 +74,10 @@ check_api() {
 
 check_cmake() {
   need pkg-config pkg-config || return
-  # Release 0.3 called itself 0.2, so its targets must come with a request for that version.
-  still_there "$frozen/record/cmake.txt" "$root/tools/release_record/record_cmake.py" "$root" "${version/#0.3/0.2}"
+  # These releases reported the version before theirs, so their targets must come with a request for that one.
+  local -A reported=([0.3]=0.2 [0.4]=0.3)
+  still_there "$frozen/record/cmake.txt" "$root/tools/release_record/record_cmake.py" "$root" \
+    "${reported[$version]:-$version}"
 }
 
 check_command() {
@@ -95,6 +97,20 @@ check_compiled_programs() {
   build_compiled && run_programs compiled "${names[@]}"
 }
 
+check_functions_programs() {
+  local names libraries
+  need pkg-config pkg-config || return
+  if [[ ! -e $build/libtfpp_functions.a ]]; then
+    echo "install RE2, libyaml, OpenSSL, zlib and utf8proc, and build tfpp_command"
+    return "$skipped"
+  fi
+  mapfile -t names < <(programs_of "$frozen/functions.cpp")
+  read -ra libraries < <(PKG_CONFIG_PATH=$build:${PKG_CONFIG_PATH:-} pkg-config --libs tfpp-functions)
+  build_unit functions -DTFPP_SEPARATE_COMPILATION -Wl,--whole-archive "$build/libtfpp_functions.a" \
+    -Wl,--no-whole-archive "$build/libtfpp_compiled.a" "${libraries[@]}" -lboost_json -pthread &&
+    run_programs functions "${names[@]}"
+}
+
 check_terraform_program() {
   if ! command -v "${TFPP_TERRAFORM:-terraform}" tofu >/dev/null; then
     echo "install Terraform or OpenTofu"
@@ -108,6 +124,7 @@ checks=("${@:3}")
 if ((${#checks[@]} == 0)); then
   checks=(headers api cmake command compiled_programs)
   [[ ! -e $frozen/core.cpp ]] || checks+=(core_programs)
+  [[ ! -e $frozen/functions.cpp ]] || checks+=(functions_programs)
   [[ ! -e $frozen/programs/running_terraform.cpp ]] || checks+=(terraform_program)
 fi
 ln -s "$frozen/inputs" "$work/inputs"

@@ -3,6 +3,7 @@
 #include "compat/data/configuration.hpp"
 #include "compat/data/fleet.hpp"
 #include "compat/data/project.hpp"
+#include "compat/data/sites.hpp"
 #include "support/scratch_directory.hpp"
 #include <tfpp/access.hpp>
 #include <tfpp/diff.hpp>
@@ -36,11 +37,12 @@ struct StoredProject : tfpp_test::ScratchDirectory {
   [[nodiscard]] bool has(const char* name) const { return std::filesystem::exists(path() / name); }
 
   /// Returns the differences between the saved `moved` blocks and those that lead along `names`.
-  [[nodiscard]] std::string moves_other_than(const Texts& names) const {
+  [[nodiscard]] std::string moves_other_than(const Texts& names,
+                                             const char* file = "app/moved.tf.json") const {
     Document expected;
     for (std::size_t i = 1; i < names.size(); ++i)
       expected.add(Moved("terraform_data." + names[i - 1], "terraform_data." + names[i]));
-    return differences(expected, "app/moved.tf.json");
+    return differences(expected, file);
   }
 
   /// Returns the same for both roots of `fleet`.
@@ -52,6 +54,11 @@ struct StoredProject : tfpp_test::ScratchDirectory {
                    Moved(worker[names[i - 1]], worker[names[i]]));
     }
     return moves_other_than(names) + differences(expected, "jobs/moved.tf.json");
+  }
+
+  /// Returns the same for both roots of `sites`.
+  [[nodiscard]] std::string sites_moves_other_than(const Texts& names) const {
+    return moves_other_than(names) + moves_other_than(names, "edge/moved.tf.json");
   }
 
   [[nodiscard]] std::string differences(const Document& expected, const char* file) const {
@@ -71,6 +78,27 @@ std::string origin_of(const char* folder, const char* file, std::string_view par
   if (!found.built_at) return "unknown";
   return found.address + ' ' + found.built_at->file + ':' +
          std::to_string(found.built_at->start.line);
+}
+
+ProjectOptions with_moves(unsigned version) { return {.moves = MoveHistory{.version = version}}; }
+
+/// Returns a line with the root and the address of each object that a save may lose.
+std::string addresses_at_risk(const SaveReport& report) {
+  std::string lines;
+  for (const auto& [root, found] : report.moves) {
+    for (const MoveWarning& object : found.lost) lines += root + ' ' + object.address + '\n';
+    for (const MoveWarning& object : found.unknown) lines += root + ' ' + object.address + '\n';
+  }
+  return lines;
+}
+
+/// Returns the content of the hand-written files in a folder of `sites`.
+std::string hand_written_in(const std::filesystem::path& folder) {
+  std::string text;
+  for (const char* file :
+       {"edge/terraform.tfvars", "edge/prod.tfvars", "edge/staging.tfvars.json", "legacy/main.tf"})
+    text += tfpp_test::read_file(folder / file);
+  return text;
 }
 
 BOOST_AUTO_TEST_SUITE(data_of_earlier_releases)
@@ -184,6 +212,75 @@ BOOST_AUTO_TEST_CASE(the_next_save_finishes_an_interrupted_one) {
   BOOST_TEST(next.is_current(folder.path()));
   BOOST_TEST(load_file(folder.path() / "app/main.tf.json")->at("terraform_data.third").address() ==
              "terraform_data.third");
+}
+
+BOOST_AUTO_TEST_CASE(a_project_with_hand_written_files_is_still_current) {
+  const StoredProject folder("0.4/project");
+  BOOST_TEST(stored_data::sites("third").is_current(folder.path()));
+  BOOST_TEST(stored_data::sites("third").is_current(folder.path(), with_moves(3)));
+}
+
+BOOST_AUTO_TEST_CASE(an_unchanged_save_warns_of_no_loss) {
+  for (const ProjectOptions& options : {ProjectOptions{}, with_moves(3)}) {
+    const StoredProject folder("0.4/project");
+    const SaveReport report = stored_data::sites("third").save(folder.path(), options);
+    BOOST_TEST_CONTEXT(report.text()) {
+      BOOST_TEST(!report.has_changes());
+      BOOST_TEST(report.warnings.empty());
+      BOOST_TEST(addresses_at_risk(report) == "");
+      BOOST_TEST(folder.sites_moves_other_than({"first", "second", "third"}) == "");
+    }
+  }
+}
+
+BOOST_AUTO_TEST_CASE(the_next_save_continues_the_moves_and_leaves_hand_written_files_alone) {
+  const StoredProject folder("0.4/project");
+  const SaveReport report = stored_data::sites("fourth").save(folder.path(), with_moves(4));
+  BOOST_TEST(addresses_at_risk(report) == "");
+  BOOST_TEST(folder.sites_moves_other_than({"first", "second", "third", "fourth"}) == "");
+  BOOST_TEST(hand_written_in(folder.path()) == hand_written_in(stored("0.4/project")));
+  BOOST_TEST(!folder.has("legacy/moved.tf.json"));
+}
+
+BOOST_AUTO_TEST_CASE(a_key_that_is_dropped_from_a_variable_file_is_reported) {
+  const tfpp_test::Files edits{
+      {"edge/terraform.tfvars", "sites = { north = 1 }\ntoken = \"example\"\n"},
+      {"edge/prod.tfvars", "sites = { east = 3 }\n"},
+      {"edge/staging.tfvars.json", R"({"sites": {"demo": 5}})"}};
+  const Project same = stored_data::sites("third");
+  for (const auto& edit : edits) {
+    const StoredProject folder("0.4/project");
+    folder.write({edit});
+    BOOST_TEST_CONTEXT(edit.first) {
+      BOOST_TEST(!same.is_current(folder.path(), with_moves(3)));
+      const SaveReport report = same.save(folder.path(), with_moves(4));
+      BOOST_TEST(addresses_at_risk(report).find("edge terraform_data.site") != std::string::npos,
+                 report.text());
+    }
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_block_that_is_dropped_from_a_hand_written_root_is_reported) {
+  const StoredProject folder("0.4/project");
+  folder.write({{"legacy/main.tf", R"(module "queue" { source = "../modules/queue" })"}});
+  const std::string report = stored_data::sites("third").save(folder.path(), with_moves(4)).text();
+  BOOST_TEST(report.find("terraform_data.archive") != std::string::npos, report);
+}
+
+BOOST_AUTO_TEST_CASE(the_next_save_finds_the_moves_of_an_interrupted_one_from_its_journal) {
+  const StoredProject folder("0.4/interrupted");
+  BOOST_TEST_REQUIRE(folder.has(".tfpp-journal"));
+  const Project next = stored_data::sites("third");
+  BOOST_TEST(!next.is_current(folder.path()));
+  const SaveReport report = next.save(folder.path(), with_moves(3));
+  BOOST_TEST(report.edited.empty());
+  BOOST_TEST(addresses_at_risk(report) == "");
+  // Only the journal still has the version of `app` from which this move starts.
+  BOOST_TEST(report.moves.at("app").moves.at(0).from == "terraform_data.second");
+  BOOST_TEST(folder.sites_moves_other_than({"first", "second", "third"}) == "");
+  BOOST_TEST(hand_written_in(folder.path()) == hand_written_in(stored("0.4/interrupted")));
+  BOOST_TEST(!folder.has(".tfpp-journal"));
+  BOOST_TEST(next.is_current(folder.path(), with_moves(3)));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
