@@ -27,9 +27,21 @@ target_compile_features(tfpp_core INTERFACE cxx_std_20)
 set_target_properties(tfpp_core PROPERTIES EXPORT_NAME core VERIFY_INTERFACE_HEADER_SETS OFF)
 add_library(tfpp::core ALIAS tfpp_core)
 
+# tfpp_define_library(NAME): defines the compiled library tfpp::NAME, if what it needs is found.
+macro(tfpp_define_library name)
+  if(TFPP_INSTALL AND NOT PROJECT_IS_TOP_LEVEL)
+    set(tfpp_library ${name})
+    add_subdirectory(cmake/exportable ${name})
+  else()
+    cmake_language(CALL tfpp_add_${name} ${PROJECT_SOURCE_DIR}/src)
+  endif()
+  if(TARGET tfpp_${name})
+    add_library(tfpp::${name} ALIAS tfpp_${name})
+  endif()
+endmacro()
+
 include(cmake/tfppCompiled.cmake)
-tfpp_add_compiled_core(${CMAKE_CURRENT_SOURCE_DIR}/src)
-add_library(tfpp::compiled_core ALIAS tfpp_compiled_core)
+tfpp_define_library(compiled_core)
 
 if(NOT TFPP_CORE_ONLY)
   find_package(Boost 1.81 QUIET CONFIG COMPONENTS json)
@@ -45,14 +57,10 @@ if(NOT TFPP_CORE_ONLY)
   target_link_libraries(tfpp INTERFACE tfpp::core Boost::json)
   add_library(tfpp::tfpp ALIAS tfpp)
 
-  tfpp_add_compiled(${CMAKE_CURRENT_SOURCE_DIR}/src)
-  add_library(tfpp::compiled ALIAS tfpp_compiled)
+  tfpp_define_library(compiled)
 
   include(cmake/tfppFunctions.cmake)
-  tfpp_add_functions(${CMAKE_CURRENT_SOURCE_DIR}/src)
-  if(TARGET tfpp_functions)
-    add_library(tfpp::functions ALIAS tfpp_functions)
-  endif()
+  tfpp_define_library(functions)
 
   # Targets that link this compile one extra source file. Only that file includes Boost.Process.
   find_package(Threads REQUIRED)

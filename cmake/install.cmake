@@ -24,18 +24,6 @@ if(TARGET tfpp)
   install(EXPORT tfpp-targets NAMESPACE tfpp:: DESTINATION ${package_dir})
 endif()
 
-# A project that contains tfpp can export a library that links a compiled target only if that is in an
-# export set. This one is never installed: it gives the names that find_package will define.
-if(NOT PROJECT_IS_TOP_LEVEL)
-  foreach(name IN ITEMS compiled_core compiled functions functions_archive)
-    if(TARGET tfpp_${name})
-      set_property(TARGET tfpp_${name} PROPERTY EXPORT_NAME ${name})
-      install(TARGETS tfpp_${name} EXPORT tfpp-names ARCHIVE COMPONENT tfpp_names EXCLUDE_FROM_ALL OPTIONAL)
-    endif()
-  endforeach()
-  install(EXPORT tfpp-names NAMESPACE tfpp:: DESTINATION ${package_dir} COMPONENT tfpp_names EXCLUDE_FROM_ALL)
-endif()
-
 configure_package_config_file(cmake/tfppConfig.cmake.in tfppConfig.cmake
   INSTALL_DESTINATION ${package_dir} PATH_VARS data_dir library_dir CMAKE_INSTALL_BINDIR
   NO_SET_AND_CHECK_MACRO)
