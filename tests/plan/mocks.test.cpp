@@ -208,13 +208,16 @@ BOOST_AUTO_TEST_CASE(of_functions_may_depend_on_the_arguments) {
   const std::string_view name = "provider::a::twice";
   BOOST_TEST(output_is(mocked(Mocks().function(name, List{"1"}, 2).function(name, 0)), "two", 2));
   BOOST_TEST(output_is(mocked(Mocks().function(name, 0).function(name, List{2}, 4)), "two", 0));
-  BOOST_TEST(output_is(mocked(Mocks().function(name, List{2}, 4)), "two", unknown()).undecided());
+  BOOST_TEST(output_is(mocked(Mocks().function(name, List{2}, 4)), "two", unknown()));
+  BOOST_TEST(output_is(mocked(Mocks().function(name, List{2}, 4)), "two", known_after_apply())
+                 .undecided());
   const Plan plan = plan_of(
       std::string(machines) + R"(
     output "open" { value = provider::a::twice(a_vm.web[0].size) }
     output "expanded" { value = provider::a::twice([1]...) })",
       {.schemas = plan_schemas(), .mocks = zones().function(name, 0).function(name, List{1}, 2)});
-  BOOST_TEST(output_is(plan, "open", unknown()).undecided());
+  BOOST_TEST(output_is(plan, "open", unknown()));
+  BOOST_TEST(output_is(plan, "open", known_after_apply()).undecided());
   BOOST_TEST(output_is(plan, "expanded", 2));
 }
 
@@ -267,7 +270,8 @@ BOOST_AUTO_TEST_CASE(replace_a_module_that_can_be_read) {
       plan(Mocks().module("module.m[0]", {{"name", "mock"}}).resource("module.m", {{"id", "i"}}));
   BOOST_TEST(count_is(mixed, creates(), 1));
   BOOST_TEST(output_is(mixed, "names", List{"mock", "real"}));
-  BOOST_TEST(output_is(mixed, "ids", elements(unknown(), "i")).undecided());
+  BOOST_TEST(output_is(mixed, "ids", elements(unknown(), "i")));
+  BOOST_TEST(output_is(mixed, "ids", elements(known_after_apply(), "i")).undecided());
   BOOST_TEST(says(plan(Mocks().module("module.m", {{"nane", 1}})).diagnostics.text(),
                   {"no output \"nane\". Did you mean \"name\"?"}));
 }

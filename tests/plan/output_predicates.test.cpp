@@ -23,7 +23,8 @@ BOOST_AUTO_TEST_CASE(have_three_outcomes) {
     output "nothing" { value = null }
     output "policy" { value = "{\"Effect\": \"Allow\"}" })");
   BOOST_TEST(has_output(plan, "net", with("value.name", "n")));
-  BOOST_TEST(has_output(plan, "net", with("value.id", unknown())).undecided());
+  BOOST_TEST(has_output(plan, "net", with("value.id", unknown())));
+  BOOST_TEST(has_output(plan, "net", with("value.id", known_after_apply())).undecided());
   BOOST_TEST(output_is(plan, "nothing", nullptr));
   BOOST_TEST(output_is(plan, "policy", json_text({{"Effect", "Allow"}})));
   BOOST_TEST(count_is(plan, planned_outputs("n*"), 2));

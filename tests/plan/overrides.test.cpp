@@ -506,8 +506,8 @@ BOOST_AUTO_TEST_CASE(leave_no_doubt_where_a_test_differs_from_a_plan) {
   const std::string made_up =
       "override_resource {\ntarget = terraform_data.a\noverride_during = plan\n}";
   const std::string object = "resource terraform_data a {}\n";
-  BOOST_TEST(
-      creates(tested(made_up, object), "terraform_data.a", with("id", unknown())).undecided());
+  BOOST_TEST(creates(tested(made_up, object), "terraform_data.a", with("id", known_after_apply()))
+                 .undecided());
   const std::string checked =
       object +
       "check c {\nassert {\ncondition = terraform_data.a.id == \"x\"\nerror_message = \"m\"\n}\n}";

@@ -317,10 +317,12 @@ BOOST_AUTO_TEST_CASE(text_matchers_judge_the_value_of_a_template) {
 
 BOOST_AUTO_TEST_CASE(unknown_does_not_match_what_only_the_offline_plan_lacks) {
   const std::string more = "variable \"open\" {}\nresource \"terraform_data\" \"d\" {}";
-  BOOST_TEST(matches("name = terraform_data.d.id", with("name", unknown()), more) == "??yy");
-  BOOST_TEST(matches("name = timestamp()", with("name", unknown()), more) == "??yy");
-  BOOST_TEST(matches("name = var.open", with("name", unknown()), more) == "????");
-  BOOST_TEST(matches("name = \"a\"", with("name", unknown()), more) == "nnnn");
+  BOOST_TEST(matches("name = terraform_data.d.id", with("name", known_after_apply()), more) ==
+             "??yy");
+  BOOST_TEST(matches("name = timestamp()", with("name", known_after_apply()), more) == "??yy");
+  BOOST_TEST(matches("name = var.open", with("name", unknown()), more) == "??yy");
+  BOOST_TEST(matches("name = var.open", with("name", known_after_apply()), more) == "????");
+  BOOST_TEST(matches("name = \"a\"", with("name", known_after_apply()), more) == "nnnn");
 }
 
 BOOST_AUTO_TEST_CASE(a_pattern_that_misses_a_module_shows_what_to_write) {

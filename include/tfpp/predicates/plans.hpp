@@ -81,11 +81,17 @@ testing::Verdict judge_changes(const TestedPlans& plans, const testing::ChangeSe
 
 namespace testing {
 
-/// Matches a value that is unknown until apply. It cannot tell about a value that an offline plan
-/// cannot compute, but Terraform may know.
+/// Matches a value that the plan does not know: it is unknown until apply, or an offline plan
+/// cannot compute it.
 ///
 ///     with("id", unknown())
 [[nodiscard]] Matcher unknown();
+
+/// Matches a value that Terraform's own plan shows as `(known after apply)`. It cannot tell about a
+/// value that an offline plan lacks but Terraform may know, such as the output of a remote module.
+///
+///     with("id", known_after_apply())
+[[nodiscard]] Matcher known_after_apply();
 
 /// @name Selectors for each action
 /// `destroys` includes replacements, because they destroy the object too, and deposed objects. A

@@ -62,7 +62,8 @@ BOOST_AUTO_TEST_CASE(leave_out_unknown_instances_with_a_warning) {
     resource "terraform_data" "b" { input = module.m.id })");
   BOOST_TEST(plan.changes.size() == 1U);
   BOOST_TEST(!plan.is_complete);
-  BOOST_TEST(creates(plan, "terraform_data.b", with("input", unknown())).undecided());
+  BOOST_TEST(creates(plan, "terraform_data.b", with("input", unknown())));
+  BOOST_TEST(creates(plan, "terraform_data.b", with("input", known_after_apply())).undecided());
   BOOST_TEST_REQUIRE(plan.diagnostics.size() == 3U, plan.diagnostics);
   BOOST_TEST(says(plan.diagnostics.text(),
                   {"No value for required variable", "var.n has no value", "Object is not planned",
@@ -385,7 +386,8 @@ BOOST_AUTO_TEST_CASE(of_a_project_know_neither_its_place_nor_other_workspaces) {
   const Plan plan = plan_offline(project, {.workspace = "prod"}).at("app");
   BOOST_TEST(says(output_is(plan, "base", "prod").message(), {"cannot tell", "default workspace"}));
   BOOST_TEST(output_is(plan, "fixed", "fixed"));
-  BOOST_TEST(output_is(plan, "cwd", unknown()).undecided());
+  BOOST_TEST(output_is(plan, "cwd", unknown()));
+  BOOST_TEST(output_is(plan, "cwd", known_after_apply()).undecided());
 }
 
 BOOST_AUTO_TEST_CASE(refuse_too_many_instances) {
@@ -449,7 +451,7 @@ BOOST_AUTO_TEST_CASE(a_read_that_the_provider_may_allow_is_not_certain_to_be_unk
       data terraform_remote_state two { backend = data.terraform_remote_state.one.outputs.x }
       resource terraform_data last { input = data.terraform_remote_state.two.outputs.x })",
                               {.schemas = plan_schemas()});
-    return creates(plan, "terraform_data.last", with("input", unknown()));
+    return creates(plan, "terraform_data.last", with("input", known_after_apply()));
   };
   BOOST_TEST(after("terraform_data.new.id"));
   const auto doubtful = after("a_new.db.id");

@@ -20,13 +20,19 @@ TFPP_INLINE TestedPlans::~TestedPlans() = default;
 
 class UnknownRule final : public MatcherRule {
  public:
+  /// @param until_apply whether the value must be unknown in Terraform's own plan too
+  explicit UnknownRule(bool until_apply) noexcept : until_apply_(until_apply) {}
+
   [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
   void match(const Place& place, MatchRecord& record) const override {
     if (!place.is_in_plan() || !place.is_expression()) return record.reject(description(), place);
-    if (place.is_not_computed())
+    if (until_apply_ && place.is_not_computed())
       record.doubt(description(), place, "Terraform may know what the offline plan does not");
   }
   [[nodiscard]] std::string description() const override { return "an unknown value"; }
+
+ private:
+  bool until_apply_;
 };
 
 TFPP_INLINE testing::Verdict judge_changes(const TestedPlans& plans,
@@ -40,7 +46,9 @@ TFPP_INLINE testing::Verdict judge_changes(const TestedPlans& plans,
 
 namespace testing {
 
-TFPP_INLINE Matcher unknown() { return detail::make_matcher<detail::UnknownRule>(); }
+TFPP_INLINE Matcher unknown() { return detail::make_matcher<detail::UnknownRule>(false); }
+
+TFPP_INLINE Matcher known_after_apply() { return detail::make_matcher<detail::UnknownRule>(true); }
 
 TFPP_INLINE Verdict has_diagnostic(const detail::TestedPlans& plan, std::string_view rule,
                                    std::string_view address) {
