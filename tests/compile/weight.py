@@ -26,9 +26,12 @@ UNWANTED = {"tfpp": ["algorithm", "filesystem", "functional", "map", "memory", "
 # The kilobytes of code in the unoptimized object of a program in benchmarks/compile.
 COMPILED_CODE = {"quickstart": 15, "verify": 8, "unit_test": 32}
 HEADER_ONLY_CODE = {"quickstart": 345, "verify": 1030}
+# The functions in such an object. Names that share their code, as constructors do, count once.
+HEADER_ONLY_FUNCTIONS = {"no_calls": 150, "predicate": 10500}
 # What a header-only program must not compile, because it does not call it.
 UNCALLED = {"quickstart": ["Loader", "Evaluator", "HclWriter"],
-            "verify": ["BodyParser", "HclLoader", "Evaluator", "DataParser"]}
+            "verify": ["BodyParser", "HclLoader", "Evaluator", "DataParser"],
+            "predicate": ["HclLoader", "ModuleScope", "ModuleFolders"]}
 
 
 def output_of(*command, text=None):
@@ -51,16 +54,28 @@ def lines_by_file(*headers):
 
 
 def functions_of(program, *flags):
-    """Returns the size and name of each function in the program's object."""
+    """Returns the position, size and name of each function in the program's object."""
     with tempfile.TemporaryDirectory() as folder:
         target = str(Path(folder, "program.o"))
         output_of(COMPILER, "-std=c++20", "-Iinclude", *flags, "-c", f"benchmarks/compile/{program}.cpp", "-o", target)
-        rows = [line.split(" ", 3) for line in output_of("nm", "-CS", "--defined-only", target).splitlines()]
-    return [(int(row[1], 16), row[3]) for row in rows if len(row) == 4 and row[2] in "TtWw"]
+        rows = [line.split(None, 7) for line in output_of("readelf", "-CsW", target).splitlines()]
+    return [((row[6], row[1]), int(row[2], 0), row[7]) for row in rows if row[3:4] == ["FUNC"] and row[6] != "UND"]
+
+
+def key_functions():
+    """Returns the headers with a virtual function that is defined later, but not declared TFPP_INLINE."""
+    found = []
+    for header in sorted(Path("include").rglob("*.[hi]pp")):
+        code = re.sub(r'"[^"\n]*"|//.*', "", header.read_text("utf-8"))
+        declarations = [re.split("[{}]", text)[-1] for text in code.split(";")]
+        if any(re.search(r"\bvirtual |\) [\w ]*(override|final)$", text) and not re.search(r"TFPP_INLINE|= (0|default)$", text)
+               for text in declarations if "(" in text and not text.lstrip().startswith("#")):
+            found.append(header)
+    return found
 
 
 def kilobytes(functions):
-    return sum(size for size, _ in functions) // 1000
+    return sum(size for _, size, _ in functions) // 1000
 
 
 def at_most(what, count, limit):
@@ -84,11 +99,16 @@ def verdicts():
             yield none_of(f"{header}.hpp avoids costly standard headers", sorted(reached & {*UNWANTED[header]}))
     for program, limit in COMPILED_CODE.items():
         yield at_most(f"kB of {program}, compiled", kilobytes(functions_of(program, SEPARATE)), limit)
-    for program, limit in HEADER_ONLY_CODE.items():
+    for program in {**HEADER_ONLY_CODE, **HEADER_ONLY_FUNCTIONS}:
         functions = functions_of(program)
-        yield at_most(f"kB of {program}, header-only", kilobytes(functions), limit)
-        yield none_of(f"{program}, header-only, compiles only what it calls",
-                      [word for word in UNCALLED[program] if any(word in name for _, name in functions)])
+        if limit := HEADER_ONLY_CODE.get(program):
+            yield at_most(f"kB of {program}, header-only", kilobytes(functions), limit)
+        if limit := HEADER_ONLY_FUNCTIONS.get(program):
+            yield at_most(f"functions of {program}, header-only", len({place for place, _, _ in functions}), limit)
+        if program in UNCALLED:
+            yield none_of(f"{program}, header-only, compiles only what it calls",
+                          [word for word in UNCALLED[program] if any(word in name for _, _, name in functions)])
+    yield none_of("no header has a key function", key_functions())
 
 
 if __name__ == "__main__":

@@ -5,6 +5,7 @@
 // See https://developer.hashicorp.com/terraform/language/expressions/strings#string-templates
 
 #include <tfpp/fwd.hpp>
+#include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/expr/static_type.hpp>
 
 #include <cstddef>
@@ -61,9 +62,9 @@ class Template {  // Write ::Template for a type of your own.
     explicit Inserter(Template& target) : target_(target) {}
     void null() override { reject("null"); }
     void boolean(bool value) override { target_.literal(value ? "true" : "false"); }
-    void number(std::string_view digits) override;
-    void text(std::string_view value, bool verbatim) override;
-    void expression(ExprView value) override;
+    TFPP_INLINE void number(std::string_view digits) override;
+    TFPP_INLINE void text(std::string_view value, bool verbatim) override;
+    TFPP_INLINE void expression(ExprView value) override;
     void begin_list() override { reject("a list"); }
     void begin_object() override { reject("an object"); }
 

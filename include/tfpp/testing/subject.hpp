@@ -18,6 +18,8 @@ inline namespace v1 {
 
 namespace detail {
 class HeldSubject;
+class SubjectSearch;
+struct ModuleTrees;
 }  // namespace detail
 
 namespace testing {
@@ -75,6 +77,8 @@ class Subject {
   }
 
  private:
+  friend class detail::SubjectSearch;
+
   struct OnDisk {};
   Subject(OnDisk tag, const PathText& name);
   struct Held {};
@@ -92,6 +96,9 @@ class Subject {
   const Document* document_ = nullptr;
   std::string problem_{};
   const detail::HeldSubject* held_ = nullptr;
+  /// Reads the modules of a directory or project. Only their constructors name such a function, so
+  /// that a header-only test of a document does not compile the loaders.
+  std::shared_ptr<const detail::ModuleTrees> (*read_modules_)(const Subject&) = nullptr;
 };
 
 }  // namespace testing

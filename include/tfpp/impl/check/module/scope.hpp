@@ -4,6 +4,7 @@
 #include <tfpp/grammar/address_words.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/grammar/function_versions.hpp>
+#include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/module/data_files.hpp>
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/module/overrides.hpp>
@@ -51,24 +52,24 @@ class ModuleScope : public EvaluationScope {
   /// Returns the definition of a local value, or an absent value if it is not declared.
   ValueReader local_source(std::string_view name);
 
-  ReferencedValue value_of(const SyntaxNode& reference) override;
+  TFPP_INLINE ReferencedValue value_of(const SyntaxNode& reference) override;
 
-  bool may_have_function(std::string_view name) override;
+  TFPP_INLINE bool may_have_function(std::string_view name) override;
   bool may_short_circuit() override { return module_.has(grammar::short_circuit_since); }
 
-  std::optional<Product> product() override;
+  TFPP_INLINE std::optional<Product> product() override;
   std::optional<Target> target() override { return module_.target(); }
 
-  bool may_have_provider(std::string_view local_name) override;
+  TFPP_INLINE bool may_have_provider(std::string_view local_name) override;
   ReferencedFile file_at(std::string_view path) override { return files_.find(path); }
   ModuleDataFiles::Listing files_in(std::string_view path) override { return files_.list(path); }
 
   void with_large_file(std::string_view path, FunctionRef<void(std::string_view)> use) override {
     files_.with_bytes(path, use);
   }
-  const ProviderFunctions* functions_of(std::string_view local_name) override;
+  TFPP_INLINE const ProviderFunctions* functions_of(std::string_view local_name) override;
 
-  void lacks_library(std::string_view operation) override;
+  TFPP_INLINE void lacks_library(std::string_view operation) override;
   /// Returns the functions and operators that have lacked a library since the last call.
   std::vector<std::string> take_lacking() noexcept { return std::exchange(lacking_, {}); }
 

@@ -164,6 +164,18 @@ class ModuleTree {
   std::size_t left_out_count_ = 0;
 };
 
+/// The modules of each folder under test.
+struct ModuleTrees {
+  explicit ModuleTrees(const LoadedDirectory& directory) { all.emplace_back(directory); }
+  explicit ModuleTrees(const HeldSubject& held) {
+    for (const std::string& path : held.files().folders)
+      if (const HeldSubject::Folder* folder = held.find(path))
+        all.emplace_back(folder->directory, &held);
+  }
+
+  std::deque<ModuleTree> all{};
+};
+
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp

@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/check/stamp.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
+#include <tfpp/impl/check/testing/module_tree.hpp>
 #include <tfpp/testing/subject.hpp>
 
 #include <memory>
@@ -42,6 +43,9 @@ TFPP_INLINE Subject::Subject(Held /*tag*/,
   held_ = files.get();
   document_ = &held_->blocks();
   problem_ = held_->problem();
+  read_modules_ = [](const Subject& self) {
+    return detail::recall<detail::ModuleTrees>(self.held_->memo(), {}, *self.held_);
+  };
 }
 
 TFPP_INLINE void Subject::bind(const Loaded& loaded, std::string_view name) {
@@ -53,6 +57,9 @@ TFPP_INLINE void Subject::bind(const Loaded& loaded, std::string_view name) {
 TFPP_INLINE void Subject::bind(const LoadedDirectory& directory, std::string_view name) {
   directory_ = &directory;
   document_ = &*directory;
+  read_modules_ = [](const Subject& self) {
+    return std::make_shared<const detail::ModuleTrees>(*self.directory_);
+  };
   note(directory.diagnostics(), name);
   if (problem_.empty() && directory.files().empty())
     problem_ = detail::joined({"cannot tell, because ", name, " has no Terraform files"});

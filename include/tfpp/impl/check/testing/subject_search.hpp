@@ -11,7 +11,6 @@
 #include <tfpp/testing/subject.hpp>
 
 #include <cstddef>
-#include <deque>
 #include <initializer_list>
 #include <memory>
 #include <set>
@@ -89,7 +88,7 @@ class SubjectSearch {
   /// @param reads_modules whether to read the called modules even if the selector stays outside
   std::vector<Candidate> select(bool reads_modules) {
     if (const HeldSubject* held = subject_.held()) {
-      trees_ = recall<HeldTrees>(held->memo(), {}, *held);
+      trees_ = subject_.read_modules_(subject_);
       for (const ModuleTree& tree : trees_->all)
         select_in(tree, HeldSubject::in_folder(tree.root()));
       for (const std::string& name : held->files().missing_states) {
@@ -99,7 +98,8 @@ class SubjectSearch {
                             " was left out: add both roots to a Project, and test that"});
       }
     } else if (subject_.directory() != nullptr && (selector_.enters_modules() || reads_modules)) {
-      select_in(tree_.emplace(*subject_.directory()), {});
+      trees_ = subject_.read_modules_(subject_);
+      select_in(trees_->all.front(), {});
     } else {
       scope_.document = &subject_.document();
       select_in(scope_);
@@ -200,16 +200,6 @@ class SubjectSearch {
     return {address, type, rest, rest.substr(0, rest.rfind('.'))};
   }
 
-  /// The modules of each folder under test.
-  struct HeldTrees {
-    explicit HeldTrees(const HeldSubject& held) {
-      for (const std::string& path : held.files().folders)
-        if (const HeldSubject::Folder* folder = held.find(path))
-          all.emplace_back(folder->directory, &held);
-    }
-    std::deque<ModuleTree> all{};
-  };
-
   const testing::Subject& subject_;
   const testing::Selector& selector_;
   GuardCheck check_{};
@@ -222,8 +212,7 @@ class SubjectSearch {
   std::string first_call_{};
 
   // The candidates refer to these.
-  std::shared_ptr<const HeldTrees> trees_{};
-  std::optional<ModuleTree> tree_{};
+  std::shared_ptr<const ModuleTrees> trees_{};
   TestedModule scope_{};
   std::vector<std::shared_ptr<const BlockIndex>> indexes_{};
 };

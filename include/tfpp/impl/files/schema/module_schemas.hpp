@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/language/syntax/version_constraint.hpp>
 #include <tfpp/impl/meaning/compare/sensitive_arguments.hpp>
 #include <tfpp/schema/built_in.hpp>
@@ -106,8 +107,8 @@ class ModuleSchemas final : public SensitiveArguments {
   [[nodiscard]] bool describes(const Document& file) const;
 
   /// The block may be in any module, and the schemas of any version count.
-  void for_each_in(const BlockView& block, Found found) const override;
-  [[nodiscard]] std::size_t first_in(std::string_view text) const override;
+  TFPP_INLINE void for_each_in(const BlockView& block, Found found) const override;
+  [[nodiscard]] TFPP_INLINE std::size_t first_in(std::string_view text) const override;
 
  private:
   /// Without a `source`, a local name means `hashicorp/NAME`. If that provider is not among the
