@@ -47,13 +47,14 @@ BOOST_AUTO_TEST_CASE(a_matcher_that_confuses_a_list_with_its_element_cannot_tell
   };
   BOOST_TEST(matches(rules("\"all\""), open) == "?");
   BOOST_TEST(matches(rules("var.v"), open) == "?");
-  BOOST_TEST(matches(rules("\"b\""), open) == "?");
+  BOOST_TEST(matches(rules("\"b\""), open) == "no");
   BOOST_TEST(matches(R"(v = ["a", "b"])", with("v", "b")) == "?");
   BOOST_TEST(matches(R"(v = ["a", "b"])", with("v", regex("^b"))) == "?");
-  BOOST_TEST(matches(R"(v = ["a", "b"])", with("v", "c")) == "?");
+  BOOST_TEST(matches(R"(v = ["a", "b"])", with("v", "c")) == "no");
   BOOST_TEST(matches(R"(v = ["a", "b"])", with("v", elements("a"))) == "no");
   BOOST_TEST(matches(R"(v = "a")", with("v", contains("a"))) == "?");
-  BOOST_TEST(matches(R"(v = "a")", with("v", contains("b"))) == "?");
+  BOOST_TEST(matches(R"(v = "a")", with("v", contains("b"))) == "no");
+  BOOST_TEST(matches(R"(v = "abc")", with("v", contains("b"))) == "?");
 }
 
 BOOST_AUTO_TEST_CASE(an_expression_may_have_any_value) {
@@ -70,6 +71,8 @@ BOOST_AUTO_TEST_CASE(a_question_about_the_source_has_an_answer) {
   BOOST_TEST(matches("v = var.v", with("v", var("v"))) == "yes");
   BOOST_TEST(matches("v = var.v", with("v", var("w"))) == "no");
   BOOST_TEST(matches("v = var.v", with("v", regex("var\\.v"))) == "yes");
+  BOOST_TEST(matches("v = var.v", with("v", regex("var\\.w"))) == "no");
+  BOOST_TEST(matches("v = var.v", with("v", regex("^[^$]"))) == "no");
   BOOST_TEST(matches("v = var.v", with("v", source_text(regex("var\\.w")))) == "no");
   BOOST_TEST(matches("v = var.v", with("v", source_text(regex("^[^$]")))) == "no");
   BOOST_TEST(matches("depends_on = [a.b]", with("depends_on", contains("a.c"))) == "no");

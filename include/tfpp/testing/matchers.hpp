@@ -159,7 +159,7 @@ template <std::convertible_to<Matcher>... More>
 
 /// Matches a string that contains a match for `pattern` (Perl syntax; `^` and `$` anchor to the
 /// whole string, or to lines after `(?m)`). A template such as `web-${var.env}` is decided only if
-/// its known parts suffice.
+/// its known parts suffice, or if the pattern asks about the source, with `\$` or `var\.`.
 ///
 ///     with("tags.Name", regex("^web-"))
 [[nodiscard]] Matcher regex(const std::string& pattern);

@@ -113,18 +113,26 @@ BOOST_AUTO_TEST_CASE(different_locations_pass) {
     BOOST_TEST(verdict(pair) == "", pair.type << ": " << pair.second);
 }
 
-BOOST_AUTO_TEST_CASE(a_location_that_is_not_known_is_a_warning) {
+BOOST_AUTO_TEST_CASE(locations_that_only_the_environment_could_join_get_a_note) {
   for (const Pair& pair : std::initializer_list<Pair>{
            {"s3", "bucket='b';key='k'", "bucket='b';key='k';endpoints={s3='https://s.test'}"},
            {"kubernetes", "secret_suffix='s';config_context='a'",
             "secret_suffix='s';config_context='b'"},
+           {"kubernetes", "secret_suffix='s';config_path='/j'",
+            "secret_suffix='s';config_path='/k'"},
+           {"consul", "path='p'", "path='p';address='c.test'"}}) {
+    const Diagnostics found =
+        check(two(backend(pair.type, pair.first), backend(pair.type, pair.second)));
+    BOOST_TEST(found.empty(), found);
+    BOOST_TEST(says(found.text(), {"note", "unknown-state-location"}));
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_location_that_is_not_known_is_a_warning) {
+  for (const Pair& pair : std::initializer_list<Pair>{
            {"s3", "bucket='b'", "bucket='b'"},
-           {"consul", "path='p'", "path='p';address='c.test'"},
            {"pg", "conn_str='dbname=d'", "conn_str='host=h dbname=d'"},
-           {"kubernetes", "secret_suffix='s';config_path='k'", "secret_suffix='s';config_path='k'"},
            {"kubernetes", "secret_suffix='s';config_path='/k'",
-            "secret_suffix='s';config_path='/k';config_context='c'"},
-           {"kubernetes", "secret_suffix='s';config_path='/j';config_context='c'",
             "secret_suffix='s';config_path='/k';config_context='c'"},
            {"s3", "bucket='b'", "bucket='b';key='k'"},
            {"s3", "bucket='b';key='k'", "bucket='b';key=var.key"},

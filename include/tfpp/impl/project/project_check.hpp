@@ -86,9 +86,10 @@ class ProjectRules {
     for (const SharedState& state : shared.found()) {
       const RootBackend& backend =
           (state.second->backend().block() ? state.second : state.first)->backend();
+      const Severity doubt = state.is_unlikely() ? Severity::note : Severity::warning;
       add({state.is_certain ? rules::shared_state : rules::unknown_state_location,
            joined({"The ", state.text(), "."})},
-          backend.file(), backend.where());
+          backend.file(), backend.where(), state.is_certain ? Severity::error : doubt);
     }
     for (const auto& [backend, settings] : assembly.omitted_credentials()) {
       std::string names;
@@ -129,9 +130,10 @@ class ProjectRules {
   [[nodiscard]] const Diagnostics& found() const noexcept { return found_; }
 
  private:
-  void add(const Finding& finding, const std::string& file, const std::source_location& where) {
+  void add(const Finding& finding, const std::string& file, const std::source_location& where,
+           Severity severity = Severity::warning) {
     Diagnostic diagnostic = diagnostic_for_path(finding, file);
-    if (!finding.violates(rules::shared_state)) diagnostic.severity = Severity::warning;
+    diagnostic.severity = severity;
     const SourcePosition line{0, where.line(), 0};
     diagnostic.built_at = SourceRange{where.file_name(), line, line};
     found_.add(std::move(diagnostic));

@@ -33,6 +33,15 @@ struct SharedState {
                    is_built ? to_text(backend.where()) : "hand-written", ")"});
   }
 
+  /// Returns whether the settings differ, so that only the environment could make the states one.
+  /// Two Kubernetes contexts may name one cluster, for example.
+  [[nodiscard]] bool is_unlikely() const {
+    const auto may_agree = [](const StateLocation::Part& a, const StateLocation::Part& b) {
+      return !a.is_probable || !b.is_probable || a.text == b.text;
+    };
+    return condition.empty() && !std::ranges::equal(first->parts(), second->parts(), may_agree);
+  }
+
   /// Names the roots and the settings. The values may hold secrets, so they are left out.
   [[nodiscard]] std::string text() const {
     std::set<std::string_view> names;

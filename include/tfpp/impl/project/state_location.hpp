@@ -118,6 +118,8 @@ class StateLocation {
     bool is_known = true;
     /// Whether equal texts mean the same thing.
     bool is_comparable = true;
+    /// Whether the text holds unless the environment overrides it or gives one place two names.
+    bool is_probable = is_known;
 
     friend bool operator==(const Part&, const Part&) = default;
   };
@@ -196,7 +198,8 @@ class StateLocation {
     if (context.variable && !row.variable.empty())
       if (std::string text = context.variable(row.variable); !text.empty()) return {name, text};
     if (row.unset == grammar::Unset::fallback)
-      return {name, std::string(row.fallback), row.variable.empty() || context.variable != nullptr};
+      return {name, std::string(row.fallback), row.variable.empty() || context.variable != nullptr,
+              true, true};
     return {name, {}, false, row.unset == grammar::Unset::ambient};
   }
 

@@ -66,7 +66,25 @@ class ListRule final : public MatcherRule {
     return {};
   }
 
+  [[nodiscard]] bool differs_from_list_of(const Place& element,
+                                          const MatchRecord& record) const override {
+    const auto differs = [&](const testing::Matcher& expected) {
+      return attempted(expected, element, record).differs() &&
+             !is_part_of_text(expected, element) &&
+             !has_only_more_members(expected, element, record);
+    };
+    return std::ranges::any_of(expected_, differs);
+  }
+
  private:
+  /// On the string `"public-read"`, `contains("public")` may be meant as `substring`.
+  static bool is_part_of_text(const testing::Matcher& expected, const Place& place) {
+    std::vector<EvaluatedValue> named;
+    return place.form() == Found::text && expected.wanted() == Wanted::string &&
+           name_values_of({expected}, named) &&
+           place.primitive().as_string().find(named[0].as_string()) != std::string::npos;
+  }
+
   void match_unset(const Place& place, MatchRecord& record) const {
     const bool has_no_blocks = place.blank() == Place::Blank::no_blocks;
     if (expected_.empty() && has_no_blocks) return;

@@ -153,6 +153,11 @@ class MatcherRule {
   virtual bool name_values(std::vector<EvaluatedValue>& /*out*/) const { return false; }
   /// Returns advice if it is often meant to match an unset argument too, which it does not.
   [[nodiscard]] virtual std::string_view advice_if_unset() const { return {}; }
+  /// Returns whether it would certainly not match a list that holds only `element`.
+  [[nodiscard]] virtual bool differs_from_list_of(const Place& /*element*/,
+                                                  const MatchRecord& /*record*/) const {
+    return false;
+  }
   /// Returns whether a document spells out the expected value, which then matches without more ado.
   [[nodiscard]] virtual bool is_written_at(const Place& /*place*/) const { return false; }
 };

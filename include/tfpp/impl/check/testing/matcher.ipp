@@ -10,6 +10,19 @@
 
 namespace tfpp {
 inline namespace v1 {
+namespace detail {
+
+/// Returns whether a matcher that confuses a list with its element differs either way. So `"c"`
+/// differs from `["a", "b"]`, and `contains("c")` from `"a"`.
+inline bool differs_as_list_and_element(const testing::Matcher& matcher, const Place& place,
+                                        const MatchRecord& record) {
+  if (place.form() != Found::list) return matcher.rule()->differs_from_list_of(place, record);
+  const auto differs = [&](const Place& one) { return attempted(matcher, one, record).differs(); };
+  return place.doubt().empty() && std::ranges::all_of(place.elements(), differs);
+}
+
+}  // namespace detail
+
 namespace testing {
 
 TFPP_INLINE Matcher Matcher::invalid(std::string error) {
@@ -51,7 +64,11 @@ TFPP_INLINE void Matcher::match(const detail::Place& place, detail::MatchRecord&
       own.doubt(description(), place.text());
       break;
     case detail::Outcome::misfit:
-      own.misfit(description(), place, wanted());
+      if (detail::differs_as_list_and_element(*this, place, record)) {
+        own.fail(description(), place.text());
+      } else {
+        own.misfit(description(), place, wanted());
+      }
       break;
   }
   if (place.is_sensitive() && !own.matches()) own.conceal(description(), place);

@@ -133,18 +133,23 @@ class RegexRule final : public MatcherRule {
 
   void match_expression(const Place& place, MatchRecord& record) const {
     const std::optional<OpenText> known = OpenText::of(place.reader());
-    if ((known && matches_any_result(*known)) || (spells_out(place) && is_in(source_of(place))))
-      return;
-    if (has(R"(\$\{)") || (known && rules_out_start(known->pieces.front())))
+    if (known && matches_any_result(*known)) return;
+    if ((asks_about_source() || spells_out(place)) && is_in(source_of(place))) return;
+    if (asks_about_source() || (known && rules_out_start(known->pieces.front())))
       return record.fail(description(), place.text());
     record.doubt(description(), place, "its value is unknown; test a plan, or use source_text");
   }
 
-  /// Returns whether the pattern quotes `${` or a reference of the expression, which no value has.
+  /// Returns whether the pattern is about how a value is written, as `^[^$]` and `var\.env` are.
+  [[nodiscard]] bool asks_about_source() const {
+    const boost::regex sign(R"(\\\$|\$\]|\b(var|local|module|data|each|count)\\?\.)");
+    return boost::regex_search(pattern_, sign);
+  }
+
+  /// Returns whether the pattern quotes a reference of the expression, which no value has.
   [[nodiscard]] bool spells_out(const Place& place) const {
     std::string plain = pattern_;
     std::erase(plain, '\\');
-    if (has(R"(\$\{)")) return true;
     const std::vector<Reference> all = references(place.reader().as_expr());
     return std::any_of(all.begin(), all.end(), [&](const Reference& reference) {
       return plain.find(reference.address.text()) != std::string::npos;
