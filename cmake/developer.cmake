@@ -57,7 +57,7 @@ foreach(target IN ITEMS tfpp_compiled_core tfpp_compiled tfpp_functions_archive)
     get_target_property(sources ${target} SOURCES)
     list(FILTER sources INCLUDE REGEX "\\.cpp$")
     set_property(SOURCE ${sources} PROPERTY COMPILE_OPTIONS)
-    set_target_properties(${target} PROPERTIES UNITY_BUILD ON)
+    set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
   endif()
 endforeach()
 

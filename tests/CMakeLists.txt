@@ -41,7 +41,7 @@ endif()
 # One precompiled header for all test binaries.
 target_precompile_headers(tfpp_test_support PRIVATE
   <boost/json/value.hpp>
-  <boost/test/unit_test.hpp>
+  support/lean_boost_test.hpp
   <string>
   <tfpp/load_directory.hpp>
   <tfpp/temporary_directory.hpp>
@@ -50,7 +50,7 @@ target_precompile_headers(tfpp_test_support PRIVATE
 # This file must include Boost.Test after its #define.
 set_source_files_properties(support/main.cpp PROPERTIES
   SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
-set_target_properties(tfpp_test_support PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 8)
+set_target_properties(tfpp_test_support PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
 
 set(listed_tests)
 
