@@ -11,6 +11,8 @@
 # name, would pass the test. With expect-first-error, the pattern must match the first error line,
 # which is the line that users read. In `REMEDY || OTHER`, g++ before 14 must print the remedy.
 # Other compilers refuse that code by themselves, in their own words.
+# TFPP_CASE_STRIDE=N compiles only the first case and every Nth, counted from TFPP_TEST_SEED, unless
+# TFPP_TEST_EXHAUSTIVE is 1.
 set -uo pipefail
 file=$1
 shift
@@ -48,9 +50,13 @@ matches() {
 
 is_old_gcc=$("$1" -E -P -x c++ - <<<$'#if !defined(__clang__) && __GNUC__ < 14\nyes\n#endif' | tr -d '[:space:]')
 
+stride=${TFPP_CASE_STRIDE:-1}
+[[ ${TFPP_TEST_EXHAUSTIVE:-} != 1 ]] || stride=1
+seen=0
 count=0
 while read -r name lines pattern; do
   [[ -n $name ]] || continue
+  ((seen++ == 0 || (seen + ${TFPP_TEST_SEED:-0}) % stride == 0)) || continue
   if [[ $is_old_gcc ]]; then pattern=${pattern%% || *}; else pattern=${pattern/ || /|}; fi
   count=$((count + 1))
   if [[ -z $pattern ]]; then

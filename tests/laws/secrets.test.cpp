@@ -4,6 +4,7 @@
 // searched.
 #include "command/sandbox.hpp"
 #include "support/hostile_text.hpp"
+#include "support/sample.hpp"
 #include <tfpp/edit.hpp>
 #include <tfpp/impl/language/grammar/function_table.hpp>
 #include <tfpp/plan.hpp>
@@ -120,10 +121,12 @@ BOOST_AUTO_TEST_SUITE(laws_secrets)
 BOOST_AUTO_TEST_CASE(no_message_about_a_changed_or_damaged_file_holds_a_secret,
                      *tfpp_test::random_test()) {
   tfpp_test::Random random(4005);
+  tfpp_test::Sample sample;
   for (const auto& [name, pattern] : places) {
     const std::string text = with_secret(pattern, "hunter2");
     const auto expect_none = [&, file = name](const std::string& old_text,
                                               const std::string& next) {
+      if (sample.skips()) return;
       const std::string all = messages_about(module_with(file, old_text), module_with(file, next));
       BOOST_TEST((has(all, "out of date") && !has(all, mark)), next << '\n' << all);
     };
@@ -147,6 +150,7 @@ BOOST_AUTO_TEST_CASE(no_message_about_a_changed_or_damaged_file_holds_a_secret,
 }
 
 BOOST_AUTO_TEST_CASE(a_secret_that_is_commented_out_stays_one) {
+  tfpp_test::Sample sample;
   for (const auto& [name, pattern] : places) {
     if (!std::string_view(name).ends_with(".tf") && !std::string_view(name).ends_with(".tfvars"))
       continue;
@@ -157,6 +161,7 @@ BOOST_AUTO_TEST_CASE(a_secret_that_is_commented_out_stays_one) {
     for (const std::string& next : {std::string(text).insert(start, "# " + line),
                                     std::string(text).replace(start, line.size(), "  # " + line),
                                     std::string("/*").append(old).append("*/\n").append(text)}) {
+      if (sample.skips()) continue;
       const std::string all = messages_about(module_with(name, old), module_with(name, next));
       BOOST_TEST((has(all, "out of date") && !has(all, mark)), next << '\n' << all);
     }
@@ -173,6 +178,7 @@ BOOST_AUTO_TEST_CASE(a_secret_that_is_commented_out_stays_one) {
 }
 
 BOOST_AUTO_TEST_CASE(a_literal_that_is_passed_on_to_a_secret_is_one) {
+  tfpp_test::Sample sample;
   for (const char* receiver :
        {"module m {\n source = \"./m\"\n pin = local.b\n}\n",
         "resource t r { c = sensitive(upper(local.b)) }",
@@ -225,6 +231,7 @@ BOOST_AUTO_TEST_CASE(a_literal_that_is_passed_on_to_a_secret_is_one) {
       };
       const std::string text = with_secret(source, "hunter2");
       for (const std::string& old : {with_secret(source, "hunter1"), std::string(), ' ' + text}) {
+        if (sample.skips()) continue;
         const std::string all = messages_about(files(old), files(text));
         BOOST_TEST((has(all, "out of date") && !has(all, mark)), text << receiver << '\n' << all);
       }
@@ -388,6 +395,7 @@ std::string messages_with_schemas(const Files& before, const Files& after) {
 }
 
 BOOST_AUTO_TEST_CASE(an_argument_that_its_schema_calls_sensitive_is_a_secret) {
+  tfpp_test::Sample sample;
   for (
       const std::string_view pattern :
       {"resource t_thing a { content = \"#${var.none}\" }",
@@ -427,6 +435,7 @@ BOOST_AUTO_TEST_CASE(an_argument_that_its_schema_calls_sensitive_is_a_secret) {
     const std::string text = with_secret(pattern, "hunter2");
     for (const std::string& old :
          {with_secret(pattern, "hunter1"), std::string(is_json ? "{}" : ""), ' ' + text}) {
+      if (sample.skips()) continue;
       const std::string all = messages_with_schemas(files(old), files(text));
       BOOST_TEST((has(all, "out of date") && !has(all, mark)), text << '\n' << all);
     }

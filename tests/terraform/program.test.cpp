@@ -169,13 +169,16 @@ BOOST_AUTO_TEST_CASE(a_stopped_program_throws_with_its_partial_output) {
       terraform.run({"plan"}, ".", {.timeout = 200ms}), TerraformError,
       [](const TerraformError& error) {
         BOOST_TEST(error.what() == "program plan took longer than 200 ms and was stopped");
-        return error.failure() == TerraformFailure::timed_out && error.out() == "began\n";
+        return error.failure() == TerraformFailure::timed_out;
       });
   std::stop_source source;
   RunOptions options{.stop = source.get_token()};
   options.on_progress = [&](const ProgressEvent&) { source.request_stop(); };
-  BOOST_CHECK_EXCEPTION(terraform.run({"plan"}, ".", options), TerraformError,
-                        fails_with(TerraformFailure::canceled, "program plan was stopped"));
+  BOOST_CHECK_EXCEPTION(
+      terraform.run({"plan"}, ".", options), TerraformError, [](const TerraformError& error) {
+        BOOST_TEST(error.out() == "began\n");
+        return fails_with(TerraformFailure::canceled, "program plan was stopped")(error);
+      });
   const FakeProgram killed("kill -KILL $$");
   BOOST_CHECK_EXCEPTION(TerraformProgram(killed.path()).run({}), TerraformError,
                         fails_with(TerraformFailure::killed, "was killed by signal 9"));

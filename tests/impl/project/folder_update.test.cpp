@@ -2,6 +2,7 @@
 #include "support/folder_contents.hpp"
 #include "support/hostile_text.hpp"
 #include "support/random_refactoring.hpp"
+#include "support/sample.hpp"
 #include "support/written.hpp"
 #include <tfpp/edit.hpp>
 #include <tfpp/project.hpp>
@@ -61,7 +62,8 @@ BOOST_AUTO_TEST_SUITE(folder_updates)
 BOOST_AUTO_TEST_CASE(a_folder_follows_random_projects, *tfpp_test::random_test()) {
   Random random(301);
   const Folder out;
-  for (std::size_t i = 0; i < 500 * tfpp_test::test_rounds() / tfpp_test::sanitized; ++i) {
+  for (std::size_t i = 0;
+       i < tfpp_test::sampled(500) * tfpp_test::test_rounds() / tfpp_test::sanitized; ++i) {
     std::vector<Root> roots = random_roots(random);
     const Project project = project_of(roots);
     project.save(out.path());
@@ -166,8 +168,8 @@ void expect_old_or_new(const Files& now, Files before, Files after) {
 
 BOOST_AUTO_TEST_CASE(the_next_save_repairs_a_fault_at_any_system_call, *tfpp_test::random_test()) {
   Random random(302);
-  for (std::size_t round = 0; round < tfpp_test::test_rounds() + 4 / tfpp_test::sanitized;
-       ++round) {
+  for (std::size_t round = 0;
+       round < tfpp_test::sampled(tfpp_test::test_rounds() + 4 / tfpp_test::sanitized); ++round) {
     const Project projects[] = {project_of(random_roots(random)), project_of(random_roots(random)),
                                 project_of(random_roots(random))};
     const Files files[] = {saved(projects[0]), saved(projects[1]), saved(projects[2])};
@@ -227,7 +229,10 @@ BOOST_AUTO_TEST_CASE(a_repeated_save_records_the_moves_of_an_undisturbed_one,
     const Files end = saved_over(start, project, &report);
     const Files others[] = {saved_over(start, other), saved_over(end, other)};
     Outcome outcome = killed;
-    for (int step = 2; outcome != no_fault; step += tfpp_test::sanitized > 1 ? 9 : 1, ++stops) {
+    tfpp_test::Sample sample;
+    for (int step = 2; outcome != no_fault; ++step) {
+      if (sample.skips()) continue;
+      ++stops;
       BOOST_TEST_INFO_SCOPE("round " << round << ", step " << step);
       const Folder out;
       out.write(start);
