@@ -36,3 +36,12 @@ finds tools/flawed.cpp 'typedef int New;' clang-tidy
 finds tools/flawed '#!/bin/sh\ncd anywhere' shellcheck
 finds tests/flawed.py 'import os' flake8
 finds tools/flawed.py 'def untyped(value):\n    return value' mypy
+
+# With --changed-since, a new file counts only if it differs from that commit.
+echo 'import os' >tools/new.py
+git add .
+git -c user.name=test -c user.email=test@example.com commit -qm new
+lint_changes() { "$root/tools/checks/lint.py" --since HEAD~ --changed-since HEAD --only flake8; }
+lint_changes
+echo 'import re' >>tools/new.py
+[[ $(lint_changes || true) == *'flake8: FAILED'* ]]

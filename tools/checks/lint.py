@@ -2,10 +2,11 @@
 # SPDX-License-Identifier: BSL-1.0
 """Lints every file that was added after a commit, including files that are not committed yet.
 
-    tools/checks/lint.py [--since COMMIT] [--only PROGRAM]
+    tools/checks/lint.py [--since COMMIT] [--changed-since COMMIT] [--only PROGRAM]
 
 C++ goes through clang-tidy, shell scripts through shellcheck, and Python through flake8 and, outside tests/, mypy.
-Files that are older or were only moved are left alone. Run it in the top folder of the repository.
+Files that are older or were only moved are left alone. With --changed-since, so are those that are the same as in
+that commit. Run it in the top folder of the repository.
 """
 import argparse
 import re
@@ -45,6 +46,11 @@ def new_files(commit: str) -> list[Path]:
     names = [name for name in names if not (name.startswith("tools/") and Path(name).name in moved)]
     names += git("ls-files", "-z", "--others", "--exclude-standard")
     return sorted(Path(name) for name in names if not FROZEN.match(name) and Path(name).is_file())
+
+
+def changed_files(commit: str) -> set[Path]:
+    names = git("diff", "-z", "--name-only", commit, "--") + git("ls-files", "-z", "--others", "--exclude-standard")
+    return {Path(name) for name in names}
 
 
 def is_script(file: Path, suffix: str, interpreter: bytes) -> bool:
@@ -100,10 +106,14 @@ def passes(command: Command) -> bool:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--since", default=RELEASE_0_2)
+    parser.add_argument("--changed-since")
     parser.add_argument("--only", default="")
     options = parser.parse_args()
     files = new_files(options.since)
     print(f"{len(files)} files are new since {options.since}", flush=True)
+    if options.changed_since:
+        files = sorted(changed_files(options.changed_since).intersection(files))
+        print(f"{len(files)} of them have changed since {options.changed_since}", flush=True)
     with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(2) as pool:
         chosen = [command for command in commands(files, Path(scratch)) if command[0].startswith(options.only)]
         return 0 if all(list(pool.map(passes, chosen))) else 1
