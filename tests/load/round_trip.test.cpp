@@ -3,6 +3,7 @@
 // Set TFPP_TEST_ROUNDS=50 to test fifty times as many.
 #include "support/difference.hpp"
 #include "support/random_document.hpp"
+#include "support/sample.hpp"
 #include <tfpp/access.hpp>
 #include <tfpp/compare.hpp>
 
@@ -111,7 +112,8 @@ std::string explain(std::uint32_t number) {
 }
 
 BOOST_AUTO_TEST_CASE(built_documents_survive_a_round_trip, *tfpp_test::random_test()) {
-  const auto documents = static_cast<std::uint32_t>(3000 / sanitized * test_rounds());
+  const auto documents =
+      static_cast<std::uint32_t>(tfpp_test::sampled(3000) / sanitized * test_rounds());
   std::set<std::string> seen;
   for (std::uint32_t number = 0; number < documents && seen.size() < 5; ++number) {
     Parts parts;

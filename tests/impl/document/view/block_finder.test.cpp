@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/random_document.hpp"
+#include "support/sample.hpp"
 #include <tfpp/access.hpp>
 #include <tfpp/check.hpp>
 #include <tfpp/diff.hpp>
@@ -81,7 +82,7 @@ BOOST_AUTO_TEST_CASE(finds_every_address_reported_for_random_documents, *tfpp_te
   std::size_t from_check = 0;
   std::size_t from_diff = 0;
   Document previous;
-  for (std::uint32_t number = 0; number < 500 / tfpp_test::sanitized * tfpp_test::test_rounds();
+  for (std::uint32_t number = 0; number < tfpp_test::sampled(500) * tfpp_test::test_rounds();
        ++number) {
     Random random(7000 + number);
     tfpp_test::Parts parts;
@@ -99,9 +100,9 @@ BOOST_AUTO_TEST_CASE(finds_every_address_reported_for_random_documents, *tfpp_te
     previous = built.document;
   }
   BOOST_TEST(kinds.size() >= 5U);
-  BOOST_TEST(from_load > 100U / tfpp_test::sanitized);
-  BOOST_TEST(from_check > 100U / tfpp_test::sanitized);
-  BOOST_TEST(from_diff > 100U / tfpp_test::sanitized);
+  BOOST_TEST(from_load > tfpp_test::sampled(100));
+  BOOST_TEST(from_check > tfpp_test::sampled(100));
+  BOOST_TEST(from_diff > tfpp_test::sampled(100));
 }
 
 BOOST_AUTO_TEST_CASE(finds_the_block_of_a_diagnostic_among_its_siblings) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/mutated_case.hpp"
+#include "support/sample.hpp"
 #include "support/shapes.hpp"
 #include <tfpp/rewrite.hpp>
 #include <tfpp/stream_writer.hpp>
@@ -114,7 +115,7 @@ BOOST_AUTO_TEST_CASE(agrees_with_the_loader_on_mutated_cases, *random_test()) {
   });
   Random random(98);
   CaseMutator mutator(random, cases);
-  for (std::size_t round = 0; round < 1000 * test_rounds(); ++round) {
+  for (std::size_t round = 0; round < tfpp_test::sampled(1000) * test_rounds(); ++round) {
     const std::string text = print(mutator.next().root).text;
     const Loaded settled = load(text, {.schemas = &stub});
     const Document conformed = conform(*load(text), stub);
