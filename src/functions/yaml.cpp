@@ -116,7 +116,9 @@ class Reader {
                reject("expected version 1.1");
       }
       case YAML_STREAM_END_EVENT:
-        if (out_.events.empty()) return reject("expected a document, but the text is empty");
+        if (out_.events.empty() && is_for_terraform_)
+          return reject("expected a document, but the text is empty");
+        if (out_.events.empty()) out_.events.push_back({.kind = Kind::scalar, .line = 1});
         out_.status = Status::done;
         return false;
       case YAML_ALIAS_EVENT:

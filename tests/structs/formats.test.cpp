@@ -136,6 +136,19 @@ BOOST_AUTO_TEST_CASE(all_problems_come_with_their_lines) {
              "a.yaml:7: [1].stage: expected one of dev, prod; did you mean \"prod\"?");
 }
 
+struct Server {
+  int port = 80;
+};
+
+BOOST_AUTO_TEST_CASE(a_file_of_comments_alone_gives_the_defaults) {
+  for (const char* text : {"", "# port: 1\n", "---\n# port: 1\n"}) {
+    const tfpp_test::ScratchDirectory folder;
+    folder.write({{"a.yaml", text}});
+    BOOST_TEST(load_value(folder.path() / "a.yaml").as<Server>().port == 80);
+    BOOST_TEST(says(problems<Account>("a.yaml", text), {"name"}));
+  }
+}
+
 BOOST_AUTO_TEST_CASE(what_cannot_be_read_names_its_cause) {
   std::string repeats = "a0: &a0 [1, 1]\n";
   std::string merges = "a0: &a0 {k: 1}\n";
@@ -147,7 +160,6 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_read_names_its_cause) {
   }
   for (const auto& [text, cause] : std::vector<std::pair<std::string, const char*>>{
            {"a: 1\n---\na: 2", ":2: a second document"},
-           {"# nothing", "empty"},
            {"a:\n\tb: 1", ":2: invalid YAML"},
            {"a: 1\nb: \x01", ":2: invalid YAML"},
            {"a: *b", "no earlier value"},
@@ -244,6 +256,24 @@ BOOST_AUTO_TEST_CASE(a_wrong_column_is_reported_once) {
   BOOST_TEST(found.find("required column") == found.rfind("required column"));
 }
 
+struct Grant {
+  std::string user;
+  std::string group;
+  std::string role;
+};
+
+BOOST_AUTO_TEST_CASE(a_row_of_the_headers_width_is_data_unless_all_its_cells_name_columns) {
+  const std::string start = "user,group,role\nann,ops,admin\n\n";
+  for (const std::string row : {"bo,dev,user", "bo,user,group", "#alerts,dev,x", "bo, dev, x"}) {
+    const tfpp_test::ScratchDirectory folder;
+    folder.write({{"a.csv", start + row}});
+    const Grant last = load_value(folder.path() / "a.csv").as<std::vector<Grant>>().at(1);
+    BOOST_TEST(last.user + ',' + last.group + ',' + last.role == row);
+  }
+  BOOST_TEST(says(problems<std::vector<Grant>>("a.csv", start + "Role,user,group"),
+                  {"repeats the header"}));
+}
+
 BOOST_AUTO_TEST_CASE(what_is_ambiguous_in_a_table_names_its_cause) {
   for (const auto& [text, cause] : std::vector<std::pair<const char*, const char*>>{
            {"", "expected a header"},
@@ -252,17 +282,11 @@ BOOST_AUTO_TEST_CASE(what_is_ambiguous_in_a_table_names_its_cause) {
            {"a,1,2\n,,\nname,account_id,size\nb,1,2", ":1: this row is above the header"},
            {"name\na\nname,account_id\nb,1", ":1: this row is above the header"},
            {"a,1\nname,account_id,size\nc,3,4", ":1: this row is above the header"},
-           {"name,account_id,size\na,1,2\nname,account_id,\nb,2,",
-            ":3: this row may start a second"},
-           {"name,account_id\na,1\n#b,2", ":3: only some rows start with #"},
-           {"name,account_id\n//a,1\nb,2", ":3: only some rows start with #, //"},
            {"sep=;\nname,size,account_id", "as the line sep= says"},
-           {"name,account_id\na,b\n,\nZone,Name\neu,a", ":4: this row may start a second table"},
            {"name;account_id\na;1\nname,account_id,size\nc,3,4",
             ":1: this row is above the header"},
            {"name,account_id\n\xEF\xBB\xBFname,Account ID", "repeats the header"},
            {"name,account_id\na,1.2e+011", "rounded"},
-           {"name,account_id\na,1\nb, 2", ":3: this row has a space after each separator"},
            {"name,account_id,size\na,1,\nb,c,2,", ":3: this row has 4 cells, the first has 3"},
            {"name,account_id,size\nb,c,2,\na,1,", ":3: this row has 3 cells, the first has 4"},
            {"name,account_id\na,#N/A", "error of the spreadsheet"},
@@ -275,8 +299,7 @@ BOOST_AUTO_TEST_CASE(what_is_ambiguous_in_a_table_names_its_cause) {
            {"name,account_id\na,=\"1\"", "right at the separators"},
            {"name,account_id\na,#BEZUG!", "error of the spreadsheet"},
            {"name,account_id,size\na,1,1.23457E+08", "rounded"},
-           {"name,account_id\na,1\n,\nExported by us,", ":4: this row may be a note"},
-           {"name,account_id\n# old,1", "no comments"},
+           {"name,account_id\n# old", "no comments"},
            {"www,\nmail,\nname,account_id", ":2: this row is above the header"},
            {"name,account_id\nname,account_id", ":2: this row repeats the header"},
            {"name,account_id,NAME\na,1,b", "column 3 has the same name"},

@@ -5,6 +5,7 @@
 #include <tfpp/grammar/type_keywords.hpp>
 #include <tfpp/grammar/version_text.hpp>
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/base/text/trim.hpp>
 #include <tfpp/impl/document/model/name_check.hpp>
 #include <tfpp/impl/document/model/reading_check.hpp>
 #include <tfpp/impl/files/load/reporter.hpp>
@@ -29,15 +30,6 @@ class CollectingReport {
 
   CollectingReport(const LoadState& state, LoadReporter& reporter) noexcept
       : state_(state), property_(state.property()), reporter_(reporter) {}
-
-  /// Returns `text` without surrounding whitespace.
-  static std::string_view trimmed(std::string_view text) noexcept {
-    if (!text.empty() && text.front() > ' ' && text.back() > ' ') return text;
-    constexpr std::string_view whitespace = " \t\r\n";
-    const std::size_t begin = text.find_first_not_of(whitespace);
-    if (begin == std::string_view::npos) return {};
-    return text.substr(begin, text.find_last_not_of(whitespace) + 1 - begin);
-  }
 
   /// Returns whether `text` consists of names and constant indexes, ignoring whitespace and
   /// comments. It must be on a tape, because the fast path reads past its end.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/text/ascii_case.hpp>
+#include <tfpp/impl/base/text/trim.hpp>
 #include <tfpp/impl/meaning/structs/data_file.hpp>
 #include <tfpp/text/number.hpp>
 
@@ -26,19 +28,8 @@ enum class DataFormat : std::uint8_t {
   semicolon_table,
 };
 
-inline std::string in_lower_case(std::string_view word) {
-  std::string out(word);
-  for (char& c : out) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  return out;
-}
-
-inline std::string_view without_blanks(std::string_view word) noexcept {
-  word.remove_prefix((std::min)(word.find_first_not_of(" \t\n"), word.size()));
-  return word.substr(0, word.find_last_not_of(" \t\n") + 1);
-}
-
 inline DataFormat data_format_of(std::string_view name) {
-  const std::string lower = in_lower_case(name);
+  const std::string lower = in_lowercase(name);
   // Notepad adds its own ending.
   for (const std::string_view ending : {".yaml", ".yml", ".yaml.txt", ".yml.txt"})
     if (lower.ends_with(ending)) return DataFormat::yaml;
@@ -66,9 +57,9 @@ class OpenScalar {
           {"the digits are marked as text with ' or =\"\", which a table would keep; delete the "
            "mark"});
     if (wanted == ScalarKind::string) return word_;
-    if (wanted == ScalarKind::enumerator) return without_blanks(word_);
+    if (wanted == ScalarKind::enumerator) return trimmed(word_);
     if (wanted != ScalarKind::boolean) return number(digits(wanted));
-    const std::string word = in_lower_case(without_blanks(word_));
+    const std::string word = in_lowercase(trimmed(word_));
     for (const std::string_view yes : {"true", "yes", "y", "on", "1"})
       if (word == yes) return true;
     for (const std::string_view no : {"false", "no", "n", "off", "0"})
@@ -114,7 +105,7 @@ class OpenScalar {
 
   /// Returns the number in the spelling of JSON.
   [[nodiscard]] std::string digits(ScalarKind wanted) const {
-    std::string_view word = without_blanks(word_);
+    std::string_view word = trimmed(word_);
     const std::string sign = word.starts_with('-') ? "-" : "";
     if (word.starts_with('-') || word.starts_with('+')) word.remove_prefix(1);
     std::string rest(word);

@@ -48,7 +48,7 @@ class DataText final : public DataFile {
   [[nodiscard]] bool is_yaml() const noexcept { return format_ == DataFormat::yaml; }
 
   [[nodiscard]] bool starts_like_json() const noexcept {
-    const std::string_view start = without_blanks(text_);
+    const std::string_view start = trimmed(text_);
     return start.starts_with('{') || start.starts_with('[');
   }
 
@@ -94,7 +94,7 @@ class DataText final : public DataFile {
       if (skipped == 0) out += name[at];
       at += skipped == 0 ? 0 : skipped - 1;
     }
-    out = in_lower_case(out);
+    out = in_lowercase(out);
     std::erase_if(out, [](char c) {
       return std::string_view("_- \n?*()").find(c) != std::string_view::npos;
     });

@@ -78,13 +78,9 @@ class TableData {
     text.resize(size);
   }
 
-  static bool is_like_comment(const Row& row) {
-    return row[0].starts_with('#') || row[0].starts_with("//") || row[0].starts_with(';');
-  }
-
   static std::size_t filled(const Row& row) {
-    return static_cast<std::size_t>(std::ranges::count_if(
-        row, [](const std::string& cell) { return !without_blanks(cell).empty(); }));
+    return static_cast<std::size_t>(
+        std::ranges::count_if(row, [](const std::string& cell) { return !trimmed(cell).empty(); }));
   }
 
   [[nodiscard]] std::size_t score_of(const Row& row) const {
@@ -148,7 +144,7 @@ class TableData {
 
   static bool has_words(const Row& row) {
     return std::ranges::any_of(row, [](const std::string& cell) {
-      return without_blanks(cell).find(' ') != std::string_view::npos;
+      return trimmed(cell).find(' ') != std::string_view::npos;
     });
   }
 
@@ -176,31 +172,12 @@ class TableData {
     return has_filling;
   }
 
-  /// Returns how many different columns or members the cells of a row name.
-  [[nodiscard]] std::size_t names_in(const Row& row) const {
-    std::set<std::string> names;
-    for (std::size_t i = 0; i < row.size(); ++i) {
-      const std::string name = DataText::folded(row[i]);
-      if (by_folded_.contains(name) ||
-          (!name.empty() && i < columns_.size() && name == DataText::folded(columns_[i])))
-        names.insert(name);
-    }
-    return names.size();
-  }
-
   [[nodiscard]] bool follows_empty_row(std::size_t start) const {
     const char blanks[] = {header_.separator, ' ', '"', '\0'};
     const std::string& text = file_.contents();
     const std::size_t before =
         start < 2 ? std::string::npos : text.find_last_not_of(blanks, start - 2);
     return before != std::string::npos && text[before] == '\n';
-  }
-
-  [[nodiscard]] bool has_quotes(std::size_t start) const {
-    const std::string& text = file_.contents();
-    const char opening[] = {header_.separator, '"', '\0'};
-    return std::string_view(text).substr(start, text.find('\n', start) - start).find(opening) !=
-           std::string_view::npos;
   }
 
   /// Skips a row above the header, unless it may be data or another header.
@@ -226,13 +203,14 @@ class TableData {
                                                  : ""}));
   }
 
+  /// Returns whether all cells of a row name columns: in any order for a struct, else in the same.
   [[nodiscard]] bool repeats_header(const Row& row) const {
     const auto are_alike = [](const std::string& a, const std::string& b) {
       return DataText::folded(a) == DataText::folded(b);
     };
     if (row.size() == 1) return row == header_row_;
     return std::ranges::equal(row, header_row_, are_alike) ||
-           (members_.size != 0 && header_.score > 1 && score_of(row) >= header_.score);
+           (members_.size != 0 && header_.score > 1 && score_of(row) >= columns_.size());
   }
 
   void read_header(const Row& row) {
@@ -240,7 +218,7 @@ class TableData {
     has_padding_ = is_padded(row);
     std::set<std::string> seen;
     for (const std::string& cell : row) {
-      std::string name(without_blanks(cell));
+      std::string name(trimmed(cell));
       if (const auto member = by_folded_.find(DataText::folded(name));
           member != by_folded_.end() && !member->second.empty())
         name = member->second;
@@ -287,20 +265,11 @@ class TableData {
                           "or the empty row"
                         : "the row above may be a title, and this one the header; delete the "
                           "title, or else the spaces after its separators";
-    if (is_set_off && filled(row) == 1 && has_words(row))
-      return "this row may be a note; delete it, or else the empty row above it";
-    if (names_in(row) > (is_set_off && rows_ != 0 ? 0U : 1U))
-      return "this row may start a second table; move that to a file of its own";
-    if (!has_padding_ && is_padded(row) && filled(row) > 1 && !has_quotes(start))
-      return "this row has a space after each separator, but the header has none; delete them, or "
-             "put the cells that start with one in double quotes";
-    if (row[0].starts_with("# ")) return "a table has no comments; delete this row";
-    if (rows_ != 0 && is_like_comment(row) != starts_with_mark_ && !row[0].empty())
-      return "only some rows start with #, // or a semicolon, but a table has no comments; delete "
-             "those, or else put another column first";
+    if (row.size() < columns_.size() && row[0].starts_with('#'))
+      return "a table has no comments; delete this row";
     for (std::size_t i = 0; i < (std::max)(row.size(), columns_.size()); ++i) {
       const bool has_name = i < columns_.size() && !columns_[i].empty();
-      if (i < row.size() ? has_name || without_blanks(row[i]).empty() : !has_name) continue;
+      if (i < row.size() ? has_name || trimmed(row[i]).empty() : !has_name) continue;
       if (i < row.size() && i < header_row_.size()) {
         if (file_.ignores_unknown_keys()) continue;
         return joined(
@@ -325,15 +294,14 @@ class TableData {
 
   void append(const Row& row, std::size_t start) {
     const std::string problem = problem_of(row, start);
-    if (rows_ == 0) first_size_ = problem.empty() ? row.size() : header_row_.size();
-    if (rows_++ == 0) starts_with_mark_ = problem.empty() && is_like_comment(row);
+    if (rows_++ == 0) first_size_ = problem.empty() ? row.size() : header_row_.size();
     if (!problem.empty()) return file_.report_line(start, problem);
     const bool has_padding = has_padding_ || is_aligned(row);
     out_.open(Tag::object, start);
     for (std::size_t i = 0; i < columns_.size() && file_.has_value(); ++i) {
-      if (columns_[i].empty() || !is_read_[i] || without_blanks(row[i]).empty()) continue;
+      if (columns_[i].empty() || !is_read_[i] || trimmed(row[i]).empty()) continue;
       out_.append_key(columns_[i], start);
-      out_.at(start).string(has_padding ? without_blanks(row[i]) : row[i]);
+      out_.at(start).string(has_padding ? trimmed(row[i]) : row[i]);
       name_bytes_ += columns_[i].size();
     }
     out_.close();
@@ -353,8 +321,6 @@ class TableData {
   std::size_t rows_ = 0;
   /// The number of cells in the first row below the header.
   std::size_t first_size_ = 0;
-  /// Whether the first row starts like a comment.
-  bool starts_with_mark_ = false;
   /// The start of the first row that names a member, with any separator.
   std::size_t first_names_ = std::string::npos;
   Row columns_{};

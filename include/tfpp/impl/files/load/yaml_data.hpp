@@ -27,7 +27,8 @@ class YamlData {
       lines_.push_back(++at);
   }
 
-  void parse() {
+  /// @param is_struct If so, a file of comments alone is an empty mapping. Otherwise it is null.
+  void parse(bool is_struct) {
     if (linked<YamlLibrary> == nullptr)
       return file_.report_syntax(
           0, "reading YAML needs libyaml; link the CMake target tfpp::functions");
@@ -37,6 +38,10 @@ class YamlData {
       return file_.report_syntax(offset_of(parsed.line),
                                  parsed.problem.empty() ? too_deep() : parsed.problem);
     events_ = std::move(parsed.events);
+    const YamlEvent& first = events_.front();
+    if (is_struct && first.kind == Kind::scalar && first.style == YamlEvent::Style::plain &&
+        first.text.empty() && first.tag.empty())
+      events_ = {{.kind = Kind::mapping, .line = 1}, {.kind = Kind::end, .line = 1}};
     link_nodes();
     if (file_.has_value()) append(0, 0);
   }
@@ -201,7 +206,7 @@ class YamlData {
     const std::size_t mark = line.find(" #");
     if (mark == std::string_view::npos || mark + 2 == line.size() || line[mark + 2] == ' ')
       return false;
-    const std::string_view before = without_blanks(line.substr(0, mark));
+    const std::string_view before = trimmed(line.substr(0, mark));
     return before.ends_with(':') || before == "-";
   }
 
@@ -214,10 +219,10 @@ class YamlData {
     const std::string_view text = file_.contents();
     const std::size_t next = offset_of(event.line + 1);
     const std::size_t end = event.line + 1 < lines_.size() ? lines_[event.line + 1] : text.size();
-    const std::string_view item = without_blanks(text.substr(next, end - next));
+    const std::string_view item = trimmed(text.substr(next, end - next));
     const std::size_t at = item.starts_with("- ") ? word.find(item.substr(0, item.find(" #"))) : 0;
     return at != 0 && at != std::string_view::npos &&
-           without_blanks(text.substr(0, next)).ends_with(word.substr(0, at - 1));
+           trimmed(text.substr(0, next)).ends_with(word.substr(0, at - 1));
   }
 
   /// Returns whether a text without quotes starts with two lines of one word each.
@@ -229,11 +234,11 @@ class YamlData {
       return false;
     const std::string_view text = file_.contents();
     const std::size_t next = offset_of(event.line + 1);
-    if (!without_blanks(text.substr(0, next)).ends_with(words.substr(0, space))) return false;
+    if (!trimmed(text.substr(0, next)).ends_with(words.substr(0, space))) return false;
     const std::string_view second = words.substr(space + 1, words.find(' ', space + 1) - space - 1);
-    const std::string_view line = without_blanks(text.substr(next, text.find('\n', next) - next));
+    const std::string_view line = trimmed(text.substr(next, text.find('\n', next) - next));
     return line.starts_with(second) &&
-           without_blanks(line.substr(
+           trimmed(line.substr(
                0, (std::min)(line.find_first_of(",]", second.size()), line.find(" #")))) == second;
   }
 
