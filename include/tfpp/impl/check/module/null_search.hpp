@@ -48,6 +48,15 @@ class NullSearch {
     return NullSearch().search(value, block, module);
   }
 
+  /// Like `finds`, but only for a null that the configuration spells out and passes on whole, as in
+  /// `var.on ? 1 : null`. Decoded data, members and the attributes of providers do not count.
+  static bool finds_plain(const ValueReader& value, const BlockView& block,
+                          const TestedModule& module) {
+    NullSearch plain;
+    plain.only_plain_ = true;
+    return plain.search(value, block, module);
+  }
+
   /// Returns the names of the arguments and members in `block`, at any depth, that it `finds`, and
   /// the types of its dynamic blocks, which may generate none. Later calls reuse its answers.
   /// @param known The arguments of `block` itself that need no search.
@@ -104,7 +113,7 @@ class NullSearch {
   }
 
   bool in_value(const ValueReader& value, Site site, const Sought& sought) {
-    if (!value) return false;
+    if (!value || (only_plain_ && sought)) return false;
     const auto [entry, is_new] =
         seen_.try_emplace({site.module, value.node().id(), sought, sought ? site.steps : 0});
     if (!is_new) return entry->second;
@@ -113,11 +122,11 @@ class NullSearch {
   }
 
   bool in_new_value(const ValueReader& value, Site site, const Sought& sought) {
-    if (++site.depth > deepest) return true;
+    if (++site.depth > deepest) return !only_plain_;
     if (value.is_null()) return !sought;
     if (value.is_expr()) {
       const ParsedSyntax parsed = parse_stored(value);
-      return !parsed.ok() || in_node(parsed.tree().root(), site, sought);
+      return parsed.ok() ? in_node(parsed.tree().root(), site, sought) : !only_plain_;
     }
     const auto in_part = [&](std::string_view name, const ValueReader& part) {
       return (is_sought(name, *sought) && in_value(part, site, std::nullopt)) ||
@@ -149,7 +158,7 @@ class NullSearch {
   }
 
   bool in_node(const SyntaxNode& node, Site site, const Sought& sought) {
-    if (++site.depth > deepest) return true;
+    if (++site.depth > deepest || (only_plain_ && sought)) return !only_plain_;
     if (node.kind() != SyntaxKind::reference && node.kind() != SyntaxKind::conditional)
       site.steps = many_steps;
     const std::vector<SyntaxNode> parts = children_of(node);
@@ -164,13 +173,16 @@ class NullSearch {
         // `x != null ? x : y` is written to rule it out.
         if (const std::size_t safe = sought ? 0 : guarded_branch(parts))
           return in_node(parts[3 - safe], site, sought);
+        if (only_plain_ &&
+            std::ranges::count(children_of(parts[0]), SyntaxKind::null, &SyntaxNode::kind) != 0)
+          return parts[1].kind() == SyntaxKind::null || parts[2].kind() == SyntaxKind::null;
         return in_any(1, sought);
       case SyntaxKind::reference:
         return in_reference(node.text(), parts, site, sought);
       case SyntaxKind::postfix:
         return in_node(parts.front(), site, through(parts.back(), sought));
       case SyntaxKind::call:
-        if (decodes_null(node.text())) return true;
+        if (decodes_null(node.text())) return !only_plain_;
         // A group that takes no part in a match is null.
         if (sought && node.text().starts_with("regex"))
           return parts.empty() || parts[0].kind() != SyntaxKind::text ||
@@ -234,6 +246,8 @@ class NullSearch {
     if (steps.empty()) return false;
     const std::string_view name = steps.front().text();
     const Sought sought = steps.size() > 1 ? through(steps.back(), outer) : outer;
+    if (only_plain_ && sought && root != "module" && root != grammar::data_resource_type)
+      return false;
     const Document& module = *site.module->document;
     const BlockFinder finder(module);
     site.steps = (outer ? site.steps : 0) + steps.size() - 1;
@@ -276,7 +290,9 @@ class NullSearch {
   bool in_output(const Site& site, const std::vector<SyntaxNode>& steps, const Sought& outer) {
     const std::size_t at = steps.size() > 1 && steps[1].kind() != SyntaxKind::attribute ? 2 : 1;
     const auto child = site.module->called.find(steps.front().text());
-    if (child == site.module->called.end()) return false;
+    if (child == site.module->called.end() ||
+        (only_plain_ && at == 2 && steps[1].kind() == SyntaxKind::splat))
+      return false;
     if (at >= steps.size()) {
       for (const BlockView& output : child->second->document->outputs()) {
         const Site inner{output, child->second, site.depth};
@@ -306,14 +322,15 @@ class NullSearch {
   /// An optional argument that nobody sets or computes reads as null.
   bool in_resource(const Site& site, const std::vector<SyntaxNode>& steps, const Sought& outer) {
     const std::size_t at = steps.size() > 1 && steps[1].kind() != SyntaxKind::attribute ? 2 : 1;
-    if (at >= steps.size()) return false;
+    if (at >= steps.size() || (only_plain_ && steps[1].kind() == SyntaxKind::splat)) return false;
     const ModuleSchemas* const schemas = schemas_of(DocumentAccess::source(*site.module->document));
     const SchemaItem item =
         schemas == nullptr ? SchemaItem() : schemas->of(site.block)[steps[at].text()];
     const bool is_input = site.block.label(0) == grammar::data_resource_type &&
                           (steps[at].text() == grammar::data_resource_input ||
                            steps[at].text() == grammar::data_resource_output);
-    if (!item.is_required() && steps[at].text() != "id" && may_keep_imported_values(site))
+    if (!only_plain_ && !item.is_required() && steps[at].text() != "id" &&
+        may_keep_imported_values(site))
       return true;
     if (!is_input && (item.is_computed() || item.is_required())) return false;
     const ValueReader value =
@@ -340,6 +357,7 @@ class NullSearch {
     return false;
   }
 
+  bool only_plain_ = false;
   Seen seen_{};
 
   // The current search.
