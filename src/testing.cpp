@@ -10,10 +10,10 @@
 #include <tfpp/impl/check/testing/golden.ipp>
 #include <tfpp/impl/check/testing/matcher.ipp>
 #include <tfpp/impl/check/testing/matchers.ipp>
-#include <tfpp/impl/check/testing/place.ipp>
 #include <tfpp/impl/check/testing/references.ipp>
 #include <tfpp/impl/check/testing/reported.ipp>
 #include <tfpp/impl/check/testing/round_trip.ipp>
 #include <tfpp/impl/check/testing/selector.ipp>
 #include <tfpp/impl/check/testing/subject.ipp>
+#include <tfpp/impl/check/testing/tested_value.ipp>
 #include <tfpp/impl/check/testing/verdict.ipp>

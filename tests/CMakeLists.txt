@@ -234,6 +234,7 @@ tfpp_add_test(edit RANDOM
   impl/meaning/compare/body_comparison.test.cpp
   impl/meaning/compare/canonical_form.test.cpp
   impl/meaning/compare/canonical_source.test.cpp
+  impl/meaning/compare/secrets.test.cpp
   json.test.cpp
   merge.test.cpp
   query_file.test.cpp
@@ -268,7 +269,7 @@ tfpp_add_test(load RANDOM
   impl/language/hcl/body_parser.test.cpp
   impl/language/hcl/comments.test.cpp
   impl/language/hcl/line_breaker.test.cpp
-  impl/language/hcl/secret_defaults.test.cpp
+  impl/language/hcl/excerpt_screen.test.cpp
   impl/language/hcl/spacing.test.cpp
   load.test.cpp
   load/cases.test.cpp
@@ -383,19 +384,19 @@ tfpp_add_test(functions
 tfpp_add_test(project RANDOM
   compat/stored_data.test.cpp
   edit/deep_merge.test.cpp
-  impl/project/folder_update.test.cpp
-  impl/project/hand_written_roots.test.cpp
-  impl/project/move_recorder.test.cpp
-  impl/project/secret_effects.test.cpp
-  impl/project/root_state.test.cpp
+  impl/project/save/folder_update.test.cpp
+  impl/project/save/unmanaged_roots.test.cpp
+  impl/project/save/move_recorder.test.cpp
+  impl/project/save/block_digests.test.cpp
+  impl/project/states/root_state.test.cpp
   laws/states.test.cpp
   impl/project/plan/offline_planner.test.cpp
   impl/project/plan/plan_conditions.test.cpp
   impl/project/plan/plan_references.test.cpp
   impl/project/plan/plan_writer.test.cpp
   impl/project/refactor/move_finder.test.cpp
-  impl/project/remote_state.test.cpp
-  impl/project/shared_states.test.cpp
+  impl/project/states/remote_state.test.cpp
+  impl/project/states/shared_states.test.cpp
   plan.test.cpp
   plan/installed_modules.test.cpp
   plan/mocks.test.cpp
@@ -428,7 +429,7 @@ tfpp_add_test(project RANDOM
   testing/subject.test.cpp
   testing/undecided.test.cpp
   testing/verdict.test.cpp)
-# impl/project/folder_update.test.cpp makes each of these calls fail in turn.
+# impl/project/save/folder_update.test.cpp makes each of these calls fail in turn.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
   foreach(call IN ITEMS open read write close fchmod chmod rename unlink mkdir rmdir)
     target_link_options(tfpp_project_tests PRIVATE LINKER:--wrap=${call})
@@ -443,7 +444,7 @@ endif()
 tfpp_add_test(running
   impl/base/read_file.test.cpp
   impl/base/replacement_file.test.cpp
-  impl/project/folder_boundary.test.cpp
+  impl/project/save/folder_boundary.test.cpp
   impl/project/terraform/environment.test.cpp
   impl/project/terraform/events.test.cpp
   impl/project/terraform/json_output.test.cpp

@@ -133,19 +133,17 @@ BOOST_AUTO_TEST_CASE(the_guard_follows_a_computed_path_out_of_a_called_module) {
       {R"("${dirname(path.module)}/shared/${local.w}.csv")", "lib/shared"},
       {R"("${path.module}/${var.f}")", "lib/values"},
       {R"(join("/", [path.root, "..", "..", "lib", "shared", "${local.w}.csv"]))", "lib/shared"},
-      {R"("${path.cwd}/../../lib/shared/${local.w}.csv")", "lib/shared"},
       {R"("${dirname(dirname(abspath(path.root)))}/lib/shared/prod.csv")", "lib/shared"},
-      {R"(replace("${path.module}/../shared/W.csv", "W", local.w))", "lib/shared"},
       {R"("${local.d}.csv")", "lib/shared"},
-      {R"("${var.d}/prod.csv")", "lib/shared"},
+      {R"("${var.d}/prod.csv")", "lib/values"},
       {R"(format("%s/%s", path.module, var.f))", "lib/values"}};
   for (const auto& [path, changed] : cases) {
     BOOST_TEST(guard(path, "other"), path);
-    BOOST_TEST(guard(path, changed).undecided(), path);
+    BOOST_TEST(!guard(path, changed), path);
   }
 }
 
-BOOST_AUTO_TEST_CASE(the_guard_follows_a_path_through_any_function_and_passes_if_nothing_changes) {
+BOOST_AUTO_TEST_CASE(the_guard_follows_any_path_that_a_variable_file_makes_known) {
   constexpr std::pair<const char*, const char*> cases[] = {
       {R"(lower("../../my data/${var.e}.json"))", "my data/prod.json"},
       {R"(lower("../../a,b's/${var.e}.json"))", "a,b's/prod.json"},
@@ -155,11 +153,6 @@ BOOST_AUTO_TEST_CASE(the_guard_follows_a_path_through_any_function_and_passes_if
       {R"(jsondecode(file("list.json"))[var.e])", "caf\xc3\xa9 2/prod.json"},
       {R"(lower("${local.up}/${local.up}/data/${var.e}.json"))", "data/prod.json"},
       {R"(lower("${local.up}/../data/${var.e}.json"))", "data/prod.json"},
-      {R"(trimspace("${dirname(local.parent)}/data/${var.e}.json"))", "data/prod.json"},
-      {R"(trimspace("${module.m.parent}/data/${var.e}.json"))", "data/prod.json"},
-      {R"("${trimsuffix(abspath(path.root), "/env/a")}/${var.e}/keys.json")", "prod/keys.json"},
-      {R"("${replace(local.here, "/env/a", "")}/data/prod.json")", "data/prod.json"},
-      {R"("${module.m.top}/data/prod.json")", "data/prod.json"},
       {R"("../../${var.e}/${var.e}.json")", "prod/prod.json"},
       {R"(jsondecode(file("../../lists/${var.e}.json")).keys)", "listed/keys.json"},
       {R"(trimspace(file("${var.e}.path")))", "named/keys.json"},
@@ -178,16 +171,11 @@ BOOST_AUTO_TEST_CASE(the_guard_follows_a_path_through_any_function_and_passes_if
         if (root.find(name) != std::string::npos) root.append(definition) += '\n';
       };
       add("local.start", R"(locals { start = "../../keys_" })");
-      add("local.here", "locals { here = abspath(path.root) }");
       add("local.paths", R"(locals { paths = { a = "../../a.json", b = "../../b.json" } })");
       add("local.up", R"(locals { up = ".." })");
-      add("module.m", "module m {\nsource = \"./m\"\nchild = local.parent\n}");
-      add("local.parent", "locals { parent = dirname(abspath(path.root)) }");
       for (const std::string version : {"old/", "new/"}) {
         top.write({{version + "env/a/main.tf", root},
-                   {version + "env/a/m/main.tf",
-                    "variable child {}\noutput parent { value = dirname(var.child) }\n"
-                    R"(output top { value = abspath("${path.module}/../../..") })"},
+                   {version + "env/a/prod.tfvars", R"(e = "prod")"},
                    {version + "env/a/prod.path", "../../named/keys.json\n"},
                    {version + "env/a/prod.json", R"({"folder": "../../set"})"},
                    {version + "env/a/t.json", R"({"keys": "../../rendered/${e}.json"})"},
@@ -224,22 +212,28 @@ BOOST_AUTO_TEST_CASE(the_guard_ignores_other_files_if_a_path_is_one_of_a_few) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(the_guard_guesses_no_path_above_the_repository) {
-  const auto guard = [](const std::string& changed) {
-    const tfpp_test::ScratchDirectory top;
-    for (const std::string version : {"old/", "new/"}) {
-      top.write(
-          {{version + "repo/.git/HEAD", ""},
-           {version + "repo/a/main.tf",
-            "variable f {}\nlocals { refused = [\"..\", \"../..\", \"../../../../../../../..\"] }\n"
-            "resource terraform_data r { for_each = jsondecode(file(var.f)) }"}});
-    }
-    top.write({{"new/" + changed, "{}"}});
-    return keeps_addresses(load_directory(top.path() / "old/repo/a"),
-                           load_directory(top.path() / "new/repo/a"), resources("*"));
+BOOST_AUTO_TEST_CASE(the_guard_names_the_values_and_files_that_it_assumes_unchanged) {
+  const tfpp_test::ScratchDirectory top;
+  const char* root =
+      "variable f {}\nresource terraform_data r { for_each = jsondecode(file(var.f)) }";
+  top.write({{"old/a/main.tf", root}, {"new/a/main.tf", root}, {"new/keys.json", "{}"}});
+  const testing::Verdict verdict =
+      keeps_addresses(load_directory(top.path() / "old/a"), load_directory(top.path() / "new/a"));
+  BOOST_TEST(verdict);
+  BOOST_TEST(tfpp_test::says(verdict.message(), {"assumed unchanged", "var.f", "outside file"}));
+}
+
+BOOST_AUTO_TEST_CASE(an_optional_attribute_of_its_elements_keeps_the_keys_of_a_map) {
+  const auto with_type = [](const std::string& type) {
+    return load("variable d { type = " + type + " }\nresource t_a r { for_each = var.d }",
+                {.name = "main.tf"});
   };
-  BOOST_TEST(guard("other.json"));
-  BOOST_TEST(guard("repo/keys.json").undecided());
+  BOOST_TEST(
+      keeps_addresses(with_type("map(object({ a = optional(number, 1) }))"),
+                      with_type("map(object({ a = optional(number, 1), b = optional(bool) }))")));
+  BOOST_TEST(keeps_addresses(with_type("object({ a = optional(bool), b = optional(bool) })"),
+                             with_type("object({ a = optional(bool) })"))
+                 .undecided());
 }
 
 BOOST_AUTO_TEST_CASE(the_guard_follows_a_path_that_a_template_computes) {
@@ -250,14 +244,13 @@ BOOST_AUTO_TEST_CASE(the_guard_follows_a_path_that_a_template_computes) {
                   "resource terraform_data r {\nfor_each = jsondecode(templatefile(\"t.tpl\", { w "
                   "= terraform.workspace }))\n}"},
                  {version + "/a/t.tpl", R"(${file(format("../data/%s.json", w))})"},
-                 {version + "/data/default.json", "{}"},
-                 {version + "/data/prod.json", version == "old" ? R"({"a": 1})" : keys}});
+                 {version + "/data/default.json", version == "old" ? R"({"a": 1})" : keys}});
     }
     return keeps_addresses(load_directory(top.path() / "old/a"),
                            load_directory(top.path() / "new/a"), resources("*"));
   };
   BOOST_TEST(guard(R"({"a": 1})"));
-  BOOST_TEST(guard("{}").undecided());
+  BOOST_TEST(!guard("{}"));
 }
 
 BOOST_AUTO_TEST_CASE(the_guard_names_a_variable_file_with_which_terraform_rejects_a_move) {

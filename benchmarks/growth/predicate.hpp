@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Workloads that evaluate one test predicate for each resource.
+// Workloads that evaluate test predicates on many resources.
 #pragma once
 
 #include "comparison.hpp"
@@ -53,19 +53,25 @@ inline Seconds absent_resources(int count) {
   });
 }
 
+/// A program may edit a plan's strings, so each predicate compares all addresses with its index.
+/// These workloads therefore grow the plan, but not the number of predicates.
+inline constexpr int predicates_of_a_plan = 100;
+
 inline Seconds changes_of_a_plan(int count) {
   const tfpp::Plan plan = tfpp::plan_offline(servers(count));
-  return time_each(count, [&](int i) { return tfpp::testing::creates(plan, server_address(i)); });
+  return time_each(predicates_of_a_plan,
+                   [&](int i) { return tfpp::testing::creates(plan, server_address(i)); });
 }
 
 inline Seconds changes_of_a_project(int count) {
   const auto plan = tfpp::plan_offline(project_of_servers(count));
-  return time_each(count, [&](int i) { return tfpp::testing::creates(plan, server_address(i)); });
+  return time_each(predicates_of_a_plan,
+                   [&](int i) { return tfpp::testing::creates(plan, server_address(i)); });
 }
 
 inline Seconds absent_destructions(int count) {
   const tfpp::Plan plan = tfpp::plan_offline(servers(count));
-  return time_each(count, [&](int i) {
+  return time_each(predicates_of_a_plan, [&](int i) {
     return tfpp::testing::none(plan, tfpp::testing::destroys(server_address(i)));
   });
 }

@@ -80,10 +80,9 @@
 #include <tfpp/impl/document/write/write.ipp>
 #include <tfpp/impl/document/write/write_hcl.ipp>
 #include <tfpp/impl/language/diagnostic/diagnostic.ipp>
-#include <tfpp/impl/language/diagnostic/json_secrets.ipp>
 #include <tfpp/impl/language/diagnostic/rules.ipp>
 #include <tfpp/impl/language/grammar/write_options.ipp>
-#include <tfpp/impl/language/hcl/secret_defaults.ipp>
+#include <tfpp/impl/language/hcl/excerpt_screen.ipp>
 #include <tfpp/impl/language/hcl/spacing.ipp>
 #include <tfpp/impl/language/syntax/address/address.ipp>
 #include <tfpp/impl/language/syntax/address/provider_name.ipp>
@@ -156,12 +155,12 @@
 #include <tfpp/impl/check/testing/golden.ipp>
 #include <tfpp/impl/check/testing/matcher.ipp>
 #include <tfpp/impl/check/testing/matchers.ipp>
-#include <tfpp/impl/check/testing/place.ipp>
 #include <tfpp/impl/check/testing/references.ipp>
 #include <tfpp/impl/check/testing/reported.ipp>
 #include <tfpp/impl/check/testing/round_trip.ipp>
 #include <tfpp/impl/check/testing/selector.ipp>
 #include <tfpp/impl/check/testing/subject.ipp>
+#include <tfpp/impl/check/testing/tested_value.ipp>
 #include <tfpp/impl/check/testing/verdict.ipp>
 #include <tfpp/impl/files/convert/convert.ipp>
 #include <tfpp/impl/files/json/layout.ipp>

@@ -16,9 +16,8 @@
 #include <tfpp/impl/document/view/walk.ipp>
 #include <tfpp/impl/document/write/ostream.ipp>
 #include <tfpp/impl/language/diagnostic/diagnostic.ipp>
-#include <tfpp/impl/language/diagnostic/json_secrets.ipp>
 #include <tfpp/impl/language/diagnostic/rules.ipp>
-#include <tfpp/impl/language/hcl/secret_defaults.ipp>
+#include <tfpp/impl/language/hcl/excerpt_screen.ipp>
 #include <tfpp/impl/meaning/compare/body_parts.ipp>
 #include <tfpp/impl/meaning/compare/change.ipp>
 #include <tfpp/impl/meaning/compare/compare.ipp>

@@ -220,14 +220,19 @@ BOOST_AUTO_TEST_CASE(a_project_with_hand_written_files_is_still_current) {
   BOOST_TEST(stored_data::sites("third").is_current(folder.path(), with_moves(3)));
 }
 
-BOOST_AUTO_TEST_CASE(an_unchanged_save_warns_of_no_loss) {
+/// A secret decides the instances of this block, and release 0.4 digested those in another way.
+constexpr const char* named_once = "edge terraform_data.login\n";
+
+BOOST_AUTO_TEST_CASE(an_unchanged_save_migrates_the_digests) {
   for (const ProjectOptions& options : {ProjectOptions{}, with_moves(3)}) {
     const StoredProject folder("0.4/project");
     const SaveReport report = stored_data::sites("third").save(folder.path(), options);
     BOOST_TEST_CONTEXT(report.text()) {
       BOOST_TEST(!report.has_changes());
       BOOST_TEST(report.warnings.empty());
-      BOOST_TEST(addresses_at_risk(report) == "");
+      BOOST_TEST(addresses_at_risk(report) == (options.moves ? named_once : ""));
+      BOOST_TEST(stored_data::sites("third").save(folder.path(), options).moves.empty());
+      BOOST_TEST(stored_data::sites("third").is_current(folder.path(), with_moves(3)));
       BOOST_TEST(folder.sites_moves_other_than({"first", "second", "third"}) == "");
     }
   }
@@ -236,7 +241,7 @@ BOOST_AUTO_TEST_CASE(an_unchanged_save_warns_of_no_loss) {
 BOOST_AUTO_TEST_CASE(the_next_save_continues_the_moves_and_leaves_hand_written_files_alone) {
   const StoredProject folder("0.4/project");
   const SaveReport report = stored_data::sites("fourth").save(folder.path(), with_moves(4));
-  BOOST_TEST(addresses_at_risk(report) == "");
+  BOOST_TEST(addresses_at_risk(report) == named_once);
   BOOST_TEST(folder.sites_moves_other_than({"first", "second", "third", "fourth"}) == "");
   BOOST_TEST(hand_written_in(folder.path()) == hand_written_in(stored("0.4/project")));
   BOOST_TEST(!folder.has("legacy/moved.tf.json"));
@@ -274,7 +279,7 @@ BOOST_AUTO_TEST_CASE(the_next_save_finds_the_moves_of_an_interrupted_one_from_it
   BOOST_TEST(!next.is_current(folder.path()));
   const SaveReport report = next.save(folder.path(), with_moves(3));
   BOOST_TEST(report.edited.empty());
-  BOOST_TEST(addresses_at_risk(report) == "");
+  BOOST_TEST(addresses_at_risk(report) == named_once);
   // Only the journal still has the version of `app` from which this move starts.
   BOOST_TEST(report.moves.at("app").moves.at(0).from == "terraform_data.second");
   BOOST_TEST(folder.sites_moves_other_than({"first", "second", "third"}) == "");

@@ -69,6 +69,8 @@ constexpr std::pair<const char*, const char*> places[] = {
     {"credentials", "aws_secret_access_key=\"#\"\n"},
     {"a.tf", "resource t r {\n  connection {\n    password = \"#${var.none}\"\n  }\n}\n"},
     {"a.tf", "module g {\n  source = \"git::ssh://git@h.test/x.git?sshkey=#\"\n}\n"},
+    {"a.tf", "resource t r {\n  variables = { DB_PASSWORD = \"#${var.none}\" }\n}\n"},
+    {"a.tf.json", R"({"resource": {"t": {"r": {"adminPassword": "#${var.none}"}}}})"},
     {"backend.hcl", "secret_key = \"#\"\n"},
     {"a.tf", "resource t r {\n  c = \"u:#@tcp(h)/db${var.none}\"\n}\n"},
     {"a.tf", "module g {\n  version = \"1.0\"\n  source = \"git::https://u:#@h.test/x.git\"\n}\n"},
@@ -531,6 +533,14 @@ BOOST_AUTO_TEST_CASE(the_command_knows_the_secrets_of_a_module_above_a_file) {
                command << '\n'
                        << run.out << run.err);
   }
+}
+
+BOOST_AUTO_TEST_CASE(the_command_shows_secrets_on_request) {
+  const tfpp_command_test::Sandbox folder(Files{{"old/a.tf", "locals { token = \"hunter1\" }"},
+                                                {"new/a.tf", "locals { token = \"hunter2\" }"}});
+  BOOST_TEST(!has(folder.run("tfpp diff old new").out, mark));
+  BOOST_TEST(
+      has(folder.run("tfpp diff --show-sensitive old new").out, R"("hunter1" -> "hunter2")"));
 }
 
 BOOST_AUTO_TEST_CASE(no_function_or_operator_quotes_a_secret) {

@@ -49,14 +49,12 @@ BOOST_AUTO_TEST_CASE(a_regex_can_ask_for_lines) {
   for (const char* found : {"(?m)^export", "(?m)KEY$", "(?m:^done)", "sh.*KEY"})
     BOOST_TEST((!guard(found) && !guard(found).undecided()), found);
   BOOST_TEST(guard("done$").undecided());
-  BOOST_TEST(warns(guard("^export"), "(?m)"));
-  BOOST_TEST(!warns(guard("^KEY"), "(?m)"));
 }
 
 BOOST_AUTO_TEST_CASE(a_star_in_front_excuses_no_key_and_no_name) {
   for (const char* pattern :
        {"*t_db.gone[prod]", "*.gone[prod]", "*t_db.gone[0]", "*t_db.one[0]", "*module.m[0].*",
-        "t_db.gone[\"Prod\"]", "*t_disk.mian", "*.t_db.one", "*.t_db.*", "t_db.ones", "module.M.*"})
+        "t_db.gone[\"Prod\"]", "*t_disk.mian", "*.t_db.one", "*.t_db.*", "module.M.*"})
     BOOST_TEST(none(real_plan(), destroys(pattern)).undecided(), pattern);
   for (const char* pattern : {"*t_db.gone[\"dev\"]", "t_disk.*mian", "module.*.t_db.one"})
     BOOST_TEST(none(real_plan(), destroys(pattern)), pattern);
@@ -112,13 +110,9 @@ BOOST_AUTO_TEST_CASE(the_schemas_of_a_file_check_and_plan_its_root) {
   BOOST_TEST(!plan_offline(Project().add(root)).at("r").ok);
 }
 
-BOOST_AUTO_TEST_CASE(what_may_be_meant_gets_a_warning) {
+BOOST_AUTO_TEST_CASE(a_guard_against_destruction_warns_that_an_offline_plan_only_creates) {
   const Loaded doc = native("resource t_db a {\nzones = [\"a\"]\nencrypted = false\n}");
-  BOOST_TEST(warns(none(doc, resources(), with("zones", contains("a", "b"))), "one_of"));
-  BOOST_TEST(warns(all(doc, resources(), with("encrypted")), "count as set"));
-  BOOST_TEST(warns(none(doc, resources(), with("days", less_than(7))), "no number"));
   BOOST_TEST(warns(none(plan_offline(*doc), destroys()), "empty state"));
-  BOOST_TEST(warns(none(real_plan(), creates("t_key"), with("public", true)), "t_key.old"));
 }
 
 BOOST_AUTO_TEST_CASE(a_message_hides_what_a_schema_calls_sensitive) {
@@ -156,7 +150,6 @@ BOOST_AUTO_TEST_CASE(a_key_is_no_pattern_and_a_document_has_no_derived_map) {
   for (const char* path : {"tags[\"*\"]", "tags[\"E*\"]", "tags_all.Env"}) {
     BOOST_TEST(none(doc, resources(), with(path, "prod")).undecided(), path);
   }
-  BOOST_TEST(warns(all(doc, resources(), without("tags[\"*\"]")), "no wildcards"));
   BOOST_TEST(all(doc, resources(), without("tags_all.Env")).undecided());
   BOOST_TEST(none(doc, resources(), with("tags[\"X*\"]", "prod")));
 }
@@ -171,24 +164,13 @@ BOOST_AUTO_TEST_CASE(the_name_of_a_block_without_a_type_is_checked_too) {
   BOOST_TEST(none(doc, providers("east")));
 }
 
-BOOST_AUTO_TEST_CASE(a_matcher_of_a_neighboring_kind_gets_a_warning) {
+BOOST_AUTO_TEST_CASE(a_path_or_name_that_cannot_exist_cannot_tell) {
   const Loaded doc = native(R"(resource t_vm a {
-      ports  = [22, 80]
-      status = "Disabled"
-      key    = t_key.k.id
-      tags   = { Environment = "prod" }
       policy = jsonencode({ Statement = [{ Resource = "*" }] })
     })");
   const auto guard = [&](const Expectation& one) { return none(doc, resources(), one); };
-  BOOST_TEST(warns(guard(with("ports", elements(22))), "contains"));
-  BOOST_TEST(warns(guard(with("status", false)), "with a string"));
-  BOOST_TEST(warns(guard(with("status", is_or_contains("Dis"))), "substring"));
-  for (const Matcher& text : {Matcher("^(Off|Disabled)$"), regex("disabled"), regex("Di*ed")})
-    BOOST_TEST(warns(guard(with("status", text)), "regex"), text.description());
   BOOST_TEST(guard(with("provisioner[\"local-exec\"].cmd", "x")).undecided());
   BOOST_TEST(none(doc, resources("t_vm.")).undecided());
-  BOOST_TEST(warns(guard(with("tags.Env", "prod")), "Environment"));
-  BOOST_TEST(warns(guard(without("key")), "may turn out null"));
   BOOST_TEST(
       guard(with("policy", json_text(superset({{"Statement[0].Resource", "*"}})))).undecided());
 }
@@ -224,7 +206,6 @@ BOOST_AUTO_TEST_CASE(the_variables_of_a_local_module_check_a_guard_on_its_calls)
   BOOST_TEST(has_module(project, "db", without("publc")).undecided());
   BOOST_TEST(warns(none(project, modules(), with("password")), "no selected module has"));
   BOOST_TEST(warns(all(project, modules(), without("publics")), "did you mean public?"));
-  BOOST_TEST(warns(none(project, modules("DB")), "did you mean db?"));
   const tfpp_test::ScratchDirectory folder;
   project.save(folder.path());
   BOOST_TEST(none(folder.path() / "prod", modules(), with("publc", true)).undecided());
@@ -244,34 +225,12 @@ BOOST_AUTO_TEST_CASE(a_selector_that_stays_in_the_root_names_the_calls_that_it_s
   BOOST_TEST(none(project, resources()).message().find("not searched") == std::string::npos);
 }
 
-BOOST_AUTO_TEST_CASE(a_guard_on_updates_says_that_it_does_not_test_old_values) {
-  BOOST_TEST(warns(none(real_plan(), updates("t_key"), with("public", false)), "new values"));
-}
-
-BOOST_AUTO_TEST_CASE(a_pattern_that_just_misses_a_present_type_is_named) {
+BOOST_AUTO_TEST_CASE(a_pattern_that_matches_no_type_of_the_schemas_gets_a_warning) {
   const Loaded doc = native("resource a_vm v {}\nresource t_security_group g {}");
   const Plan typed = plan_offline(*doc, {.schemas = tfpp_test::plan_schemas()});
-  for (const char* type : {"*_security_grup", "*_security_groups", "security_*", "t_security"}) {
-    BOOST_TEST(warns(none(doc, resources(type)), "t_security_group?"), type);
-    BOOST_TEST(none(typed, creates(type)).undecided(), type);
-  }
-  BOOST_TEST(warns(none(doc, resources("t_security_groups")), "t_security_group?"));
-  BOOST_TEST(warns(none(doc, resources("t_security_group.G")), "t_security_group.g?"));
+  BOOST_TEST(!warns(none(typed, creates("*_vm.other")), ""));
   BOOST_TEST(!warns(none(doc, resources("t_bucket")), ""));
   BOOST_TEST(warns(none(typed, creates("*_bucket")), "no known type"));
-  BOOST_TEST(warns(none(typed, creates("*t_security")), "t_security_group?"));
-}
-
-BOOST_AUTO_TEST_CASE(a_skipped_step_is_noticed_in_any_nested_block) {
-  const Loaded doc = native(R"(resource t_vm v {
-      data_disk { encrypted = true }
-      root_disk { encrypted = false }
-      interface {
-        access {}
-      }
-    })");
-  BOOST_TEST(warns(none(doc, resources(), with("access")), "the one in interface"));
-  BOOST_TEST(warns(none(doc, resources(), with("encrypted", false)), "the one in"));
 }
 
 BOOST_AUTO_TEST_CASE(a_dynamic_block_over_nothing_is_unset_even_without_schemas) {
@@ -291,31 +250,13 @@ BOOST_AUTO_TEST_CASE(a_dynamic_block_over_nothing_is_unset_even_without_schemas)
   BOOST_TEST(all(plan, creates("t_vm"), with("disk", List{})));
 }
 
-BOOST_AUTO_TEST_CASE(a_pattern_that_selects_in_the_root_names_what_it_misses_in_modules) {
-  const Plan plan = tfpp_test::plan_of_files(
-      {{"main.tf", "module m { source = \"./m\" }\nresource t_db a { public = false }"},
-       {"m/main.tf", "resource t_db a { public = true }"}});
-  for (const char* pattern : {"t_db.*", "t_db.a"}) {
-    BOOST_TEST(warns(none(plan, creates(pattern), with("public", true)), "module.m.t_db.a"));
-    BOOST_TEST(warns(all(plan, creates(pattern), with("public", false)), "module.m.t_db.a"));
-  }
-}
-
 BOOST_AUTO_TEST_CASE(a_slip_in_a_key_or_a_pattern_cannot_tell) {
-  for (const char* pattern : {"t_db.gone[\"prd\"]", "t_db.gone[\"pro_d\"]", "t_db.Gon*", "t_.*"})
+  for (const char* pattern : {"t_db.gone[\"prd\"]", "t_db.gone[\"pro_d\"]", "t_.*"})
     BOOST_TEST(none(real_plan(), destroys(pattern)).undecided(), pattern);
   BOOST_TEST(none(real_plan(), destroys("t_db.gone[\"dev\"]")));
   const Plan plan = plan_offline(*native("resource terraform_data a { input = 1 }"));
   BOOST_TEST(none(plan, creates("*"), with("inputs", 1)).undecided());
   BOOST_TEST(none(plan, creates("*"), with("public", true)));
-}
-
-BOOST_AUTO_TEST_CASE(a_guard_on_another_action_names_a_replacement) {
-  const Plan plan =
-      parse_plan(R"({"format_version": "1.2", "resource_changes": [{"address": "t_db.a",
-      "type": "t_db", "change": {"actions": ["delete", "create"], "before": {}, "after": {}}}]})");
-  BOOST_TEST(warns(none(plan, updates("t_db.a")), "it is replaced"));
-  BOOST_TEST(warns(none(plan, creates("t_db.a")), "it is replaced"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

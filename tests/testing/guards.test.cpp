@@ -88,13 +88,14 @@ BOOST_AUTO_TEST_CASE(a_matcher_for_another_kind_of_value_cannot_tell) {
     tags = { PASSWORD = "1" }
     boot { encrypted = false })";
   for (const Expectation& slip :
-       {with("zones", 22), with("zones", "23"), with("name", contains("Allow")),
-        with("tags", contains("PASSWORD")), with("tags", "1"), with("name.Effect", "Allow"),
+       {with("zones", 22), with("name", contains("Allow")), with("tags", contains("PASSWORD")),
+        with("tags", "1"), with("name.Effect", "Allow"),
         with("name", superset({{"Effect", "Allow"}})), with("name[0]", "{"),
         with("port", regex("^22$")), with("port", substring("2")), with("public", 0),
         with("public", "no"), with("public", at_most(1)), with("boot.0.encrypted", false),
         with("boot.*.encrypted", false), with("zones.0", "22"), without("port.number")})
     BOOST_TEST(matches(body, slip) == "????");
+  BOOST_TEST(matches(body, with("zones", "23")) == "n?n?");
 }
 
 BOOST_AUTO_TEST_CASE(what_nobody_set_is_absent) {
@@ -153,13 +154,14 @@ BOOST_AUTO_TEST_CASE(an_output_that_can_be_null_does_not_certainly_set_an_argume
   BOOST_TEST(all(plan_offline(root), creates("t_a"), with("y")));
 }
 
-BOOST_AUTO_TEST_CASE(a_guard_sees_an_edited_address_or_says_that_it_did_not_look) {
+BOOST_AUTO_TEST_CASE(a_guard_sees_an_edited_address) {
   Plan plan = plan_offline(Document().add(Resource("terraform_data", "a").count(600)));
   const auto guard = [&] { return none(plan, creates("terraform_data.other")); };
   BOOST_TEST(guard());
   plan.changes[1].address = "terraform_data.other";
   for (int i = 0; i < 300; ++i) BOOST_TEST(!guard());
-  BOOST_TEST(says(guard().message(), {"not checked: addresses"}));
+  plan.changes[1].address = "terraform_data.a[1]";
+  BOOST_TEST(guard());
 }
 
 BOOST_AUTO_TEST_CASE(a_real_plan_shows_what_nobody_set_in_three_ways) {
@@ -270,12 +272,12 @@ BOOST_AUTO_TEST_CASE(matchers_compare_and_combine_with_three_outcomes) {
   BOOST_TEST(outcomes(at_least(number("8e1"))) == "nyy?n");
   BOOST_TEST(outcomes(one_of(22, 443)) == "yny?n");
   BOOST_TEST(outcomes(one_of(22, anything())) == "yyyyn");
-  BOOST_TEST(outcomes(one_of(22, contains(80))) == "y???n");
-  BOOST_TEST(outcomes(one_of(contains(22), nullptr)) == "?????");
+  BOOST_TEST(outcomes(one_of(22, contains(80))) == "y?n?n");
+  BOOST_TEST(outcomes(one_of(contains(22), nullptr)) == "?nn??");
   BOOST_TEST(outcomes(all_of(at_least(80), not_(443))) == "nyn?n");
   BOOST_TEST(outcomes(all_of(22, not_(absent()))) == outcomes(22));
   BOOST_TEST(outcomes(not_(22)) == "nyy?y");
-  BOOST_TEST(outcomes(not_(contains(22))) == "????y");
+  BOOST_TEST(outcomes(not_(contains(22))) == "?yy?y");
   BOOST_TEST(outcomes(satisfies([](int port) { return port % 2 == 0; })) == "yyn?n");
   BOOST_TEST(outcomes(satisfies([](const std::string& text) { return text.empty(); })) == "????n");
   BOOST_TEST(outcomes(satisfies([](int port) {
@@ -434,7 +436,7 @@ BOOST_AUTO_TEST_CASE(a_pattern_that_no_instance_can_match_cannot_tell) {
   const Plan plan = parse_plan(R"({"format_version": "1.2", "resource_changes": [
     {"address": "module.app[\"a\"].t_db.main[0]", "mode": "managed", "type": "t_db", "name": "main",
      "change": {"actions": ["delete"], "before": {}, "after": null}}]})");
-  for (const char* slip : {"module.app[a]", "module.app['a'].*", "modules.app.*", "module.ap.*",
+  for (const char* slip : {"module.app[a]", "module.app['a'].*", "modules.app.*", "module.pap.*",
                            "module.app[0]", "module.app.t_db.main[\"0\"]", "module..app"})
     BOOST_TEST(none(plan, destroys(slip)).undecided(), slip);
   for (const char* right : {"module.app[\"b\"]", "module.app.t_db.main[1]", "module.web.*"})
@@ -505,7 +507,7 @@ BOOST_AUTO_TEST_CASE(a_misspelled_key_cannot_tell_where_it_decides_the_verdict) 
       none(doc.add(Resource("t_b", "b").set("is_on", false)), resources(), with("is_on", true)));
 }
 
-BOOST_AUTO_TEST_CASE(a_guard_that_passes_says_what_it_nearly_matched_or_did_not_search) {
+BOOST_AUTO_TEST_CASE(a_guard_that_passes_says_only_what_it_did_not_search) {
   Document doc;
   doc.add(
       Resource("t_a", "a").set("acl", "public-read").set("tags", {{"Env", "x"}, {"Name", "y"}}));
@@ -515,17 +517,7 @@ BOOST_AUTO_TEST_CASE(a_guard_that_passes_says_what_it_nearly_matched_or_did_not_
     return verdict.message();
   };
   BOOST_TEST(remark("*", with("acl", "private")) == "there is no matching resource");
-  BOOST_TEST(says(remark("*", with("acl", "public-*")), {"warning: t_a.a", "regex?"}));
-  BOOST_TEST(says(remark("*", with("tags", {{"Env", "x"}})), {"superset?"}));
-  BOOST_TEST(remark("*", with("acl", "*")) == "there is no matching resource");
-  for (const Expectation& slip :
-       {with("acl", "^public"), with("acl", ".*-read"), with("acl", substring("read$")),
-        with("acl", "Public-Read"), with("Env", "x"), with("encrypted", false),
-        with("tags.Nome", "y")})
-    BOOST_TEST(says(remark("*", slip), {"warning: t_a.a"}));
-  doc.add(Resource("t_b", "b").set("ports", List{22, 80}));
-  BOOST_TEST(says(remark("*", with("ports", List{22})), {"contains?"}));
-  BOOST_TEST(says(remark("*", with("tags.env")), {"did you mean Env?"}));
+  BOOST_TEST(remark("*", with("acl", "public-*")) == "there is no matching resource");
   BOOST_TEST(says(remark("t_a.primary", with("acl")), {"nothing is selected"}));
   doc.add(Module("vpc").source("a/b/c"));
   BOOST_TEST(says(remark("*", with("acl", "private")), {"not searched", "module.vpc"}));

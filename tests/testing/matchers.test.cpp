@@ -25,7 +25,7 @@ std::string differs(const Document& doc, const Matcher& matcher) {
   detail::MatchRecord record(reading);
   const Expectation expectation = with("v", matcher);
   if (!expectation.error().empty()) return "error: " + expectation.error();
-  expectation.match(detail::Place(doc.blocks().front()), record);
+  expectation.match(detail::TestedValue(doc.blocks().front()), record);
   if (record.matches()) record.commit();
   std::string out;
   for (const detail::Mismatch& mismatch : record.mismatches())
@@ -201,8 +201,7 @@ BOOST_AUTO_TEST_CASE(lists_are_matched_as_a_whole_or_in_parts) {
   BOOST_TEST(both(1, contains(1)) ==
              "v: expected a list containing 1, found 1 (it is a number; compare it with a number)");
   BOOST_TEST(both(1, contains_in_order(1, 2)) ==
-             "v: expected a list containing the subsequence 1, 2, found 1 (it is a number; compare "
-             "it with a number)");
+             "v: expected a list containing the subsequence 1, 2, found 1");
   BOOST_TEST(both(1, elements(1)) ==
              "v: expected a list of 1, found 1 (it is a number; compare it with a number)");
 }
@@ -307,7 +306,7 @@ BOOST_AUTO_TEST_CASE(types_and_bad_values_are_matchers_too) {
   const auto type_is = [&](const Matcher& matcher) {
     detail::Rereading reading;
     detail::MatchRecord record(reading);
-    with("type", matcher).match(detail::Place(doc.blocks().front()), record);
+    with("type", matcher).match(detail::TestedValue(doc.blocks().front()), record);
     return record.matches();
   };
   BOOST_TEST(type_is(types::list(types::string)));

@@ -88,6 +88,7 @@ struct DiffArguments {
   std::string before{};
   std::string after{};
   bool without_comments = false;
+  bool shows_sensitive = false;
   std::vector<std::string> schemas{};
   std::string target{};
 };

@@ -3,7 +3,7 @@
 #include <tfpp/diff.hpp>
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/language/diagnostic/printed_text.hpp>
-#include <tfpp/impl/project/file_difference.hpp>
+#include <tfpp/impl/project/save/folder_secrets.hpp>
 #include <tfpp/load_directory.hpp>
 
 #include <iostream>
@@ -65,17 +65,21 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
 
 /// How to compare, and what to hide.
 struct Comparison : tfpp::DiffOptions {
-  /// Reads its modules only once there is a change to show.
-  tfpp::detail::SecretSearch secrets{schemas.get()};
+  bool shows_secrets = false;
+  /// A path in the directory of the later version. Modules and templates are relative to that.
+  std::string path{};
+  tfpp::detail::FolderSecrets secrets{schemas.get()};
 };
 
 /// Returns the lines that describe the changes, or nothing if there are none.
 std::string changes_between(const tfpp::Document& before, const tfpp::Document& after,
                             Comparison& options) {
-  const tfpp::Difference difference = tfpp::diff(before, after, options);
-  if (difference.empty()) return {};
-  std::vector<tfpp::Change> changes =
-      options.secrets.names().hidden_in({difference.begin(), difference.end()}, after.kind());
+  const auto compare = [&](const tfpp::Document& a, const tfpp::Document& b, bool with_comments) {
+    return options.shows_secrets ? tfpp::detail::changes_between(a, b, with_comments)
+                                 : options.secrets.changes(options.path, a, b, with_comments);
+  };
+  std::vector<tfpp::Change> changes = tfpp::detail::with_conformed(before, after, options, compare);
+  if (changes.empty()) return {};
   for (tfpp::Change& change : changes) {
     change.address = tfpp::detail::text::printable(change.address);
     change.path = tfpp::detail::text::printable(change.path);
@@ -89,10 +93,6 @@ std::string changes_between(const SeparateFile& before, const SeparateFile& afte
   if (before.name == after.name && read_text(before.path) == read_text(after.path)) return {};
   const tfpp::Document old_file = valid_file(before.path, {}, options.schemas.get());
   const tfpp::Document new_file = valid_file(after.path, {}, options.schemas.get());
-  // The modules of a test are relative to the directory that it tests.
-  if (after.path.ends_with(after.name))
-    options.secrets.add_file(after.path.substr(0, after.path.size() - after.name.size()) + '.',
-                             new_file);
   const std::string changes = changes_between(old_file, new_file, options);
   if (changes.empty()) return {};
   return "~ file " + tfpp::detail::text::printable(after.name) + '\n' +
@@ -142,17 +142,12 @@ Exit diff(const DiffArguments& arguments) {
     print_failure(CommandError(no_module_text(arguments.before)));
     throw CommandError(no_module_text(arguments.after));
   }
-  Comparison options{{.comments = !arguments.without_comments, .schemas = given}};
-  const auto add_secrets = [&](const std::string& path, const tfpp::Document& configuration) {
-    const std::string folder =
-        is_directory_path(path) ? path : path.substr(0, path.rfind('/') + 1) + '.';
-    options.secrets.add_file(folder + "/.", configuration);
-    options.secrets.add_folder(tfpp::detail::filesystem_path(folder));
-    if (!is_directory_path(path))
-      options.secrets.add_module_of(tfpp::detail::filesystem_path(path));
-  };
-  add_secrets(arguments.before, before.configuration);
-  add_secrets(arguments.after, after.configuration);
+  Comparison options{{.comments = !arguments.without_comments, .schemas = given},
+                     arguments.shows_sensitive};
+  for (const std::string& path : {arguments.before, arguments.after}) {
+    options.path = is_directory_path(path) ? path_in(path, "main.tf") : path;
+    options.secrets.add_module_of(tfpp::detail::filesystem_path(options.path));
+  }
   std::string changes = changes_between(before.configuration, after.configuration, options);
   changes += changes_in_separate_files(before, after, options);
   print_changes(std::cout, changes);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
 #include <tfpp/impl/base/text/line_diff.hpp>
-#include <tfpp/impl/project/file_difference.hpp>
+#include <tfpp/impl/project/save/folder_secrets.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/tfpp.hpp>
@@ -48,12 +48,14 @@ bool is_native(const tfpp::LoadOptions& options) {
 class DiffPrinter {
  public:
   /// @param paths All files of the run. Any of them may pass a value of another to a secret.
-  explicit DiffPrinter(std::vector<std::string> paths) : unread_(std::move(paths)) {}
+  explicit DiffPrinter(const std::vector<std::string>& paths) {
+    for (const std::string& path : paths)
+      if (path != "-") secrets_.add_module_of(path);
+  }
 
   void print(const std::string& name, const std::string& before, const std::string& after) {
     const std::string shown = tfpp::detail::text::printable(name);
-    const bool is_secret = tfpp::detail::may_hold_secret(
-        tfpp::detail::FileName(name), before, is_native(load_options(name, before)), secrets());
+    const bool is_secret = !secrets_.may_show(name, tfpp::load(before, load_options(name, before)));
     print_changes(std::cout,
                   "--- " + shown + "\n+++ " + shown + " (formatted)\n" +
                       (is_secret ? std::string(tfpp::detail::lines_not_shown)
@@ -61,18 +63,7 @@ class DiffPrinter {
   }
 
  private:
-  const tfpp::detail::SecretNames& secrets() {
-    for (const std::string& path : std::exchange(unread_, {})) {
-      if (path == "-") continue;
-      search_.add_module_of(path);
-      if (tfpp::file_kind(path) == tfpp::FileKind::variables)
-        search_.add_file(path, tfpp::load_file(path));
-    }
-    return search_.names();
-  }
-
-  std::vector<std::string> unread_;
-  tfpp::detail::SecretSearch search_{nullptr};
+  tfpp::detail::FolderSecrets secrets_{nullptr};
 };
 
 /// Returns `text` in tfpp's layout if it is JSON, and otherwise in that of `terraform fmt`.

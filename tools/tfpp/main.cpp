@@ -264,6 +264,7 @@ struct CommandLine {
     diff->add_option("before", diff_arguments.before, "File or directory")->required();
     diff->add_option("after", diff_arguments.after, "File or directory")->required();
     diff->add_flag("--no-comments", diff_arguments.without_comments, "Ignore comments");
+    diff->add_flag("--show-sensitive", diff_arguments.shows_sensitive, "Show secrets too");
     add_schemas_option(*diff, diff_arguments.schemas);
     add_reading_target(*diff, diff_arguments.target);
   }

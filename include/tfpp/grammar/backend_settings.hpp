@@ -136,12 +136,6 @@ constexpr std::string_view settings_of_backend(std::string_view type) noexcept {
   return {};
 }
 
-/// Internal. The settings of backends that may have a secret among their entries.
-inline constexpr std::string_view credential_holders = "exec headers";
-/// The credentials in the `connection` block of a provisioner.
-inline constexpr std::string_view connection_credentials =
-    "password private_key bastion_password bastion_private_key proxy_user_password";
-
 /// Internal. The backends that exist only before `removed_backends_since`.
 inline constexpr std::string_view removed_backends =
     "artifactory atlas azure etcd etcdv3 manta swift";

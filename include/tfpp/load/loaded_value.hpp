@@ -31,7 +31,7 @@ const Source& loaded_source(const Document& document, const Diagnostics& diagnos
 template <class T>
 T read_data_as(const Source& source, const StructOptions& options) {
   const typename DataTarget<T>::File data(source, options.ignore_unknown_keys,
-                                          DataTarget<T>::columns());
+                                          DataTarget<T>::columns(), DataTarget<T>::is_struct);
   T value = DataTarget<T>::read(data.file());
   data.throw_problems();
   return value;

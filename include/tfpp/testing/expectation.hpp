@@ -47,15 +47,15 @@ class Expectation {
   [[nodiscard]] const std::string& error() const noexcept TFPP_LIFETIMEBOUND { return error_; }
 
   /// Internal: adds the mismatches in `block` to `record`.
-  void match(const detail::Place& block, detail::MatchRecord& record) const;
+  void match(const detail::TestedValue& block, detail::MatchRecord& record) const;
   /// Internal: returns why it cannot apply to a block of this shape.
   [[nodiscard]] detail::Unfit misfit(detail::Shape block) const;
 
  private:
   friend struct detail::GuardCheck;
 
-  void follow(const detail::Place& from, std::size_t step, detail::MatchRecord& record) const;
-  void follow_any_element(const detail::Place& set, std::size_t step,
+  void follow(const detail::TestedValue& from, std::size_t step, detail::MatchRecord& record) const;
+  void follow_any_element(const detail::TestedValue& set, std::size_t step,
                           detail::MatchRecord& record) const;
 
   std::string path_;

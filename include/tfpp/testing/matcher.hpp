@@ -26,7 +26,7 @@ namespace detail {
 
 class MatchRecord;
 class MatcherRule;
-class Place;
+class TestedValue;
 struct Shape;
 struct Unfit;
 enum class Wanted : std::uint8_t;
@@ -100,7 +100,7 @@ class Matcher {
   [[nodiscard]] std::string description() const;
 
   /// Internal: adds the mismatches at `place` to `record`.
-  void match(const detail::Place& place, detail::MatchRecord& record) const;
+  void match(const detail::TestedValue& place, detail::MatchRecord& record) const;
   /// Internal: returns the implementation. It is null in a matcher made by `invalid`.
   [[nodiscard]] const detail::MatcherRule* rule() const noexcept;
   /// Internal: returns the kind of value that it asks about.

@@ -20,7 +20,7 @@ TFPP_INLINE Diagnostics check_loaded(const LoadedDirectory& directory, const Che
                                      LoadedFolders& called, bool wants_only_failure) {
   Diagnostics out = enabled(directory.diagnostics(), options);
   const LoadErrors errors(out);
-  if (errors.are_fatal()) return presented(out, *directory, options.target);
+  if (errors.are_fatal()) return presented(out, options.target);
   std::vector<const Document*> documents;
   for (const LoadedFile& file : directory.files()) documents.push_back(&file.document);
   const CheckedModule module = checked_module(directory, options.target, !errors.may_lack_blocks());
@@ -31,7 +31,7 @@ TFPP_INLINE Diagnostics check_loaded(const LoadedDirectory& directory, const Che
       LoadErrors(out).elsewhere(configuration.run(std::move(documents), wants_only_failure)),
       options));
   called = std::move(configuration).take_folders();
-  return presented(out, *directory, options.target);
+  return presented(out, options.target);
 }
 
 }  // namespace detail

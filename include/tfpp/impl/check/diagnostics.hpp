@@ -9,9 +9,9 @@
 #include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/impl/files/load/summaries.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
+#include <tfpp/impl/files/places/secret_excerpts.hpp>
 #include <tfpp/impl/files/places/secret_templates.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
-#include <tfpp/impl/meaning/compare/secret_changes.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
 #include <tfpp/rules.hpp>
 
@@ -58,6 +58,17 @@ inline CheckPhase phase_of(const Finding& finding) noexcept {
       finding.violates(rules::unknown_output, rules::argument_type))
     return CheckPhase::evaluation;
   return CheckPhase::any;
+}
+
+/// Returns the reason why an evaluation fails without the values that it quotes. Those follow the
+/// colon, if there is one.
+inline std::string without_quoted_values(std::string_view detail) {
+  const std::string_view line = detail.substr(0, detail.find('\n'));
+  const std::string_view start = line.substr(0, line.find(": "));
+  const bool has_start = start.size() != line.size() && std::ranges::count(start, '"') % 2 == 0;
+  const std::size_t first = line.find('"', has_start ? start.size() : 0);
+  if (first == std::string_view::npos) return std::string(detail);
+  return joined({line.substr(0, first), hidden_text, detail.substr(line.rfind('"') + 1)});
 }
 
 /// Converts problems to diagnostics: filters, locates and sorts them.
@@ -200,14 +211,7 @@ class CheckDiagnostics {
   [[nodiscard]] Diagnostic report(CheckProblem& problem) {
     Diagnostic diagnostic = to_diagnostic(problem);
     if (!locate(diagnostic, problem.part)) return diagnostic;
-    const bool may_quote = may_quote_secret(problem, diagnostic);
-    const auto is_sensitive = [&](std::string_view name) {
-      return secrets_.is_sensitive(diagnostic.address, diagnostic.path, name);
-    };
-    screen_excerpt(diagnostic, {.is_about_secret = problem.hides_source || may_quote,
-                                .is_in_secret = end_of_name(diagnostic.path, is_sensitive,
-                                                            /*is_assigned=*/false) != 0 ||
-                                                is_source(diagnostic)});
+    hide_secrets(problem, diagnostic);
     if (problem.related.node) {
       Diagnostic there;
       locate(there, problem.related);
@@ -217,29 +221,35 @@ class CheckDiagnostics {
     return diagnostic;
   }
 
-  bool may_quote_secret(const CheckProblem& problem, const Diagnostic& diagnostic) {
+  void hide_secrets(const CheckProblem& problem, Diagnostic& diagnostic) {
+    const Document* const document = documents_.find(problem.part.node).document;
     // Most notes are about whole blocks, and the search for secrets costs a tenth of a check.
-    if (quotes_only_header(diagnostic)) return false;
-    for (const Document* document : std::exchange(unread_, {})) add_secrets(*document);
-    // Either may be a secret whose name is misspelled.
-    if (!secrets_.empty() &&
-        (problem.violates(rules::unknown_module_argument) || problem.violates(rules::unused_local)))
-      return true;
-    return is_source(diagnostic) || secrets_.has_source_in(diagnostic.snippet) ||
-           quotes_secret_template(diagnostic);
+    if (document == nullptr || quotes_only_header(diagnostic))
+      return screen_excerpt(diagnostic, problem.hides_source);
+    if (!unread_.empty()) find_secrets();
+    if (secret_.are_in(problem.part.node) &&
+        problem.violates(rules::invalid_function_argument, rules::function_error,
+                         rules::duplicate_object_key, rules::planned_value))
+      diagnostic.detail = without_quoted_values(diagnostic.detail);
+    const bool may_be_misnamed = (has_marks_ && problem.violates(rules::unknown_module_argument)) ||
+                                 (lacks_local_ && problem.violates(rules::unused_local));
+    const DocumentPlaces& places = places_.at(document);
+    screen_excerpt(diagnostic,
+                   problem.hides_source || may_be_misnamed ||
+                       problem.violates(rules::sensitive_argument, rules::sensitive_literal) ||
+                       quotes_secret(diagnostic, *document, places, secret_));
   }
 
-  /// Returns whether the value that a diagnostic is about is passed on to a secret.
-  [[nodiscard]] bool is_source(const Diagnostic& diagnostic) const {
-    const bool is_local = diagnostic.address == grammar::locals_block.name;
-    const auto has_source = [&](std::string_view name) {
-      return secrets_.has_source(
-                 joined({is_local ? "local" : std::string_view(diagnostic.address), ".", name})) ||
-             (secrets_.is_sensitive(diagnostic.address, diagnostic.path, name) &&
-              secrets_.has_literal_for(name));
-    };
-    return secrets_.has_source(diagnostic.address) ||
-           end_of_name(diagnostic.path, has_source, /*is_assigned=*/false) != 0;
+  void find_secrets() {
+    Secrets secrets;
+    SecretTemplates templates;
+    std::vector<Secrets::Candidates> all;
+    for (const Document* document : std::exchange(unread_, {}))
+      all.push_back(
+          templates.add_to(secrets, DocumentAccess::source(*document).name, *document, schemas_));
+    for (const Secrets::Candidates& own : all) secret_ = secrets.among(own, std::move(secret_));
+    has_marks_ = secrets.has_marks();
+    lacks_local_ = secrets.lacks_local();
   }
 
   static bool quotes_only_header(const Diagnostic& diagnostic) {
@@ -248,24 +258,6 @@ class CheckDiagnostics {
            line.ends_with('{') && line.find_first_of("={") == line.size() - 1 &&
            diagnostic.snippet_offset + line.find_first_not_of(" \t") ==
                diagnostic.range.start.offset;
-  }
-
-  void add_secrets(const Document& document) {
-    secrets_.add(document, schemas_);
-    const Source& source = DocumentAccess::source(document);
-    for (const auto& call : templates_.calls_in(source.name, source.text, /*if_missing=*/false)) {
-      secrets_.add_template_call(call.key, call.source);
-      const auto begin = static_cast<std::size_t>(call.source.data() - source.text.data());
-      template_calls_[source.name][begin + call.source.size()] = begin;
-    }
-  }
-
-  [[nodiscard]] bool quotes_secret_template(const Diagnostic& diagnostic) const {
-    const auto calls = template_calls_.find(diagnostic.range.file);
-    if (calls == template_calls_.end()) return false;
-    const auto next = calls->second.upper_bound(diagnostic.snippet_offset);
-    return next != calls->second.end() &&
-           next->second < diagnostic.snippet_offset + diagnostic.snippet.size();
   }
 
   /// The rules speak of JSON. These are the places where Terraform treats native syntax
@@ -298,8 +290,13 @@ class CheckDiagnostics {
     const DocumentPlaces& places =
         places_.try_emplace(around.document, *around.document).first->second;
     if (places.native()) adapt_to_native(diagnostic);
-    if (const auto span = places.find(part))
+    const auto span = places.find(part);
+    // A file with errors may have lost the very flag that marks a secret.
+    if (span && DocumentAccess::source(*around.document).has_errors) {
       places.source().locate(diagnostic, span->begin, span->end);
+    } else if (span) {
+      places.source().quote(diagnostic, span->begin, span->end);
+    }
     return true;
   }
 
@@ -318,13 +315,13 @@ class CheckDiagnostics {
   }
 
   DocumentIndex documents_{};
-  /// The documents that are not in `secrets_` yet.
+  /// The documents that `find_secrets` has not read yet.
   std::vector<const Document*> unread_;
   const SensitiveArguments* schemas_;
-  SecretNames secrets_{};
-  SecretTemplates templates_{};
-  /// For each file, the start of each call of a template with secrets, by its end.
-  std::map<std::string, std::map<std::size_t, std::size_t>> template_calls_{};
+  SecretNodes secret_{};
+  /// The answers of `Secrets`.
+  bool has_marks_ = false;
+  bool lacks_local_ = false;
   std::unordered_map<const Document*, DocumentPlaces> places_{};
   /// The rules that comments silence, by block.
   std::unordered_map<NodeRef, std::vector<std::string>, NodeHash> silenced_{};

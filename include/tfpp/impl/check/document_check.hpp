@@ -67,7 +67,7 @@ class DocumentCheck {
       found.add(
           enabled(errors.elsewhere(ConfigurationCheck(options, module).run({&*loaded})), options_));
     }
-    found = with_lines(presented(found, *loaded, target_), *loaded);
+    found = with_lines(presented(found, target_), *loaded);
     if (options_.lint)
       found.add(enabled(lint_built({{source_.name, &document_}}, *loaded), options_));
     return found;

@@ -5,7 +5,7 @@
 #include <tfpp/impl/base/graph.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
-#include <tfpp/impl/project/remote_state.hpp>
+#include <tfpp/impl/project/states/remote_state.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/source_map.hpp>
 

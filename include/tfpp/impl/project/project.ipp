@@ -3,17 +3,16 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/stamp.hpp>
-#include <tfpp/impl/project/apply_check.hpp>
-#include <tfpp/impl/project/apply_setup.hpp>
 #include <tfpp/impl/project/combined_plan.hpp>
 #include <tfpp/impl/project/folder_edit.hpp>
-#include <tfpp/impl/project/folder_update.hpp>
 #include <tfpp/impl/project/lone_folder.hpp>
-#include <tfpp/impl/project/move_recorder.hpp>
-#include <tfpp/impl/project/neighbours.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/impl/project/plan/offline_session.hpp>
 #include <tfpp/impl/project/project_check.hpp>
+#include <tfpp/impl/project/save/folder_update.hpp>
+#include <tfpp/impl/project/save/next_version.hpp>
+#include <tfpp/impl/project/states/apply_check.hpp>
+#include <tfpp/impl/project/states/apply_setup.hpp>
 #include <tfpp/project/project.hpp>
 
 #include <algorithm>
@@ -221,60 +220,23 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
     require_own_states(assembly.backends(), folder);
   FileContents files = assembly.render(options.write, options.source_map);
   const FolderLock lock(folder, options.dry_run);
-  SavedFolder saved(folder);
-  const FolderRoots roots(assembly, saved, options.write.target);
-  std::vector<std::string> warnings = require_own_states(roots.backends(), folder);
-  const std::vector<std::string> spared = saved.spare_sources(files);
-  if (!saved.copied_output().empty())
-    warnings.push_back("the project copies its own output, such as " + saved.copied_output() +
-                       "; save it outside the source of the copy");
-  std::optional<Neighbours> neighbours(std::in_place, assembly, roots, files, saved, options);
-  neighbours->add_warnings(warnings);
-  bool needs_digests = saved.manifest().is_pending || !saved.manifest().addresses.empty() ||
-                       !saved.manifest().hand_written.empty();
-  std::set<std::string> unrecorded = neighbours->unrecorded();
-  std::map<std::string, MoveSuggestions> moves;
-  if (options.moves || !saved.manifest().moves.empty() || !saved.manifest().addresses.empty() ||
-      !saved.draft_moves().empty()) {
-    MoveRecorder recorder(assembly, files, saved, neighbours->change(), options);
-    moves = recorder.run();
-    warnings.insert(warnings.end(), recorder.warnings().begin(), recorder.warnings().end());
-    needs_digests = needs_digests || recorder.has_own_files();
-    unrecorded.insert(recorder.unrecorded().begin(), recorder.unrecorded().end());
-    files = assembly.render(options.write, options.source_map);
-    saved.spare_sources(files);
-  }
-  FolderUpdate update(saved, std::move(files), options.dry_run,
-                      assembly.schemas_for(options.write.schemas.get()));
-  SaveReport& report = update.report();
-  report.unchanged.insert(report.unchanged.end(), spared.begin(), spared.end());
-  std::sort(report.unchanged.begin(), report.unchanged.end());
-  report.moves = std::move(moves);
+  const SavedFolder saved(folder, files);
+
+  const NextVersion next = next_version(assembly, std::move(files), saved, options);
+  const FolderUpdate update(saved, next.files, options.dry_run,
+                            assembly.schemas_for(options.write.schemas.get()));
+  SaveReport report = report_of(update, next.findings, saved, options.dry_run);
   report.skipped = skipped_states_of(*this);
-  report.warnings.insert(report.warnings.begin(), warnings.begin(), warnings.end());
-  if (options.dry_run && !unrecorded.empty() && !report.has_changes()) {
-    report.written.emplace_back(manifest_file);
-    report.diff = joined({"record what has changed since the last save with moves: ",
-                          listed(std::vector(unrecorded.begin(), unrecorded.end())), "\n"});
-  }
-  if (options.dry_run) return std::move(report);
-  // An up-to-date folder of an earlier release stays as it is.
-  if (!needs_digests && !report.has_changes()) {
-    saved.manifest().addresses.clear();
-    saved.manifest().states.clear();
-  } else {
-    neighbours->record();
-  }
-  // Removing its temporary files takes time, in which a finished save could die without its report.
-  neighbours.reset();
+  if (options.dry_run) return report;
+
   if (!report.edited.empty() && !options.overwrite_edits) {
     fail({"cannot save the project in ", folder, ": someone else wrote or changed ",
           listed(report.edited),
           "; move any changes into the program and save with ProjectOptions::overwrite_edits, or "
           "move the files away"});
   }
-  update.apply();
-  return std::move(report);
+  update.commit(history_to_commit(next, saved, report), report);
+  return report;
 }
 
 TFPP_INLINE Diagnostics check(const Project& project, const CheckOptions& options) {

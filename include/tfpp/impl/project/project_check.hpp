@@ -11,8 +11,8 @@
 #include <tfpp/impl/meaning/evaluate/certain_references.hpp>
 #include <tfpp/impl/project/null_outputs.hpp>
 #include <tfpp/impl/project/project_lint.hpp>
-#include <tfpp/impl/project/shared_states.hpp>
 #include <tfpp/impl/project/staging.hpp>
+#include <tfpp/impl/project/states/shared_states.hpp>
 
 #include <map>
 #include <set>

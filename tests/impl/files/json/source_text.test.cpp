@@ -120,8 +120,6 @@ BOOST_AUTO_TEST_CASE(leaves_out_a_snippet_with_a_sensitive_default) {
       "{\"variable\": {\"a\": {\"type\": 1, \"default\": \"x\",\n\"sensitive\": true}}}";
   const SourceText text("main.tf.json", source);
   tfpp::Diagnostic diagnostic;
-  text.locate(diagnostic, source.find("sensitive"), source.size());
-  BOOST_TEST(diagnostic.snippet == "\"sensitive\": true}}}");
   text.locate(diagnostic, source.find('1'), source.size());
   BOOST_TEST(diagnostic.snippet.empty());
   BOOST_TEST(diagnostic.range.start.column == 29U);

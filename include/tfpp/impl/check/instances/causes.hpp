@@ -24,7 +24,7 @@ struct Causes {
     std::string text{};
     bool is_about_library = false;
     bool is_unmocked_data = false;
-    /// The length of the text before that of the note which led to it.
+    /// `text` ends with the note that caused this one. This is the length of the part before that.
     std::size_t own_size = 0;
 
     [[nodiscard]] std::string_view first_cause() const {
@@ -40,7 +40,7 @@ struct Causes {
   static constexpr unsigned late = 2U;
   /// Any other cause, or an operation for which Terraform may know more.
   static constexpr unsigned other = 4U;
-  /// Something that Terraform knows when it plans.
+  /// Terraform knows the value when it plans, as it knows a data source that has no mock.
   static constexpr unsigned offline = 8U;
   /// An error that has been reported.
   static constexpr unsigned error = 16U;
@@ -48,11 +48,11 @@ struct Causes {
   static constexpr unsigned unset = 32U;
   /// A whole new object; see `PlanContext::computed_names`.
   static constexpr unsigned whole = 64U;
-  /// It holds a mocked module that cannot be read, and so lacks its other outputs.
+  /// The value holds a mocked module that cannot be read, and so lacks its other outputs.
   static constexpr unsigned partial = 128U;
-  /// It comes from an output that is sensitive as a whole.
+  /// The value comes from an output that is sensitive as a whole.
   static constexpr unsigned secret = 256U;
-  /// It comes from a root that is applied before, so the origins of its parts no longer hold.
+  /// The value comes from a root that is applied earlier, so Terraform will know even a new `id`.
   static constexpr unsigned applied = 512U;
   /// A data source that Terraform reads when it plans, if the provider plans its arguments.
   static constexpr unsigned may_be_read = 1024U;
@@ -65,7 +65,7 @@ struct Causes {
 
   [[nodiscard]] bool has(unsigned flag) const noexcept { return (flags & flag) != 0; }
   /// Returns whether the unknown parts are certain to be unknown in a real plan too.
-  [[nodiscard]] bool bind_terraform() const noexcept {
+  [[nodiscard]] bool is_unknown_in_real_plan() const noexcept {
     return has(new_id | late) && !has(other | offline | error);
   }
 
@@ -76,7 +76,7 @@ struct Causes {
                        [](const Note* note) { return note->is_unmocked_data; });
   }
 
-  /// @pre `bind_terraform()`
+  /// @pre `is_unknown_in_real_plan()`
   [[nodiscard]] const char* late_source() const {
     return has(new_id) ? "the id of a resource that does not exist yet"
                        : "a value that is known only after apply";

@@ -18,7 +18,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// @pre `causes.bind_terraform()`
+/// @pre `causes.is_unknown_in_real_plan()`
 inline Finding needed_early(const Rule& rule, const ValueReader& source, const Causes& causes) {
   return {rule, joined({"Terraform needs ", source.place().name, " to plan, but it depends on ",
                         causes.late_source(), causes.notes.empty() ? "" : ": ",
@@ -294,7 +294,7 @@ class InstanceTree {
       report(site, {*std::exchange(problem, std::nullopt), part_of(source), {}, {}, is_secret});
     block.list = InstanceList::of(source, problem ? EvaluatedValue() : all.value,
                                   [&](std::size_t count) { return admits(count, site); });
-    if (!problem && !block.list.is_known && all.causes.bind_terraform())
+    if (!problem && !block.list.is_known && all.causes.is_unknown_in_real_plan())
       problem = needed_early(rule_for(block.list.kind), source, all.causes);
     block.causes = problem ? Causes{Causes::error} : std::move(all.causes);
     if (problem) report(site, {*std::move(problem), part_of(source), {}, {}, is_secret});

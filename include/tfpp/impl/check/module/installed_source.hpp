@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/text/ascii_case.hpp>
 #include <tfpp/impl/check/module/source_address.hpp>
 #include <tfpp/impl/language/syntax/version_matching.hpp>
 
@@ -50,7 +51,7 @@ class InstalledSource {
     constexpr std::string_view digits = "0123456789abcdef";
     std::string out;
     for (std::size_t i = 0; i < text.size(); ++i) {
-      const std::string code = text[i] == '%' ? lower_case(text.substr(i + 1, 2)) : std::string();
+      const std::string code = text[i] == '%' ? in_lowercase(text.substr(i + 1, 2)) : std::string();
       if (code.size() == 2 && code.find_first_not_of(digits) == std::string::npos) {
         out += static_cast<char>(digits.find(code[0]) * 16 + digits.find(code[1]));
         i += 2;
@@ -65,7 +66,7 @@ class InstalledSource {
     method_ = "registry";
     const bool has_host = nonempty_parts(address, '/').size() == 4;
     const std::size_t name = has_host ? address.find('/') + 1 : 0;
-    std::string host = lower_case(address.substr(0, name));
+    std::string host = in_lowercase(address.substr(0, name));
     if (host.ends_with(":443/")) host.erase(host.size() - 5, 4);
     const bool is_public = host == default_host_prefix || host == "registry.opentofu.org/";
     package_ = joined({is_public ? std::string_view() : host, address.substr(name)});

@@ -4,6 +4,7 @@
 // The forms of a module's source.
 // See https://developer.hashicorp.com/terraform/language/modules/sources
 
+#include <tfpp/impl/base/text/ascii_case.hpp>
 #include <tfpp/impl/files/schema/provider_source.hpp>
 #include <tfpp/impl/language/grammar/registry.hpp>
 
@@ -68,7 +69,7 @@ class RegistrySource {
   }
   /// A registry host must contain a dot and must not be a known version control host.
   static bool is_host(std::string_view text) {
-    const std::string host = lower_case(text);
+    const std::string host = in_lowercase(text);
     return host.find('.') != std::string::npos && is_registry_host(host) &&
            !is_repository_host(host);
   }

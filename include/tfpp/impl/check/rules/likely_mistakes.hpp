@@ -5,6 +5,7 @@
 #include <tfpp/grammar/address_words.hpp>
 #include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/base/text/misspelling.hpp>
 #include <tfpp/impl/check/rules/reference_text.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
 #include <tfpp/impl/language/grammar/registry.hpp>
@@ -97,26 +98,9 @@ class LikelyMistakeCheck : public RuleCheck {
   /// because they are usually different words.
   static bool is_typo(std::string_view meant, std::string_view name) {
     constexpr std::size_t shortest = 6;
-    if (is_plural(meant, name) || is_plural(name, meant)) return false;
-    if (meant.size() >= shortest && edit_distance(meant, name, 1) == 1) return true;
-    return are_swapped(meant, name) || without_underscores(meant) == without_underscores(name);
-  }
-  static bool is_plural(std::string_view plural, std::string_view singular) noexcept {
-    return plural.size() == singular.size() + 1 && plural.ends_with('s') &&
-           plural.starts_with(singular);
-  }
-  static bool are_swapped(std::string_view a, std::string_view b) noexcept {
-    if (a.size() != b.size()) return false;
-    std::size_t i = 0;
-    while (i < a.size() && a[i] == b[i]) ++i;
-    return i + 1 < a.size() && a[i] == b[i + 1] && a[i + 1] == b[i] &&
-           a.substr(i + 2) == b.substr(i + 2);
-  }
-  static std::string without_underscores(std::string_view name) {
-    std::string out;
-    for (const char c : name)
-      if (c != '_') out += c;
-    return out;
+    if (name == meant) return true;
+    return is_slip_in_word(meant, name, meant.size() >= shortest ? 0 : std::string_view::npos) ||
+           (letters_of(meant) == letters_of(name) && in_lowercase(name) == name);
   }
 
   // Labels in the wrong order.

@@ -16,7 +16,7 @@ namespace detail {
 /// It keeps the types of unknown values, and takes unknown instances for a list or a map.
 class TypedValues final : public CertainValues {
  public:
-  /// Presents it to those rules.
+  /// The scope in which those rules evaluate the module's expressions, such as `local.a + 1`.
   class RuleScope final : public ModuleScope {
    public:
     explicit RuleScope(CertainValues& tree)
@@ -83,12 +83,13 @@ class TypedValues final : public CertainValues {
 
   /// Returns whether a value has the mark of an instance that a plan may lack or cannot select.
   [[nodiscard]] bool has_assumed_mark() const noexcept { return has_assumed_mark_; }
-  /// Leaves such marks out. Call it before anything is evaluated.
+  /// Stops assuming marks, such as "sensitive". Call this before anything is evaluated.
   void assume_no_marks() noexcept { assumes_marks_ = false; }
 
   /// Returns whether an expression has read all of some instances, of which there may be none.
   [[nodiscard]] bool has_approximated() const noexcept { return has_approximated_; }
-  /// Takes such instances for none. Call it before anything is evaluated.
+  /// Treats a block whose instances are unknown as having none. Call this before anything is
+  /// evaluated.
   void assume_no_instances() noexcept { assumes_instances_ = false; }
 
   Traced evaluate(const Site& site, const ValueReader& value) override {

@@ -28,12 +28,9 @@ class BlockSearch {
 
   /// Notes that there may be more candidates. `reason` says what was left out.
   void leave_out(std::string reason) { left_out_ = std::move(reason); }
-  /// Adds objects that are not selected, but that a guard may be meant to cover. Their `doubt` says
-  /// why. Those that it is `unlikely` to mean get only a warning.
-  void beware_of(std::vector<Candidate> others, std::vector<Candidate> unlikely) {
-    others_ = std::move(others);
-    unlikely_ = std::move(unlikely);
-  }
+  /// Adds objects that are not selected, but that `none` may be meant to stop, such as a
+  /// replacement under `creates`. Their `doubt` says why.
+  void beware_of(std::vector<Candidate> others) { others_ = std::move(others); }
   /// Hides each expected or found value for which `is_secret` returns true.
   void hide(std::function<bool(std::string_view)> is_secret) { is_secret_ = std::move(is_secret); }
 
@@ -67,15 +64,10 @@ class BlockSearch {
   [[nodiscard]] testing::Verdict none() const;
   [[nodiscard]] testing::Verdict exactly(std::size_t expected) const;
 
-  /// Names the first of `others` that would fail the guard, and says why it is not selected.
-  [[nodiscard]] std::string first_offender(const std::vector<Candidate>& others,
-                                           bool wants_match) const;
-
-  /// Returns what becomes of a guard that has `passed` if it is read with slips.
+  /// Returns `passed`, or "cannot tell" if the guard would fail once its slips are corrected.
   [[nodiscard]] testing::Verdict reread(const testing::Verdict& passed, bool wants_match) const;
 
-  [[nodiscard]] MatchRecord compared(const Candidate& candidate,
-                                     Rereading::Slip assumed = Rereading::Slip::none) const;
+  [[nodiscard]] MatchRecord compared(const Candidate& candidate, bool corrects_slips = false) const;
   void add(Outcomes& outcomes, const Candidate& candidate) const;
 
   [[nodiscard]] Outcomes compare_all() const;
@@ -107,7 +99,6 @@ class BlockSearch {
   std::vector<Candidate> candidates_;
   std::function<std::string()> nothing_found_;
   std::vector<Candidate> others_{};
-  std::vector<Candidate> unlikely_{};
   std::string left_out_{};
   std::function<bool(std::string_view)> is_secret_{};
   mutable Rereading reading_{};

@@ -37,45 +37,27 @@ TFPP_INLINE testing::Verdict BlockSearch::judge(Quantifier quantifier, std::size
   const bool is_count = quantifier == Quantifier::exactly;
   testing::Verdict verdict = is_count ? exactly(count) : is_all ? all() : none();
   if (!verdict || (is_count && count != 0)) return verdict;
-  std::string offender = first_offender(others_, is_all);
-  // `all` also serves to describe just the objects that it selects.
-  if (!offender.empty() && !is_all)
-    return testing::Verdict::cannot_tell("cannot tell whether the guard is meant to stop " +
-                                         offender);
-  if (offender.empty()) offender = first_offender(unlikely_, is_all);
-  if (!offender.empty())
-    verdict = {true, joined({verdict.message(), "\nwarning: the guard does not cover ", offender})};
+  for (const Candidate& other : others_) {
+    if (!is_all && compared(other).matches())
+      return testing::Verdict::cannot_tell(joined(
+          {"cannot tell whether the guard is meant to stop ", name_of(other), ": ", other.doubt}));
+  }
   if (candidates_.empty() && !expected_.empty())
     return {true, verdict.message() + "\n  nothing is selected, so no expectation was tested"};
   return reading_.is_worthwhile() ? reread(verdict, is_all) : verdict;
 }
 
-TFPP_INLINE std::string BlockSearch::first_offender(const std::vector<Candidate>& others,
-                                                    bool wants_match) const {
-  for (const Candidate& other : others) {
-    const MatchRecord record = compared(other);
-    if (wants_match ? record.differs() : record.matches())
-      return joined({name_of(other), ": ", other.doubt});
-  }
-  return {};
-}
-
 TFPP_INLINE testing::Verdict BlockSearch::reread(const testing::Verdict& passed,
                                                  bool wants_match) const {
-  for (const Rereading::Slip slip : {Rereading::Slip::likely, Rereading::Slip::possible}) {
-    for (const Candidate& candidate : candidates_) {
-      const MatchRecord record = compared(candidate, slip);
-      if (wants_match ? record.matches() : record.differs()) continue;
-      if (slip == Rereading::Slip::possible)
-        return {true, joined({passed.message(), "\nwarning: ", name_of(candidate),
-                              " passes only narrowly:", reading_.advice()})};
-      return testing::Verdict::cannot_tell(
-          joined({"cannot tell, because ", name_of(candidate),
-                  " seems to pass only through a slip in the guard:", reading_.advice(),
-                  reading_.has_taken_key() ? "\n  if the guard is right, require the key: add "
-                                             "with(path), or write all_of(anything(), ...)"
-                                           : ""}));
-    }
+  for (const Candidate& candidate : candidates_) {
+    const MatchRecord record = compared(candidate, /*corrects_slips=*/true);
+    if (wants_match ? record.matches() : record.differs()) continue;
+    return testing::Verdict::cannot_tell(
+        joined({"cannot tell, because ", name_of(candidate),
+                " seems to pass only through a slip in the guard:", reading_.advice(),
+                reading_.has_taken_key() ? "\n  if the guard is right, require the key: add "
+                                           "with(path), or write all_of(anything(), ...)"
+                                         : ""}));
   }
   return passed;
 }
@@ -147,8 +129,8 @@ TFPP_INLINE testing::Verdict BlockSearch::exactly(std::size_t expected) const {
 }
 
 TFPP_INLINE MatchRecord BlockSearch::compared(const Candidate& candidate,
-                                              Rereading::Slip assumed) const {
-  reading_.start(assumed);
+                                              bool corrects_slips) const {
+  reading_.start(corrects_slips);
   MatchRecord record(reading_);
   for (const testing::Expectation& expectation : expected_)
     expectation.match(candidate.place, record);

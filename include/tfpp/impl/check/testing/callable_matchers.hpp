@@ -15,16 +15,17 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Emits a known place as every subject has it: converted, and without what is not set.
+/// Emits a known value in the form that documents and plans share: converted to its type, and
+/// without the members that are not set.
 struct KnownPlace {
-  const Place& source;
+  const TestedValue& source;
 
   /// Returns whether all subjects agree on the value.
-  static bool is_known(const Place& place) {
+  static bool is_known(const TestedValue& place) {
     if (place.form() == Found::unknown || !place.doubt().empty() || !place.has_known_order())
       return false;
     if (place.form() == Found::list) return std::ranges::all_of(place.elements(), is_known);
-    return std::ranges::all_of(place.members(), [](const Place::Member& member) {
+    return std::ranges::all_of(place.members(), [](const TestedValue::Member& member) {
       const bool is_generator =
           member.name == grammar::dynamic_block.name && !member.place.is_in_plan();
       return !member.computed_key && !is_generator &&
@@ -33,7 +34,7 @@ struct KnownPlace {
   }
 
   friend void emit_value(ValueSink& sink, const KnownPlace& known) {
-    const Place& place = known.source;
+    const TestedValue& place = known.source;
     const EvaluatedValue& value = place.primitive();
     if (place.form() == Found::boolean) return sink.boolean(value.as_bool());
     if (place.form() == Found::text) return sink.text(value.as_string(), false);
@@ -41,12 +42,12 @@ struct KnownPlace {
       return sink.number(value.as_number().text());
     if (place.form() == Found::list || Shape::is_sequence(place.type())) {
       sink.begin_list();
-      for (const Place& element : place.elements()) emit_value(sink, KnownPlace{element});
+      for (const TestedValue& element : place.elements()) emit_value(sink, KnownPlace{element});
       return sink.end_list();
     }
     if (place.form() != Found::object) return sink.null();
     sink.begin_object();
-    for (const Place::Member& member : place.members()) {
+    for (const TestedValue::Member& member : place.members()) {
       if (member.place.form() == Found::unset) continue;
       sink.key(member.name);
       emit_value(sink, KnownPlace{member.place});
@@ -63,7 +64,7 @@ class CallableRule final : public MatcherRule {
       : ask_(std::move(ask)), wanted_(wanted), description_(std::move(description)) {}
 
   [[nodiscard]] Wanted wanted() const override { return wanted_; }
-  void match(const Place& place, MatchRecord& record) const override {
+  void match(const TestedValue& place, MatchRecord& record) const override {
     if (place.form() == Found::unset || place.form() == Found::null)
       return record.reject(description_, place);
     if (!KnownPlace::is_known(place)) return record.doubt(description_, place.text());
@@ -88,7 +89,7 @@ class CaptureRule final : public MatcherRule {
   explicit CaptureRule(CaptureReader read) : read_(std::move(read)) {}
 
   [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
-  void match(const Place& place, MatchRecord& record) const override {
+  void match(const TestedValue& place, MatchRecord& record) const override {
     const bool has_value = place.value() && !(place.is_in_plan() && place.is_expression());
     std::function<void()> assign = has_value ? read_(place.reader()) : nullptr;
     if (assign) return record.capture(std::move(assign));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/check/testing/place.hpp>
+#include <tfpp/impl/check/testing/tested_value.hpp>
 
 #include <cstdint>
 #include <string>
@@ -16,7 +16,7 @@ struct Candidate {
   std::string address{};
   /// The C++ location, as in `" (network.hpp:12)"`. Empty for a loaded block.
   std::string origin{};
-  Place place{};
+  TestedValue place{};
   /// Why it may not be among the selected objects, or an empty string.
   std::string doubt{};
   /// How many module calls lead to it.

@@ -32,26 +32,26 @@ TFPP_INLINE Expectation::Expectation(std::string_view path, Matcher matcher)
   }
 }
 
-TFPP_INLINE void Expectation::match(const detail::Place& block, detail::MatchRecord& record) const {
+TFPP_INLINE void Expectation::match(const detail::TestedValue& block,
+                                    detail::MatchRecord& record) const {
   detail::MatchRecord own(record.reading(), path_);
   follow(block, 0, own);
   record.take(std::move(own));
 }
 
-TFPP_INLINE void Expectation::follow(const detail::Place& from, std::size_t step,
+TFPP_INLINE void Expectation::follow(const detail::TestedValue& from, std::size_t step,
                                      detail::MatchRecord& record) const {
-  detail::Place at = from;
+  detail::TestedValue at = from;
   std::string hint;
   for (; step < steps_.size(); ++step) {
-    detail::Place below = at.at(steps_[step]);
+    detail::TestedValue below = at.at(steps_[step]);
     const bool is_missing = below.form() == detail::Found::unset && !below.value();
     if (steps_[step].is_index && !at.has_known_order() && below.value())
       return follow_any_element(at, step, record);
     // Only the place of a local value has a value of its own.
     if (step == 0 && steps_.size() > 1 && is_missing && !at.is_in_plan() && at.value() &&
         at.at(steps_[1]).value() &&
-        record.reading().assumes(detail::Rereading::Slip::likely,
-                                 "a path starts inside a local value; omit its first step"))
+        record.reading().assumes("a path starts inside a local value; omit its first step"))
       continue;
     if (is_missing && !steps_[step].is_index) {
       if (const std::string nearby = at.nearest_name(steps_[step].name); !nearby.empty())
@@ -65,12 +65,12 @@ TFPP_INLINE void Expectation::follow(const detail::Place& from, std::size_t step
   record.add_hint(hint);
 }
 
-TFPP_INLINE void Expectation::follow_any_element(const detail::Place& set, std::size_t step,
+TFPP_INLINE void Expectation::follow_any_element(const detail::TestedValue& set, std::size_t step,
                                                  detail::MatchRecord& record) const {
   std::vector<detail::MatchRecord> outcomes;
   bool all_match = true;
   bool all_differ = true;
-  for (const detail::Place& element : set.elements()) {
+  for (const detail::TestedValue& element : set.elements()) {
     follow(element, step + 1, outcomes.emplace_back(record.attempt()));
     all_match = all_match && outcomes.back().matches() && !outcomes.back().has_captures();
     all_differ = all_differ && outcomes.back().differs();

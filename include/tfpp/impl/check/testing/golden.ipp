@@ -8,8 +8,7 @@
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/base/text/line_diff.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
-#include <tfpp/impl/language/hcl/secret_defaults.hpp>
-#include <tfpp/impl/meaning/compare/secret_changes.hpp>
+#include <tfpp/impl/meaning/compare/secrets.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/testing/golden.hpp>
 
@@ -76,39 +75,24 @@ class GoldenFile {
         return out;
       }
     }
-    SecretNames secrets;
+    Secrets secrets;
+    bool has_secret = !golden && mentions_secret(expected_);
     for (const Document* one : {&*golden, &document})
-      schemas.with(*one, [&](const Document& described) { secrets.add(described); });
+      has_secret = has_secret || schemas.with(*one, [&](const Document& described) {
+        return !secrets.among(secrets.add(described)).nodes.empty();
+      });
     return joined({golden ? "the meaning is the same; " : "the file does not load; ",
-                   different_line(text, secrets)});
+                   different_line(text, has_secret)});
   }
 
-  [[nodiscard]] std::string different_line(const std::string& text,
-                                           const SecretNames& secrets) const {
+  [[nodiscard]] std::string different_line(const std::string& text, bool has_secret) const {
     const text::LineDiff lines(expected_, text);
     const std::size_t at = lines.changes().front().removed.begin;
     const std::string start =
         joined({"line ", std::to_string(at + 1), " is the first that differs"});
-    if (is_secret_line(expected_, lines.before(), at, secrets) ||
-        is_secret_line(text, lines.after(), at, secrets))
-      return start + "; it is not shown, because it may hold a sensitive value";
+    if (has_secret) return start + "; it is not shown, because it may hold a sensitive value";
     return joined({start, ":\n  expected ", quoted_line(lines.before(), at), "\n  found    ",
                    quoted_line(lines.after(), at)});
-  }
-
-  [[nodiscard]] bool is_secret_line(const std::string& text, const text::Lines& lines,
-                                    std::size_t at, const SecretNames& secrets) const {
-    TextSpan line{text.size(), text.size()};
-    if (at < lines.size()) {
-      line.begin = static_cast<std::size_t>(lines[at].data() - text.data());
-      line.end = line.begin + text::without_newline(lines[at]).size();
-    }
-    // A value may take any number of lines.
-    const std::string_view so_far = std::string_view(text).substr(0, line.end);
-    const auto has_literal = [&](std::string_view name) { return secrets.has_literal_for(name); };
-    return secrets.has_source_in(so_far) || secrets.have_default_in(so_far) ||
-           end_of_name(so_far, has_literal, /*is_assigned=*/false) != 0 ||
-           SecretDefaults(text, file_syntax(path_) == Syntax::native).overlap(line.begin, line.end);
   }
 
   static std::string quoted_line(const text::Lines& lines, std::size_t at) {

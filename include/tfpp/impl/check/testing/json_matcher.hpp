@@ -71,7 +71,7 @@ class JsonRule final : public MatcherRule {
   explicit JsonRule(testing::Matcher content) : content_(std::move(content)) {}
 
   [[nodiscard]] Wanted wanted() const override { return Wanted::text; }
-  void match(const Place& place, MatchRecord& record) const override {
+  void match(const TestedValue& place, MatchRecord& record) const override {
     if (place.form() == Found::text)
       return match_text(place.primitive().as_string(), false, record);
     if (place.is_in_plan() || !place.is_expression()) return record.reject(description(), place);
@@ -86,7 +86,7 @@ class JsonRule final : public MatcherRule {
   }
 
  private:
-  void match_expression(const Place& place, MatchRecord& record) const {
+  void match_expression(const TestedValue& place, MatchRecord& record) const {
     const Expr whole = place.reader().as_expr();
     const std::string text(whole.view().text);
     const SyntaxTree tree =
@@ -98,7 +98,7 @@ class JsonRule final : public MatcherRule {
                             !root.empty() && !root.expands();
     if (!is_encoded) return record.reject(description(), place);
     const Value content(SyntaxValue{*root.begin(), tree});
-    content_.match(Place(content.node(), grammar::Reading::expression), record);
+    content_.match(TestedValue(content.node(), grammar::Reading::expression), record);
   }
 
   /// @param is_template whether `${...}` in the JSON's strings is an interpolation
@@ -106,7 +106,7 @@ class JsonRule final : public MatcherRule {
     const grammar::Reading reading =
         is_template ? grammar::Reading::expression : grammar::Reading::literal_data;
     const ParsedValue parsed = parse_value(text, reading);
-    if (parsed) return content_.match(Place(parsed.value(), reading), record);
+    if (parsed) return content_.match(TestedValue(parsed.value(), reading), record);
     const Diagnostic& error = parsed.error;
     const std::string found =
         joined({shortened(text), ", which is not valid JSON: ", error.summary, ": ", error.detail});

@@ -31,17 +31,10 @@ class ListRule final : public MatcherRule {
 
   [[nodiscard]] Wanted wanted() const override { return Wanted::list; }
 
-  void match(const Place& place, MatchRecord& record) const override {
+  void match(const TestedValue& place, MatchRecord& record) const override {
     if (place.form() == Found::unset) return match_unset(place, record);
-    const std::vector<Place> found = place.elements();
-    if (is_taken_for_any(found, record)) return;
-    const bool is_shorter =
-        kind_ != Kind::in_order && !expected_.empty() && expected_.size() < found.size();
-    if (kind_ == Kind::any_order ||
-        (is_shorter &&
-         record.reading().assumes(Rereading::Slip::possible,
-                                  "a list allows no other elements; did you mean contains?")))
-      return match_each(found, place, record);
+    const std::vector<TestedValue> found = place.elements();
+    if (kind_ == Kind::any_order) return match_each(found, place, record);
     if (!place.doubt().empty() && kind_ != Kind::in_order)
       return record.reject(description(), place);
     if (kind_ == Kind::equal && place.type().kind() == SchemaType::Kind::set)
@@ -66,7 +59,7 @@ class ListRule final : public MatcherRule {
     return {};
   }
 
-  [[nodiscard]] bool differs_from_list_of(const Place& element,
+  [[nodiscard]] bool differs_from_list_of(const TestedValue& element,
                                           const MatchRecord& record) const override {
     const auto differs = [&](const testing::Matcher& expected) {
       return attempted(expected, element, record).differs() &&
@@ -78,17 +71,17 @@ class ListRule final : public MatcherRule {
 
  private:
   /// On the string `"public-read"`, `contains("public")` may be meant as `substring`.
-  static bool is_part_of_text(const testing::Matcher& expected, const Place& place) {
+  static bool is_part_of_text(const testing::Matcher& expected, const TestedValue& place) {
     std::vector<EvaluatedValue> named;
     return place.form() == Found::text && expected.wanted() == Wanted::string &&
            name_values_of({expected}, named) &&
            place.primitive().as_string().find(named[0].as_string()) != std::string::npos;
   }
 
-  void match_unset(const Place& place, MatchRecord& record) const {
-    const bool has_no_blocks = place.blank() == Place::Blank::no_blocks;
+  void match_unset(const TestedValue& place, MatchRecord& record) const {
+    const bool has_no_blocks = place.blank() == TestedValue::Blank::no_blocks;
     if (expected_.empty() && has_no_blocks) return;
-    if (expected_.empty() && place.blank() == Place::Blank::open)
+    if (expected_.empty() && place.blank() == TestedValue::Blank::open)
       return record.doubt(description(), place,
                           "to test that it is not set, use without or absent");
     // Providers supply single blocks of defaults, but do not invent rules or disks.
@@ -96,35 +89,23 @@ class ListRule final : public MatcherRule {
     record.reject(description(), place);
   }
 
-  /// Returns whether this reading takes `contains(a, b)` to ask for either, and one is there.
-  [[nodiscard]] bool is_taken_for_any(const std::vector<Place>& found,
-                                      const MatchRecord& record) const {
-    if (kind_ != Kind::any_order || expected_.size() < 2 ||
-        !record.reading().assumes(
-            Rereading::Slip::possible,
-            "contains requires every element; did you mean contains(one_of(...))?"))
-      return false;
-    return std::ranges::any_of(expected_, [&](const testing::Matcher& expected) {
-      return std::ranges::any_of(
-          found, [&](const Place& one) { return attempted(expected, one, record).matches(); });
-    });
-  }
-
-  void match_exactly(const std::vector<Place>& found, MatchRecord& record) const {
+  void match_exactly(const std::vector<TestedValue>& found, MatchRecord& record) const {
     for (std::size_t i = 0; i < expected_.size() || i < found.size(); ++i) {
       record.in(i, [&] {
         if (i >= expected_.size()) return record.fail("nothing", found[i].text());
-        expected_[i].match(i < found.size() ? found[i] : Place(), record);
+        expected_[i].match(i < found.size() ? found[i] : TestedValue(), record);
       });
     }
   }
 
-  void match_each(const std::vector<Place>& found, const Place& place, MatchRecord& record) const {
+  void match_each(const std::vector<TestedValue>& found, const TestedValue& place,
+                  MatchRecord& record) const {
     for (const testing::Matcher& expected : expected_) find(expected, found, 0, place, record);
   }
 
   /// Each expected element must be there, and each element must be expected.
-  void match_set(const std::vector<Place>& found, const Place& place, MatchRecord& record) const {
+  void match_set(const std::vector<TestedValue>& found, const TestedValue& place,
+                 MatchRecord& record) const {
     std::vector<bool> is_expected(found.size());
     std::size_t next = 0;
     for (const testing::Matcher& expected : expected_) {
@@ -152,7 +133,7 @@ class ListRule final : public MatcherRule {
   }
 
   /// Decides only what holds in every order of the elements.
-  void match_in_any_order(const std::vector<Place>& found, const Place& place,
+  void match_in_any_order(const std::vector<TestedValue>& found, const TestedValue& place,
                           MatchRecord& record) const {
     const bool is_whole = kind_ != Kind::in_order;
     if (is_whole && found.size() != expected_.size())
@@ -168,7 +149,7 @@ class ListRule final : public MatcherRule {
       record.doubt(description(), place, "only Terraform knows the order; use contains");
   }
 
-  void match_subsequence(const std::vector<Place>& found, const Place& place,
+  void match_subsequence(const std::vector<TestedValue>& found, const TestedValue& place,
                          MatchRecord& record) const {
     const auto has_subsequence = [&](bool is_hopeful) {
       std::size_t next = 0;
@@ -188,7 +169,8 @@ class ListRule final : public MatcherRule {
   }
 
   /// A search for an element by some of its members would never find it.
-  [[nodiscard]] bool has_only_more_members(const testing::Matcher& expected, const Place& element,
+  [[nodiscard]] bool has_only_more_members(const testing::Matcher& expected,
+                                           const TestedValue& element,
                                            const MatchRecord& record) const {
     if (kind_ != Kind::any_order || record.allows_more || expected.wanted() != Wanted::object)
       return false;
@@ -200,8 +182,8 @@ class ListRule final : public MatcherRule {
 
   /// Returns the index of the first matching element at or after `start`. If no element matches,
   /// records a mismatch and returns `found.size()`.
-  std::size_t find(const testing::Matcher& expected, const std::vector<Place>& found,
-                   std::size_t start, const Place& whole, MatchRecord& record) const {
+  std::size_t find(const testing::Matcher& expected, const std::vector<TestedValue>& found,
+                   std::size_t start, const TestedValue& whole, MatchRecord& record) const {
     std::optional<MatchRecord> closest;
     std::optional<MatchRecord> undecided;
     for (std::size_t i = start; i < found.size(); ++i) {
@@ -249,14 +231,12 @@ class OneOrManyRule final : public MatcherRule {
       : one_(std::move(one)), many_(std::move(many)) {}
 
   [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
-  void match(const Place& place, MatchRecord& record) const override {
+  void match(const TestedValue& place, MatchRecord& record) const override {
     if (place.form() == Found::unset) return many_.match(place, record);
-    if (place.form() == Found::text && is_taken_for_part(place.primitive().as_string(), record))
-      return;
     if (place.form() != Found::list) return one_.match(place, record);
     if (one_.wanted() != Wanted::list) return many_.match(place, record);
     // The value itself is a list.
-    const std::vector<Place> found = place.elements();
+    const std::vector<TestedValue> found = place.elements();
     (!found.empty() && found.front().form() == Found::list ? many_ : one_).match(place, record);
   }
   [[nodiscard]] std::string description() const override {
@@ -268,15 +248,6 @@ class OneOrManyRule final : public MatcherRule {
   }
 
  private:
-  [[nodiscard]] bool is_taken_for_part(const std::string& text, const MatchRecord& record) const {
-    std::vector<EvaluatedValue> named;
-    return one_.wanted() == Wanted::string && name_values_of({one_}, named) &&
-           text != named[0].as_string() && text.find(named[0].as_string()) != std::string::npos &&
-           record.reading().assumes(
-               Rereading::Slip::possible,
-               "is_or_contains compares whole strings; did you mean substring?");
-  }
-
   testing::Matcher one_;
   testing::Matcher many_;
 };

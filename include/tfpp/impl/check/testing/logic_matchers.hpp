@@ -21,17 +21,8 @@ class PresenceRule final : public MatcherRule {
   explicit PresenceRule(bool expects_value) noexcept : expects_value_(expects_value) {}
 
   [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
-  void match(const Place& place, MatchRecord& record) const override {
-    std::optional<bool> is_set = place.is_set();
-    if (is_set == true && is_off(place) &&
-        record.reading().assumes(Rereading::Slip::possible,
-                                 "false and null count as set; did you mean to test the value?"))
-      is_set = false;
-    if (is_set == true && place.is_presumed_set() &&
-        record.reading().assumes(Rereading::Slip::possible,
-                                 "an unknown value counts as set, but may turn out null; test an "
-                                 "offline plan with schemas"))
-      is_set = false;
+  void match(const TestedValue& place, MatchRecord& record) const override {
+    const std::optional<bool> is_set = place.is_set();
     if (is_set == expects_value_) return;
     if (!is_set && !place.value()) return record.doubt(description(), place.text());
     if (!is_set) return record.doubt(description(), place, why_unsure(place));
@@ -44,11 +35,11 @@ class PresenceRule final : public MatcherRule {
   bool name_values(std::vector<EvaluatedValue>& /*out*/) const override { return true; }
 
  private:
-  static bool is_off(const Place& place) {
+  static bool is_off(const TestedValue& place) {
     return place.form() == Found::null ||
            (place.form() == Found::boolean && !place.primitive().as_bool());
   }
-  static std::string_view why_unsure(const Place& place) {
+  static std::string_view why_unsure(const TestedValue& place) {
     if (place.form() == Found::unset) return place.doubt();
     return is_off(place) ? "that may be a default; compare it with true or false"
                          : "it may turn out not to be set";
@@ -63,7 +54,7 @@ class NotRule final : public MatcherRule {
   explicit NotRule(testing::Matcher matcher) : matcher_(std::move(matcher)) {}
 
   [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
-  void match(const Place& place, MatchRecord& record) const override {
+  void match(const TestedValue& place, MatchRecord& record) const override {
     MatchRecord attempt = attempted(matcher_, place, record);
     if (attempt.matches()) return record.fail(description(), place.text());
     if (attempt.differs()) return;
@@ -103,7 +94,7 @@ class EveryRule final : public MatcherRule {
   explicit EveryRule(std::vector<testing::Matcher> parts) : parts_(std::move(parts)) {}
 
   [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
-  void match(const Place& place, MatchRecord& record) const override {
+  void match(const TestedValue& place, MatchRecord& record) const override {
     for (const testing::Matcher& part : parts_) part.match(place, record);
   }
   [[nodiscard]] std::string description() const override {
@@ -129,7 +120,7 @@ class AnyRule final : public MatcherRule {
       : alternatives_(std::move(alternatives)) {}
 
   [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
-  void match(const Place& place, MatchRecord& record) const override {
+  void match(const TestedValue& place, MatchRecord& record) const override {
     std::optional<MatchRecord> undecided;
     for (const testing::Matcher& alternative : alternatives_) {
       if (is_for_another_form(alternative, place, record)) continue;
@@ -154,7 +145,8 @@ class AnyRule final : public MatcherRule {
  private:
   /// A policy has a string in one place and an object in the next. An alternative for another kind
   /// of value is no mistake if one is for this kind, unless it may confuse a list with its element.
-  [[nodiscard]] bool is_for_another_form(const testing::Matcher& alternative, const Place& place,
+  [[nodiscard]] bool is_for_another_form(const testing::Matcher& alternative,
+                                         const TestedValue& place,
                                          const MatchRecord& record) const {
     const auto outcome = [&](const testing::Matcher& one) {
       return outcome_of(one.wanted(), place.form(one.wanted()));
@@ -162,7 +154,7 @@ class AnyRule final : public MatcherRule {
     const auto is_for_it = [&](const testing::Matcher& one) {
       return one.wanted() != Wanted::anything && outcome(one) == Outcome::ask;
     };
-    const auto differs = [&](const Place& element) {
+    const auto differs = [&](const TestedValue& element) {
       return attempted(alternative, element, record).differs();
     };
     // Terraform may convert one primitive to another.

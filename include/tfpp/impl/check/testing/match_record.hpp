@@ -2,9 +2,9 @@
 #pragma once
 
 #include <tfpp/impl/base/printable.hpp>
-#include <tfpp/impl/check/testing/place.hpp>
 #include <tfpp/impl/check/testing/rereading.hpp>
 #include <tfpp/impl/check/testing/shape.hpp>
+#include <tfpp/impl/check/testing/tested_value.hpp>
 #include <tfpp/testing/matcher.hpp>
 
 #include <algorithm>
@@ -80,7 +80,7 @@ class MatchRecord {
     mismatches_.push_back({path_, std::move(expected), std::move(found), false});
   }
   /// Records that `place` is not as expected, which is certain only if it is known.
-  void reject(std::string expected, const Place& place) {
+  void reject(std::string expected, const TestedValue& place) {
     if (!place.doubt().empty()) {
       doubt(std::move(expected), place, place.doubt());
       if (place.form() == Found::unset)
@@ -91,15 +91,15 @@ class MatchRecord {
     mismatches_.push_back(
         {path_, std::move(expected), place.text(), place.form() != Found::unknown});
   }
-  void doubt(std::string expected, const Place& place, std::string_view reason) {
+  void doubt(std::string expected, const TestedValue& place, std::string_view reason) {
     doubt(std::move(expected), joined({place.text(), " (", reason, ")"}));
   }
   /// Records that a matcher for `wanted` says nothing about `place`.
-  void misfit(std::string expected, const Place& place, Wanted wanted) {
+  void misfit(std::string expected, const TestedValue& place, Wanted wanted) {
     doubt(std::move(expected), place, joined({"it is ", remedy_for(wanted, place.form())}));
   }
   /// Merges the mismatches into one that shows nothing of the sensitive `place`.
-  void conceal(std::string expected, const Place& place) {
+  void conceal(std::string expected, const TestedValue& place) {
     mismatches_ = {{path_, std::move(expected), place.text(), differs()}};
   }
   /// Appends `hint` to every mismatch about a missing value.
@@ -143,7 +143,7 @@ class MatcherRule {
   /// Returns its row in the table of outcomes.
   [[nodiscard]] virtual Wanted wanted() const = 0;
   /// Adds the mismatches at `place` to `record`. Called only where the table says `ask`.
-  virtual void match(const Place& place, MatchRecord& record) const = 0;
+  virtual void match(const TestedValue& place, MatchRecord& record) const = 0;
   /// Describes the expected value for failure messages.
   [[nodiscard]] virtual std::string description() const = 0;
   /// Returns why it cannot apply to a shape whose kind fits.
@@ -151,15 +151,13 @@ class MatcherRule {
   /// Adds the strings, numbers and bools at which its answer changes. Returns false if it depends
   /// on more than those.
   virtual bool name_values(std::vector<EvaluatedValue>& /*out*/) const { return false; }
-  /// Returns advice if it is often meant to match an unset argument too, which it does not.
-  [[nodiscard]] virtual std::string_view advice_if_unset() const { return {}; }
   /// Returns whether it would certainly not match a list that holds only `element`.
-  [[nodiscard]] virtual bool differs_from_list_of(const Place& /*element*/,
+  [[nodiscard]] virtual bool differs_from_list_of(const TestedValue& /*element*/,
                                                   const MatchRecord& /*record*/) const {
     return false;
   }
   /// Returns whether a document spells out the expected value, which then matches without more ado.
-  [[nodiscard]] virtual bool is_written_at(const Place& /*place*/) const { return false; }
+  [[nodiscard]] virtual bool is_written_at(const TestedValue& /*place*/) const { return false; }
 };
 
 template <class Rule, class... Arguments>
@@ -168,7 +166,7 @@ testing::Matcher make_matcher(Arguments&&... arguments) {
 }
 
 /// Returns the outcome of a tentative match.
-inline MatchRecord attempted(const testing::Matcher& matcher, const Place& place,
+inline MatchRecord attempted(const testing::Matcher& matcher, const TestedValue& place,
                              const MatchRecord& record) {
   MatchRecord attempt = record.attempt();
   matcher.match(place, attempt);

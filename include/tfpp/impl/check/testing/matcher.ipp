@@ -14,10 +14,12 @@ namespace detail {
 
 /// Returns whether a matcher that confuses a list with its element differs either way. So `"c"`
 /// differs from `["a", "b"]`, and `contains("c")` from `"a"`.
-inline bool differs_as_list_and_element(const testing::Matcher& matcher, const Place& place,
+inline bool differs_as_list_and_element(const testing::Matcher& matcher, const TestedValue& place,
                                         const MatchRecord& record) {
   if (place.form() != Found::list) return matcher.rule()->differs_from_list_of(place, record);
-  const auto differs = [&](const Place& one) { return attempted(matcher, one, record).differs(); };
+  const auto differs = [&](const TestedValue& one) {
+    return attempted(matcher, one, record).differs();
+  };
   return place.doubt().empty() && std::ranges::all_of(place.elements(), differs);
 }
 
@@ -41,7 +43,8 @@ TFPP_INLINE detail::Wanted Matcher::wanted() const {
   return rule_ == nullptr ? detail::Wanted::anything : rule_->wanted();
 }
 
-TFPP_INLINE void Matcher::match(const detail::Place& place, detail::MatchRecord& record) const {
+TFPP_INLINE void Matcher::match(const detail::TestedValue& place,
+                                detail::MatchRecord& record) const {
   if (rule_ == nullptr) return record.doubt(error_, place.text());
   if (rule_->is_written_at(place)) return;
   detail::MatchRecord own = record.attempt();
@@ -50,13 +53,11 @@ TFPP_INLINE void Matcher::match(const detail::Place& place, detail::MatchRecord&
       rule_->match(place, own);
       break;
     case detail::Outcome::differs:
-      if (const detail::Place usual = place.by_default();
+      if (const detail::TestedValue usual = place.by_default();
           usual.form() != detail::Found::unset &&
           detail::attempted(*this, usual, record).matches()) {
         own.doubt(description(), place, "that is Terraform's default; use not_ with the opposite");
-      } else if (const std::string advice(rule_->advice_if_unset());
-                 place.blank() == detail::Place::Blank::nothing || advice.empty() ||
-                 !record.reading().assumes(detail::Rereading::Slip::possible, advice)) {
+      } else {
         own.reject(description(), place);
       }
       break;

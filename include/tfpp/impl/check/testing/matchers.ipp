@@ -76,7 +76,7 @@ TFPP_INLINE testing::Matcher every_part(std::initializer_list<testing::Matcher> 
 TFPP_INLINE testing::Matcher compared(std::string_view relation, const ValueView& bound) {
   try {
     const Value value(bound);
-    const Place place(value.node(), grammar::Reading::expression);
+    const TestedValue place(value.node(), grammar::Reading::expression);
     if (place.form() == Found::number)
       return make_matcher<CompareRule>(relation, place.primitive().as_number());
     return testing::Matcher::invalid(joined({"cannot compare with ", place.text()}));

@@ -19,15 +19,11 @@ namespace detail {
 class NumberRule : public MatcherRule {
  public:
   [[nodiscard]] Wanted wanted() const final { return Wanted::number; }
-  void match(const Place& place, MatchRecord& record) const final {
+  void match(const TestedValue& place, MatchRecord& record) const final {
     if (place.form() == Found::unknown) return record.doubt(description(), place.text());
     const EvaluatedValue number = convert(place.primitive(), EvaluatedType::number()).value;
     if (!number.has_content()) return record.misfit(description(), place, wanted());
     if (!accepts(number.as_number())) record.fail(description(), place.text());
-  }
-  [[nodiscard]] std::string_view advice_if_unset() const final {
-    return "an unset argument has no number to compare; did you mean not_ with the opposite "
-           "comparison?";
   }
 
  private:

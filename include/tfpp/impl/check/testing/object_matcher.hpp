@@ -44,24 +44,25 @@ class ObjectRule final : public MatcherRule {
 
   [[nodiscard]] Wanted wanted() const override { return Wanted::object; }
 
-  void match(const Place& place, MatchRecord& record) const override {
+  void match(const TestedValue& place, MatchRecord& record) const override {
     if (place.form() == Found::unset) return match_unset(place, record);
     // Looking up each member of a large map would take quadratic time.
     constexpr std::size_t few = 16;
-    std::multimap<std::string_view, Place> known;
+    std::multimap<std::string_view, TestedValue> known;
     if (members_.size() > few) {
-      for (Place::Member& member : place.members())
+      for (TestedValue::Member& member : place.members())
         if (!member.computed_key) known.emplace(member.name, std::move(member.place));
       if (known.contains(grammar::dynamic_block.name)) known.clear();
     }
     Names named;
     for (const Member& member : members_) {
-      const Place::Member found =
-          member.computed_key ? Place::Member{member.name, with_key(member.computed_key, place)}
-                              : record.reading().member(place, member.name,
-                                                        known.count(member.name) == 1
-                                                            ? known.find(member.name)->second
-                                                            : place.member(member.name));
+      const TestedValue::Member found =
+          member.computed_key
+              ? TestedValue::Member{member.name, with_key(member.computed_key, place)}
+              : record.reading().member(place, member.name,
+                                        known.count(member.name) == 1
+                                            ? known.find(member.name)->second
+                                            : place.member(member.name));
       named.emplace(found.name, static_cast<bool>(member.computed_key));
       record.in(member.name, [&] { member.matcher.match(found.place, record); });
     }
@@ -99,12 +100,12 @@ class ObjectRule final : public MatcherRule {
 
   /// A path to a member of nothing leads to nothing. Braces that ask only for that may mean the
   /// same.
-  void match_unset(const Place& place, MatchRecord& record) const {
+  void match_unset(const TestedValue& place, MatchRecord& record) const {
     const auto accepts_nothing = [&](const Member& member) {
-      return attempted(member.matcher, Place(), record).matches();
+      return attempted(member.matcher, TestedValue(), record).matches();
     };
     for (const Member& member : members_) {
-      const Place usual = place.at({.name = member.name}).by_default();
+      const TestedValue usual = place.at({.name = member.name}).by_default();
       if (usual.form() != Found::unset && attempted(member.matcher, usual, record).matches())
         return record.doubt(description(), place,
                             "that is Terraform's default; use not_ with the opposite");
@@ -116,17 +117,18 @@ class ObjectRule final : public MatcherRule {
                  "name the member in the path, or require the object with anything()");
   }
 
-  static Place with_key(ValueRef key, const Place& place) {
-    for (Place::Member& member : place.members()) {
+  static TestedValue with_key(ValueRef key, const TestedValue& place) {
+    for (TestedValue::Member& member : place.members()) {
       if (member.computed_key && are_written_alike(key, member.computed_key, place.reading()))
         return std::move(member.place);
     }
     return {};
   }
 
-  void report_extra_members(const Place& place, const Names& named, MatchRecord& record) const {
-    for (const Place::Member& member : place.members()) {
-      const Place& found = member.place;
+  void report_extra_members(const TestedValue& place, const Names& named,
+                            MatchRecord& record) const {
+    for (const TestedValue::Member& member : place.members()) {
+      const TestedValue& found = member.place;
       const std::optional<bool> is_set = found.is_set();
       if (named.contains({member.name, static_cast<bool>(member.computed_key)}) ||
           is_set == false || (found.is_in_plan() && found.item().is_read_only()))
@@ -138,10 +140,7 @@ class ObjectRule final : public MatcherRule {
         // The braces may be meant for any one of several blocks, and for only some members.
         if (place.is_repeatable())
           return record.doubt("nothing", found, "use contains and superset");
-        if (members_.empty() ||
-            !record.reading().assumes(Rereading::Slip::possible,
-                                      "braces allow no other members; did you mean superset?"))
-          record.fail("nothing", found.text());
+        record.fail("nothing", found.text());
       });
     }
   }
@@ -158,7 +157,7 @@ class ScopeRule final : public MatcherRule {
   [[nodiscard]] Wanted wanted() const override {
     return matcher_.wanted() == Wanted::object ? Wanted::object : Wanted::anything;
   }
-  void match(const Place& place, MatchRecord& record) const override {
+  void match(const TestedValue& place, MatchRecord& record) const override {
     MatchRecord inner = record.attempt();
     inner.allows_more = allows_more_;
     matcher_.match(place, inner);

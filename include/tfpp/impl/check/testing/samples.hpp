@@ -17,8 +17,8 @@ inline namespace v1 {
 namespace detail {
 
 /// Returns the `named` values, and a value from each gap between them.
-inline std::vector<Place> samples_around(const std::vector<EvaluatedValue>& named) {
-  std::vector<Place> out;
+inline std::vector<TestedValue> samples_around(const std::vector<EvaluatedValue>& named) {
+  std::vector<TestedValue> out;
   std::vector<EvaluatedNumber> numbers;
   std::string other = "-";
   for (const EvaluatedValue& value : named) {
@@ -42,7 +42,8 @@ inline std::vector<Place> samples_around(const std::vector<EvaluatedValue>& name
   return out;
 }
 
-inline MatchRecord tried_on(const MatcherRule& rule, const Place& sample, Rereading& reading) {
+inline MatchRecord tried_on(const MatcherRule& rule, const TestedValue& sample,
+                            Rereading& reading) {
   MatchRecord record(reading);
   rule.match(sample, record);
   return record;
@@ -53,10 +54,10 @@ inline bool matches_nothing(const MatcherRule& combination) {
   std::vector<EvaluatedValue> named;
   if (!combination.name_values(named)) return false;
   Rereading reading;
-  const auto differs = [&](const Place& one) {
+  const auto differs = [&](const TestedValue& one) {
     return tried_on(combination, one, reading).differs();
   };
-  return differs(Place()) && std::ranges::all_of(samples_around(named), differs);
+  return differs(TestedValue()) && std::ranges::all_of(samples_around(named), differs);
 }
 
 /// Returns whether a combination matches every value of the kind that it names.
@@ -64,7 +65,7 @@ inline bool matches_everything(const MatcherRule& combination) {
   std::vector<EvaluatedValue> named;
   if (!combination.name_values(named)) return false;
   Rereading reading;
-  return std::ranges::all_of(samples_around(named), [&](const Place& one) {
+  return std::ranges::all_of(samples_around(named), [&](const TestedValue& one) {
     return tried_on(combination, one, reading).matches();
   });
 }

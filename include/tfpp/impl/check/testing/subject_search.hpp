@@ -54,7 +54,7 @@ class SubjectSearch {
       if (std::string doubt = check_.doubt_about_absence(present, expected.size() != 0);
           !doubt.empty())
         return testing::Verdict::cannot_tell(std::move(doubt));
-      verdict = {true, verdict.message() + check_.warning_about_absence(present)};
+      verdict = {true, verdict.message() + check_.warning_about_type()};
     }
     if (!called_.empty() && !called_.contains(nullptr))
       verdict = GuardCheck::with_inputs_checked(std::move(verdict), expected, called_);
@@ -142,7 +142,7 @@ class SubjectSearch {
       if (block.row() == grammar::provider_block) names.push_back(alias_of(block.node()));
       if (!selector_.selects(names)) continue;
       Candidate& found = found_.emplace_back(
-          Candidate{block.address(), {}, Place(block, schema_of(block, document), &module)});
+          Candidate{block.address(), {}, TestedValue(block, schema_of(block, document), &module)});
       if (block.row() == grammar::module_block) {
         const auto child = module.called.find(block.label(0));
         called_.insert(child == module.called.end() ? nullptr : child->second->document);
@@ -155,8 +155,9 @@ class SubjectSearch {
   void select_locals(const Document& document) {
     const auto add = [&](std::string_view name, const ValueReader& value) {
       if (value && selector_.selects({name}))
-        found_.push_back(
-            {BlockAddress::of_local(name).text(), {}, Place(value.node(), value.place().reading)});
+        found_.push_back({BlockAddress::of_local(name).text(),
+                          {},
+                          TestedValue(value.node(), value.place().reading)});
     };
     const std::string& name = selector_.parts().front();
     if (name.find_first_of("*?") == std::string::npos) return add(name, document.local(name));
@@ -211,7 +212,7 @@ class SubjectSearch {
   std::size_t calls_ = 0;
   std::string first_call_{};
 
-  // The candidates refer to these.
+  // The storage that the candidates refer to.
   std::shared_ptr<const ModuleTrees> trees_{};
   TestedModule scope_{};
   std::vector<std::shared_ptr<const BlockIndex>> indexes_{};

@@ -22,7 +22,7 @@ inline namespace v1 {
 namespace detail {
 
 /// Returns a string or an expression of a document as its JSON string would have it.
-inline std::string source_of(const Place& place) {
+inline std::string source_of(const TestedValue& place) {
   if (!place.is_expression()) return place.primitive().as_string();
   const ValueRef value = place.value();
   return value.is_text() || value.is_template() ? std::string(value.text())
@@ -35,12 +35,12 @@ class SourceRule final : public MatcherRule {
   explicit SourceRule(testing::Matcher text) : text_(std::move(text)) {}
 
   [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
-  void match(const Place& place, MatchRecord& record) const override {
+  void match(const TestedValue& place, MatchRecord& record) const override {
     if (place.is_in_plan())
       return record.doubt(description(), place, "a plan has no expressions; test the document");
     if (!place.is_expression()) return text_.match(place, record);
     const Value source(source_of(place));
-    text_.match(Place(source.node(), grammar::Reading::literal_data), record);
+    text_.match(TestedValue(source.node(), grammar::Reading::literal_data), record);
   }
   [[nodiscard]] std::string description() const override {
     return "source text: " + text_.description();
@@ -56,14 +56,11 @@ class SubstringRule final : public MatcherRule {
   explicit SubstringRule(std::string_view part) : part_(EvaluatedValue::string(part).as_string()) {}
 
   [[nodiscard]] Wanted wanted() const override { return Wanted::text; }
-  void match(const Place& place, MatchRecord& record) const override {
+  void match(const TestedValue& place, MatchRecord& record) const override {
     const auto has_it = [&](const std::string& text) {
       return text.find(part_) != std::string::npos;
     };
-    if (place.form() == Found::text &&
-        (has_it(place.primitive().as_string()) ||
-         record.reading().takes_for(part_, place.primitive().as_string(), true)))
-      return;
+    if (place.form() == Found::text && has_it(place.primitive().as_string())) return;
     const std::optional<OpenText> known =
         place.is_expression() ? OpenText::of(place.reader()) : std::nullopt;
     if (!known || std::none_of(known->pieces.begin(), known->pieces.end(), has_it))
@@ -88,7 +85,7 @@ class RegexRule final : public MatcherRule {
       : pattern_(std::move(pattern)), regex_(pattern_, boost::regex::no_mod_m) {}
 
   [[nodiscard]] Wanted wanted() const override { return Wanted::text; }
-  void match(const Place& place, MatchRecord& record) const override {
+  void match(const TestedValue& place, MatchRecord& record) const override {
     try {
       if (place.form() == Found::text) {
         match_text(place, record);
@@ -114,24 +111,16 @@ class RegexRule final : public MatcherRule {
     return pattern_.find(part) != std::string::npos;
   }
 
-  void match_text(const Place& place, MatchRecord& record) const {
+  void match_text(const TestedValue& place, MatchRecord& record) const {
     const std::string& text = place.primitive().as_string();
-    if (is_in(text) || (!has("^") && !has("$") && record.reading().takes_for(pattern_, text, true)))
-      return;
+    if (is_in(text)) return;
     // Perl and Terraform disagree about that.
     if (text.ends_with('\n') && has("$") && is_in(text.substr(0, text.size() - 1)))
       return record.doubt(description(), place, R"(it ends in a newline; write \n?$ or \z)");
-    if (text.find('\n') == std::string::npos || !is_in_a_line(text) ||
-        !record.reading().assumes(Rereading::Slip::possible,
-                                  "^ and $ mean the whole text; for lines, start with (?m)"))
-      record.fail(description(), place.text());
+    record.fail(description(), place.text());
   }
 
-  [[nodiscard]] bool is_in_a_line(const std::string& text) const {
-    return (has("^") || has("$")) && boost::regex_search(text, boost::regex(pattern_));
-  }
-
-  void match_expression(const Place& place, MatchRecord& record) const {
+  void match_expression(const TestedValue& place, MatchRecord& record) const {
     const std::optional<OpenText> known = OpenText::of(place.reader());
     if (known && matches_any_result(*known)) return;
     if ((asks_about_source() || spells_out(place)) && is_in(source_of(place))) return;
@@ -147,7 +136,7 @@ class RegexRule final : public MatcherRule {
   }
 
   /// Returns whether the pattern quotes a reference of the expression, which no value has.
-  [[nodiscard]] bool spells_out(const Place& place) const {
+  [[nodiscard]] bool spells_out(const TestedValue& place) const {
     std::string plain = pattern_;
     std::erase(plain, '\\');
     const std::vector<Reference> all = references(place.reader().as_expr());

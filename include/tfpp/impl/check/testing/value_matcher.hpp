@@ -31,7 +31,7 @@ class ValueRule final : public MatcherRule {
       parts_ = std::make_unique<const ListRule>(ListRule::Kind::equal, std::move(elements));
     } else if (node.is_object()) {
       std::vector<ObjectRule::Member> members;
-      for (const Place::Member& member : expected_.members())
+      for (const TestedValue::Member& member : expected_.members())
         members.push_back(
             {std::string(member.name), part(member.place.value()), member.computed_key});
       parts_ = std::make_unique<const ObjectRule>(std::move(members));
@@ -49,17 +49,12 @@ class ValueRule final : public MatcherRule {
     return out.emplace_back(expected_.primitive()).has_content();
   }
 
-  [[nodiscard]] std::string_view advice_if_unset() const override {
-    const bool is_false = expected_.form() == Found::boolean && !expected_.primitive().as_bool();
-    return is_false ? "what is not set does not equal false; did you mean not_(true)?" : "";
-  }
-
-  [[nodiscard]] bool is_written_at(const Place& place) const override {
+  [[nodiscard]] bool is_written_at(const TestedValue& place) const override {
     return !place.is_in_plan() && place.value() && place.doubt().empty() &&
            are_written_alike(expected_.value(), place.value(), place.reading(), place.is_ordered());
   }
 
-  void match(const Place& place, MatchRecord& record) const override {
+  void match(const TestedValue& place, MatchRecord& record) const override {
     if (parts_ != nullptr) return parts_->match(place, record);
     if (expected_.form() == Found::null) return match_null(place, record);
     if (expected_.form() == Found::unknown) return match_source(place, record);
@@ -84,27 +79,27 @@ class ValueRule final : public MatcherRule {
   static constexpr std::string_view other_kind =
       "the string is of another kind; did you mean to compare with a string?";
 
-  void match_null(const Place& place, MatchRecord& record) const {
+  void match_null(const TestedValue& place, MatchRecord& record) const {
     if (place.form() == Found::null) return;
-    if (place.blank() == Place::Blank::nothing) return record.reject(description(), place);
-    if (place.blank() == Place::Blank::open)
+    if (place.blank() == TestedValue::Blank::nothing) return record.reject(description(), place);
+    if (place.blank() == TestedValue::Blank::open)
       record.doubt(description(), place, "to test that it is not set, use without or absent");
   }
 
   /// An expected expression is about the source, which only a document has.
-  void match_source(const Place& place, MatchRecord& record) const {
+  void match_source(const TestedValue& place, MatchRecord& record) const {
     if (place.is_in_plan())
       return record.doubt(description(), place, "a plan has no expressions; test the document");
     if (!expected_.is_expression() || (place.form() == Found::unknown && !place.value()))
       return record.doubt(description(), place.text());
     if (place.form() == Found::list) {
-      for (const Place& element : place.elements())
+      for (const TestedValue& element : place.elements())
         if (is_written_at(element)) return record.misfit(description(), place, Wanted::string);
     }
     record.fail(description(), place.text());
   }
 
-  void match_primitive(const Place& place, MatchRecord& record) const {
+  void match_primitive(const TestedValue& place, MatchRecord& record) const {
     const EvaluatedValue& found = place.primitive();
     const std::optional<EvaluatedValue> typed = converted_to(expected_.primitive(), place.type());
     const EvaluatedValue& expected = typed ? *typed : expected_.primitive();
@@ -132,29 +127,24 @@ class ValueRule final : public MatcherRule {
   }
 
   /// Returns whether `reading` takes the expected value for the different string at `place`.
-  bool may_mean(const Place& place, Rereading& reading) const {
+  bool may_mean(const TestedValue& place, Rereading& reading) const {
     const std::string& text = place.primitive().as_string();
     const EvaluatedValue& given = expected_.primitive();
-    if (given.kind() == EvaluatedKind::string)
-      return reading.takes_for(given.as_string(), text, false);
     if (given.kind() == EvaluatedKind::boolean && letters_of(text) == description())
       return reading.assumes(
-          Rereading::Slip::likely,
           "a bool equals only \"true\" or \"false\" in lower case; compare with a string");
     if (convert(EvaluatedValue::string(text), given.type()).ok()) return false;
-    return (!text.empty() && is_taken_for_word(place, reading)) ||
-           reading.assumes(Rereading::Slip::possible, std::string(other_kind));
+    return !text.empty() && is_taken_for_word(place, reading);
   }
 
   /// An argument that takes a word takes no bool. A map may hold both, and a port may be "all".
-  bool is_taken_for_word(const Place& place, Rereading& reading) const {
+  bool is_taken_for_word(const TestedValue& place, Rereading& reading) const {
     return expected_.form() == Found::boolean && place.item() &&
-           !reading.is_switch(place.item().name()) &&
-           reading.assumes(Rereading::Slip::likely, std::string(other_kind));
+           !reading.is_switch(place.item().name()) && reading.assumes(std::string(other_kind));
   }
 
   /// Returns whether an unknown value could turn out to be the expected one.
-  [[nodiscard]] bool may_result_from(const Place& place) const {
+  [[nodiscard]] bool may_result_from(const TestedValue& place) const {
     const std::optional<OpenText> known =
         place.is_expression() ? OpenText::of(place.reader()) : std::nullopt;
     if (!known) return true;
@@ -164,7 +154,7 @@ class ValueRule final : public MatcherRule {
   }
 
   std::shared_ptr<const Value> owner_;
-  Place expected_;
+  TestedValue expected_;
   std::unique_ptr<const MatcherRule> parts_{};
 };
 

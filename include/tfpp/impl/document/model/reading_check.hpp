@@ -6,6 +6,7 @@
 #include <tfpp/expr/native.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/grammar/type_keywords.hpp>
+#include <tfpp/impl/base/text/trim.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/language/syntax/address/step_scanner.hpp>
 #include <tfpp/impl/language/syntax/address/traversal.hpp>
@@ -166,7 +167,7 @@ class ReadingCheck {
   }
 
   static std::string_view native_text(ValueRef value) {
-    if constexpr (policy.allows_whitespace) return Report::trimmed(value.text());
+    if constexpr (policy.allows_whitespace) return trimmed(value.text());
     return value.text();
   }
 

@@ -5,7 +5,7 @@
 #include <tfpp/file_kind.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/files/json/lexer.hpp>
-#include <tfpp/impl/language/hcl/secret_defaults.hpp>
+#include <tfpp/impl/language/hcl/excerpt_screen.hpp>
 
 #include <cstddef>
 #include <string>
@@ -34,8 +34,10 @@ class SourceText {
   /// Returns the line that contains `offset`, without its line ending.
   [[nodiscard]] std::string_view line(std::size_t offset) const noexcept;
 
-  /// Sets the range and the snippet of a diagnostic. A long line is cropped around the range. There
-  /// is no snippet if it would show a secret.
+  /// Sets the range and the snippet of a diagnostic. A long line is cropped around the range. The
+  /// caller must pass the result to `screen_excerpt`.
+  void quote(Diagnostic& diagnostic, std::size_t begin, std::size_t end) const;
+  /// Like `quote`, but leaves out a snippet that the `ExcerptScreen` hides.
   void locate(Diagnostic& diagnostic, std::size_t begin, std::size_t end) const;
 
  private:
@@ -63,9 +65,9 @@ class SourceText {
   std::string name_;
   std::string_view text_;
   Syntax syntax_;
-  /// Searched for the first snippet.
-  mutable SecretDefaults secrets_{{}, false};
-  mutable bool has_secrets_ = false;
+  /// Made for the first snippet.
+  mutable ExcerptScreen screen_{{}, false};
+  mutable bool has_screen_ = false;
   PlainArray<Cursor> marks_{};
 };
 

@@ -56,8 +56,8 @@ TFPP_INLINE std::string_view SourceText::line(std::size_t offset) const noexcept
   return found;
 }
 
-TFPP_INLINE void SourceText::locate(Diagnostic& diagnostic, std::size_t begin,
-                                    std::size_t end) const {
+TFPP_INLINE void SourceText::quote(Diagnostic& diagnostic, std::size_t begin,
+                                   std::size_t end) const {
   constexpr std::size_t near_bytes = 600;
   begin = (std::min)(begin, text_.size());
   diagnostic.range = range(begin, end);
@@ -70,9 +70,14 @@ TFPP_INLINE void SourceText::locate(Diagnostic& diagnostic, std::size_t begin,
   while (last < whole.size() && last > in_line && is_continuation_byte(whole[last])) --last;
   diagnostic.snippet = whole.substr(first, last - first);
   diagnostic.snippet_offset = line_start + first;
-  if (!has_secrets_) secrets_ = SecretDefaults(text_, syntax_ == Syntax::native);
-  has_secrets_ = true;
-  screen_excerpt(diagnostic, {.in_file = &secrets_});
+}
+
+TFPP_INLINE void SourceText::locate(Diagnostic& diagnostic, std::size_t begin,
+                                    std::size_t end) const {
+  quote(diagnostic, begin, end);
+  if (!has_screen_) screen_ = ExcerptScreen(text_, syntax_ == Syntax::native);
+  has_screen_ = true;
+  screen_excerpt(diagnostic, screen_.hides(diagnostic));
 }
 
 TFPP_INLINE void SourceText::advance(Cursor& cursor) const noexcept {

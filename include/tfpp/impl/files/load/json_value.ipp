@@ -6,7 +6,7 @@
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 #include <tfpp/impl/files/json/saved_output.hpp>
 #include <tfpp/impl/files/load/parse_value.hpp>
-#include <tfpp/impl/language/hcl/secret_defaults.hpp>
+#include <tfpp/impl/language/hcl/excerpt_screen.hpp>
 #include <tfpp/load/json_value.hpp>
 
 #include <string>
@@ -41,7 +41,7 @@ TFPP_INLINE JsonValue parse_json_object(std::string_view text, const std::string
     const Diagnostic& error = parsed.error;
     problem = diagnostic_for_path({rules::json_syntax, error.summary, error.detail}, name);
     problem.cause = error.cause;
-    screen_excerpt(problem, {.is_about_secret = true});
+    screen_excerpt(problem, /*is_secret=*/true);
     problem.range.start.line = error.range.start.line + saved.skipped_lines();
     problem.range.start.column = error.range.start.column;
     problem.range.end = problem.range.start;

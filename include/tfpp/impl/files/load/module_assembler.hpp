@@ -96,7 +96,6 @@ class ModuleAssembler {
         here.locate(LoadProblem{collision_finding(block, collision, FileKind::configuration),
                                 here.find_item(origin.token, item)});
     diagnostic.address = BlockView(block).address();
-    screen_excerpt(diagnostic, {});
     const Origin& earlier = origins_[collision.earlier];
     const FindingLocator there(*earlier.file);
     diagnostic.related = there.range(there.find_item(earlier.token, item));

@@ -17,8 +17,10 @@ struct MemberNames;
 class OpenData {
  public:
   /// @param columns the members of a row, if the file may be a table of structs
+  /// @param is_struct whether the whole file is read into a struct
   /// @throws Error if the syntax is invalid.
-  OpenData(const Source& source, bool ignores_unknown_keys, const MemberNames* columns);
+  OpenData(const Source& source, bool ignores_unknown_keys, const MemberNames* columns,
+           bool is_struct);
   OpenData(const OpenData&) = delete;
   OpenData& operator=(const OpenData&) = delete;
   ~OpenData();

@@ -15,7 +15,7 @@ inline namespace v1 {
 namespace detail {
 
 inline std::unique_ptr<DataText> parsed_data(const Source& source, bool ignores_unknown_keys,
-                                             const MemberNames* columns) {
+                                             const MemberNames* columns, bool is_struct) {
   const auto open = [&](DataFormat format) {
     return std::make_unique<DataText>(source.name, source.text, format, ignores_unknown_keys);
   };
@@ -31,7 +31,7 @@ inline std::unique_ptr<DataText> parsed_data(const Source& source, bool ignores_
   std::unique_ptr<DataText> other = open(format);
   if (!other->check_encoding()) return other;
   if (format == DataFormat::yaml) {
-    YamlData(*other).parse();
+    YamlData(*other).parse(is_struct);
   } else {
     TableData(*other, columns != nullptr ? *columns : MemberNames()).parse();
   }
@@ -40,8 +40,8 @@ inline std::unique_ptr<DataText> parsed_data(const Source& source, bool ignores_
 }
 
 TFPP_INLINE OpenData::OpenData(const Source& source, bool ignores_unknown_keys,
-                               const MemberNames* columns) {
-  std::unique_ptr<DataText> file = parsed_data(source, ignores_unknown_keys, columns);
+                               const MemberNames* columns, bool is_struct) {
+  std::unique_ptr<DataText> file = parsed_data(source, ignores_unknown_keys, columns, is_struct);
   if (!file->has_value()) file->throw_problems();
   text_ = file.release();
 }

@@ -6,22 +6,42 @@
 #include <tfpp/file_kind.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/system.hpp>
-#include <tfpp/impl/language/hcl/secret_defaults.hpp>
+#include <tfpp/impl/files/places/document_places.hpp>
+#include <tfpp/impl/language/hcl/excerpt_screen.hpp>
+#include <tfpp/impl/meaning/compare/secrets.hpp>
+#include <tfpp/load.hpp>
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
-/// Removes secrets from the excerpts in Terraform's own diagnostics.
+/// Removes secrets from the excerpts of files that load.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns the diagnostics without the excerpts that show a secret. Terraform quotes such lines. If
+/// Returns whether the snippet of `diagnostic` has a part of a block that holds a secret. One line
+/// of JSON may have many blocks.
+inline bool quotes_secret(const Diagnostic& diagnostic, const Document& document,
+                          const DocumentPlaces& places, const SecretNodes& secret) {
+  // A body with a secret is longer than this: `{"a":1}`.
+  constexpr std::size_t step = 6;
+  for (std::size_t at = 0; at < diagnostic.snippet.size() && !secret.nodes.empty(); at += step) {
+    const std::uint32_t entry = places.entry_at(diagnostic.snippet_offset + at);
+    if (entry != BlockTree::none &&
+        secret.are_in(block_of(document, document.tree().entries()[entry])))
+      return true;
+  }
+  return false;
+}
+
+/// Returns Terraform's own diagnostics without the excerpts that show a secret. If
 /// a file is missing or has changed, an excerpt is removed if it has the word `default`. Reads each
 /// file once.
 /// @param directory where Terraform ran
@@ -37,15 +57,23 @@ inline Diagnostics without_secret_excerpts(const Diagnostics& diagnostics,
     const std::string source = system::type_of(path) == system::FileType::regular
                                    ? read_file(path, error, Content::text)
                                    : std::string();
-    const SecretDefaults secrets(source, file_syntax(file) == Syntax::native);
+    const Loaded loaded = load(source, {.name = file});
+    const ExcerptScreen screen(source, file_syntax(file) == Syntax::native);
+    Secrets secrets;
+    const SecretNodes secret = secrets.among(secrets.add(*loaded));
+    std::optional<DocumentPlaces> places;
+    if (loaded) places.emplace(*loaded);
     for (Diagnostic* each : in_file) {
       const std::size_t begin = (std::min)(each->snippet_offset, source.size());
       const bool is_current = std::string_view(source).substr(begin).starts_with(each->snippet);
+      // Another file says whether the default of an override is secret.
+      const bool has_unknown_default = (!is_current || FileName(file).is_override()) &&
+                                       each->snippet.find("default") != std::string::npos;
       // A file for -var-file may have any name.
-      const bool is_unsure = FileName(file).suffixes == nullptr ||
-                             (!is_current && each->snippet.find("default") != std::string::npos);
-      screen_excerpt(*each,
-                     {.in_file = is_current ? &secrets : nullptr, .is_about_secret = is_unsure});
+      const bool is_unsure = has_unknown_default || FileName(file).suffixes == nullptr;
+      screen_excerpt(*each, is_unsure || (is_current &&
+                                          (places ? quotes_secret(*each, *loaded, *places, secret)
+                                                  : screen.hides(*each))));
     }
   }
   Diagnostics out;

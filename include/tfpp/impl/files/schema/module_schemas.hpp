@@ -108,7 +108,7 @@ class ModuleSchemas final : public SensitiveArguments {
 
   /// The block may be in any module, and the schemas of any version count.
   TFPP_INLINE void for_each_in(const BlockView& block, Found found) const override;
-  [[nodiscard]] TFPP_INLINE std::size_t first_in(std::string_view text) const override;
+  [[nodiscard]] TFPP_INLINE bool are_named_in(std::string_view text) const override;
 
  private:
   /// Without a `source`, a local name means `hashicorp/NAME`. If that provider is not among the

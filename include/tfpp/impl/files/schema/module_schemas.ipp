@@ -96,7 +96,7 @@ TFPP_INLINE void ModuleSchemas::for_each_in(const BlockView& block, Found found)
     // The type may be misspelled.
     if (const ProviderSchema* const own = schema ? nullptr : offered(local_name(block))) {
       for (const SchemaItem type : own->all(*kind))
-        if (resembles(block.label(0), type.name())) SensitiveSearch(found).in_block(block, type);
+        if (misspells(block.label(0), type.name())) SensitiveSearch(found).in_block(block, type);
     }
   }
   // Test files configure providers too.
@@ -105,24 +105,23 @@ TFPP_INLINE void ModuleSchemas::for_each_in(const BlockView& block, Found found)
   if (schema) SensitiveSearch(found).in_block(block, schema);
 }
 
-TFPP_INLINE std::size_t ModuleSchemas::first_in(std::string_view text) const {
-  if (!schemas_) return 0;
+TFPP_INLINE bool ModuleSchemas::are_named_in(std::string_view text) const {
+  if (!schemas_) return false;
   SensitiveSearch::Names words;
   const auto collect = [&](std::string_view word) {
     words.insert(word);
     return false;
   };
-  end_of_name(text, collect, /*is_assigned=*/false);
-  SensitiveSearch::Names names;
+  has_name(text, collect);
   for (const std::string_view word : words) {
     for (const SchemaKind kind :
          {SchemaKind::resource, SchemaKind::data_source, SchemaKind::ephemeral})
-      SensitiveSearch::add_names(schemas_->find(kind, word), words, names);
-    if (const ProviderSchema* const named = offered(word))
-      SensitiveSearch::add_names(named->configuration(), words, names);
+      if (SensitiveSearch::is_named(schemas_->find(kind, word), words)) return true;
+    if (offered(word) != nullptr &&
+        SensitiveSearch::is_named(offered(word)->configuration(), words))
+      return true;
   }
-  return end_of_name(
-      text, [&](std::string_view name) { return names.contains(name); }, /*is_assigned=*/false);
+  return false;
 }
 
 TFPP_INLINE void ModuleSchemas::add_implied_names(const Schemas& schemas) {

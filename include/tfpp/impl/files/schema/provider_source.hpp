@@ -12,9 +12,6 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Converts ASCII letters to lowercase.
-std::string lower_case(std::string_view text);
-
 /// Returns whether `text` is a valid provider namespace or type. Non-ASCII names are accepted and
 /// left for Terraform to validate.
 bool is_provider_part(std::string_view text);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/text/ascii_case.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/files/schema/provider_source.hpp>
 
@@ -14,13 +15,6 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-TFPP_INLINE std::string lower_case(std::string_view text) {
-  std::string out(text);
-  for (char& c : out)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  return out;
-}
-
 inline bool is_ascii(std::string_view text) noexcept {
   for (const char c : text)
     if (static_cast<unsigned char>(c) >= 0x80) return false;
@@ -28,7 +22,7 @@ inline bool is_ascii(std::string_view text) noexcept {
 }
 
 TFPP_INLINE bool is_provider_part(std::string_view text) {
-  return !is_ascii(text) || text::is_provider_local_name(lower_case(text));
+  return !is_ascii(text) || text::is_provider_local_name(in_lowercase(text));
 }
 
 TFPP_INLINE bool is_registry_host(std::string_view text) noexcept {
@@ -68,7 +62,7 @@ TFPP_INLINE ProviderSource ProviderSource::implied(std::string_view local_name) 
     return {std::string(grammar::built_in_host), std::string(grammar::built_in_namespace),
             std::string(local_name)};
   }
-  return {"", "hashicorp", lower_case(local_name)};
+  return {"", "hashicorp", in_lowercase(local_name)};
 }
 
 TFPP_INLINE ProviderSource ProviderSource::parse(std::string_view text, bool allows_underscores) {
@@ -88,9 +82,9 @@ TFPP_INLINE ProviderSource ProviderSource::parse(std::string_view text, bool all
         "Invalid provider source string",
         "Expected a source of the form [HOST/][NAMESPACE/]TYPE, such as hashicorp/aws.");
   }
-  out.type = lower_case(parts.back());
-  out.name_space = count > 1 ? lower_case(parts[count - 2]) : "hashicorp";
-  out.host = count > 2 ? lower_case(parts[0]) : "";
+  out.type = in_lowercase(parts.back());
+  out.name_space = count > 1 ? in_lowercase(parts[count - 2]) : "hashicorp";
+  out.host = count > 2 ? in_lowercase(parts[0]) : "";
   if (!is_provider_part(out.type)) {
     return out.failed(
         "Invalid provider type",

@@ -1,20 +1,17 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/diagnostic/finding.hpp>
-#include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
-#include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
-#include <tfpp/impl/language/grammar/provider_habits.hpp>
+#include <tfpp/impl/language/grammar/credential_names.hpp>
 
 #include <algorithm>
 #include <cstddef>
 #include <string>
 #include <string_view>
 
-/// Recognizes secrets in source text, for excerpts and for comparisons.
+/// Recognizes passwords inside strings, and signs of secrets in text that cannot be parsed.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
@@ -22,63 +19,18 @@ namespace detail {
 /// Stands for a secret in a message.
 inline constexpr std::string_view hidden_text = "(sensitive value)";
 
-/// Says whether a name is that of a secret.
-using NameTest = FunctionRef<bool(std::string_view)>;
-
-/// Returns the end of the first name in `source` that `is_secret`, or 0.
-/// @param is_assigned Whether `=` or `:` must follow the name.
-inline std::size_t end_of_name(std::string_view source, NameTest is_secret, bool is_assigned) {
+/// Returns whether `is_sought` accepts any identifier in `source`. It gets views into `source`.
+inline bool has_name(std::string_view source, FunctionRef<bool(std::string_view)> is_sought) {
   for (std::size_t at = 0, end = 0; at < source.size(); at = end + 1) {
     end = text::identifier_end(source, at);
-    if (end == at || !is_secret(source.substr(at, end - at))) continue;
-    const std::size_t next = source.find_first_not_of("\" \t", end);
-    if (!is_assigned || (next < source.size() && (source[next] == '=' || source[next] == ':')))
-      return end;
-  }
-  return 0;
-}
-
-/// Returns whether `name` is `secret`, or may be a misspelling of it.
-constexpr bool resembles(std::string_view name, std::string_view secret) {
-  if (name.empty() || (name.front() != secret.front() && name.back() != secret.back()))
-    return false;
-  // Two swapped letters are two edits.
-  const bool has_same_letters = name.find_first_not_of(secret) == std::string_view::npos &&
-                                secret.find_first_not_of(name) == std::string_view::npos;
-  const std::size_t edits = secret.size() < 8 && !has_same_letters ? 1 : 2;
-  return name == secret || (secret.size() > 4 && edit_distance(name, secret, edits) <= edits);
-}
-
-/// @param words Separated by spaces.
-constexpr bool resembles_any(std::string_view name, std::string_view words) {
-  for (std::size_t at = 0; at < words.size();) {
-    const std::string_view word = words.substr(at, words.find(' ', at) - at);
-    if (resembles(name, word)) return true;
-    at += word.size() + 1;
+    if (end != at && is_sought(source.substr(at, end - at))) return true;
   }
   return false;
 }
 
-/// Backends keep credentials under these names, and so do providers.
-inline constexpr auto names_credential = [](std::string_view name) noexcept {
-  for (const grammar::BackendRow& row : grammar::backend_rows)
-    if (resembles_any(name, row.credentials)) return true;
-  return ends_like_credential(name) || grammar::has_word(grammar::credential_holders, name);
-};
-
-inline constexpr auto names_provider_credential = [](std::string_view name) noexcept {
-  return ends_like_provider_credential(name) || names_credential(name);
-};
-
-/// Returns whether `name` is that of a credential in a block of this type, or with this kind of
-/// address. Only a schema knows the other secrets of a resource.
-inline bool names_credential_in(std::string_view block, std::string_view name) noexcept {
-  if (resembles_any(name, grammar::connection_credentials) || ends_like_credential(name))
-    return true;
-  if (resembles(block, "provider")) return names_provider_credential(name);
-  return (resembles(block, "terraform") ||
-          grammar::has_word("data local locals module run var variable variables", block)) &&
-         names_credential(name);
+/// Returns the part of `source` that follows `part`, which must be a view into it.
+inline std::string_view text_after(std::string_view part, std::string_view source) noexcept {
+  return source.substr(static_cast<std::size_t>(part.data() - source.data()) + part.size());
 }
 
 /// Returns the user and password of the first URL in `source` that has a password, or such a
@@ -93,11 +45,6 @@ inline std::string_view password_in_url(std::string_view source) noexcept {
     if (host.find('@') != npos && (is_http || host.find(':') < host.rfind('@')))
       return host.substr(0, (std::max)(host.rfind('@'), std::size_t{1}));
     std::string_view url = source.substr(at, longest);
-    // The string ends where a function joins the password to it.
-    if (const std::size_t end = url.find_first_of("@\n");
-        end != npos && url[end] == '@' && (host.ends_with(':') || host.ends_with(":\\")) &&
-        url.substr(host.size()).starts_with('"'))
-      return url.substr(0, end);
     url = url.substr(0, url.find_first_of("\" \n"));
     // The password may contain an unescaped slash. Do not mistake a port or `${...}` for one.
     const std::size_t colon = host.find(':');
@@ -111,41 +58,48 @@ inline std::string_view password_in_url(std::string_view source) noexcept {
   return {};
 }
 
-/// Returns the rest of `source` after the first `=` that gives a secret to a connection string such
-/// as `Server=db;Password=x` or `host=db password=x`, or an empty view.
-inline std::string_view password_in_settings(std::string_view source) noexcept {
-  for (std::size_t at = 0, from = 0; (at = source.find('=', from)) != std::string_view::npos;
-       from = at + 1) {
-    const std::string_view before = source.substr(from, at - from);
-    const std::size_t start = before.find_last_of("; \"\n") + 1;
-    const std::string_view rest = source.substr(at + 1);
-    // Unlike an argument, it is not the first word of its line.
-    const bool is_in_string = start != 0 &&
-                              before.find_last_not_of(' ', start - 1) != std::string_view::npos &&
-                              before[before.find_last_not_of(' ', start - 1)] != '\n';
-    if (is_in_string && start != before.size() && !rest.empty() && rest[0] != '"' &&
-        rest[0] != ' ' && grammar::has_word(connection_string_credentials, before.substr(start)))
-      return rest;
-  }
-  return {};
+/// Returns the login in `user:password@tcp(host)/db` or in an Oracle JDBC string, or an empty view.
+inline std::string_view password_for_driver(std::string_view source) noexcept {
+  constexpr std::string_view oracle = "jdbc:oracle:thin:";
+  if (const std::size_t at = source.find(oracle); at != std::string_view::npos)
+    return source.substr(0, source.find('@', at)).substr(at + oracle.size());
+  const std::size_t end = source.find("@tcp(");
+  return source.substr(0, end == std::string_view::npos ? 0 : end);
 }
 
-/// Returns whether `source` has a connection string with a literal password that is not a URL.
-inline bool has_password_in_settings(std::string_view source) noexcept {
-  if (has_credentials_of_driver(source)) return true;
-  while (!(source = password_in_settings(source)).empty())
-    if (!source.starts_with("${")) return true;
-  return false;
+/// Returns the first value that `source` gives to a credential, as `Server=db;Password=x`, a
+/// script's `TOKEN="x"` and YAML's `password: x` do; or an empty view. A variable such as `$x` is
+/// no value.
+inline std::string_view password_in_settings(std::string_view source) {
+  std::string_view value;
+  const auto gets_password = [&](std::string_view name) {
+    const std::string_view rest = text_after(name, source);
+    const std::string_view sign = rest.substr(0, rest.find_first_not_of("\\\"' =:"));
+    // The colons of an ARN assign nothing.
+    if (sign.find_first_of("=:") == std::string_view::npos || sign == ":" ||
+        !names_credential(name))
+      return false;
+    value = rest.substr(0, rest.find_first_of("\\\"' ;&\r\n", sign.size())).substr(sign.size());
+    return !value.empty() && value.find_first_of("$({[") != 0;
+  };
+  return has_name(source, gets_password) ? value : std::string_view();
 }
 
-/// Returns whether `source` has a password in a URL or in another kind of connection string.
-inline bool has_password_in_url(std::string_view source) {
-  if (!password_in_url(source).empty() || has_password_in_settings(source)) return true;
-  // JSON may escape slashes.
-  if (source.find(R"(:\/\/)") == std::string_view::npos) return false;
-  std::string plain(source);
-  std::erase(plain, '\\');
-  return !password_in_url(plain).empty();
+/// Returns whether `source` has a password in a URL, a connection string or a setting.
+inline bool has_password(std::string_view source) {
+  return !password_in_url(source).empty() || !password_for_driver(source).empty() ||
+         !password_in_settings(source).empty();
+}
+
+/// Returns whether text that cannot be parsed has a sign of a secret: the word `sensitive` or
+/// `ephemeral`, the name of a credential, or a password.
+inline bool mentions_secret(std::string_view source) {
+  const auto is_sign = [](std::string_view name) {
+    return misspells(name, "sensitive") || name == "ephemeral" || names_credential(name);
+  };
+  // JSON may escape the slashes of a URL.
+  return has_name(source, is_sign) || has_password(source) ||
+         source.find(R"(:\/\/)") != std::string_view::npos;
 }
 
 /// Returns a message without the passwords of URLs, which instance keys may have.
@@ -157,40 +111,6 @@ inline std::string without_passwords(std::string_view message) {
     message.remove_prefix(start + found.size());
   }
   return out.append(message);
-}
-
-/// Returns whether the source of a value, in either syntax, may hold more than references.
-inline bool has_literal(std::string_view value) noexcept {
-  if (value.starts_with("\"${") && value.ends_with("}\""))
-    value = value.substr(3, value.size() - 5);
-  if (value.empty() || grammar::has_word("true false null", value)) return false;
-  // A lone word is a string that has lost its quotes.
-  return value.find_first_of("\"<}") != std::string_view::npos ||
-         !text::may_start_identifier(value[0]) || text::identifier_end(value, 0) == value.size();
-}
-
-/// Returns whether `source` may pass a literal to the function `sensitive`.
-inline bool marks_literal(std::string_view source) noexcept {
-  constexpr std::string_view call = "sensitive(";
-  for (std::size_t at = 0; (at = source.find(call, at)) != std::string_view::npos;) {
-    const bool is_other = at != 0 && text::may_start_identifier(source[at - 1]);
-    at += call.size();
-    const std::size_t end = is_other ? at : source.find(')', at);
-    if (has_literal(source.substr(at, end - at))) return true;
-    at = end;
-  }
-  return false;
-}
-
-/// Returns whether `source` has the word `default`, or a misspelling of it.
-inline bool mentions_default(std::string_view source) {
-  const auto is_default = [](std::string_view name) { return resembles(name, "default"); };
-  return end_of_name(source, is_default, /*is_assigned=*/false) != 0;
-}
-
-/// Returns whether the source of a type may give a default to an attribute.
-inline bool may_have_default(std::string_view type) noexcept {
-  return type.find(',', type.find("optional(")) != std::string_view::npos;
 }
 
 /// Returns advice that quotes nothing, for the causes whose usual detail quotes the source.

@@ -35,36 +35,9 @@ constexpr bool usually_names_block(std::string_view name) {
   return name == "features" || name == timeouts_block_name;
 }
 
-/// Returns whether an argument of this name holds a credential, in any block.
-constexpr bool ends_like_credential(std::string_view name) noexcept {
-  for (const std::string_view end :
-       {"_password", "_token", "_secret", "api_key", "apikey", "passphrase"})
-    if (name.ends_with(end)) return true;
-  return false;
-}
-
-/// The secret settings in the connection strings of databases and of Azure's services.
-inline constexpr std::string_view connection_string_credentials =
-    "AccountKey PWD Password Pwd SharedAccessKey SharedAccessSignature password pwd";
-
-/// Returns whether `text` may have a user and a password for Go's MySQL driver or for Oracle's.
-constexpr bool has_credentials_of_driver(std::string_view text) noexcept {
-  constexpr std::string_view oracle = "jdbc:oracle:thin:";
-  const std::size_t at = text.find(oracle);
-  return text.find("@tcp(") != std::string_view::npos ||
-         (at != std::string_view::npos && !text.substr(at + oracle.size()).starts_with('@'));
-}
-
 /// Returns whether a data source of this type has the content of a file.
 constexpr bool reads_local_file(std::string_view type) noexcept {
   return type == "local_file" || type == "local_sensitive_file";
-}
-
-/// Each provider has its own names for credentials, and few other settings that end like this.
-constexpr bool ends_like_provider_credential(std::string_view name) noexcept {
-  for (const std::string_view end : {"key", "secret", "token", "auth", "pass", "credentials"})
-    if (name.ends_with(end)) return true;
-  return false;
 }
 
 }  // namespace detail

@@ -4,6 +4,7 @@
 #include <tfpp/expr/compare.hpp>
 #include <tfpp/grammar/type_keywords.hpp>
 #include <tfpp/impl/base/string_arena.hpp>
+#include <tfpp/impl/base/text/trim.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/language/syntax/version_constraint.hpp>
@@ -138,13 +139,6 @@ class CanonicalForm {
  private:
   /// The parser accepts only text shorter than this.
   static constexpr std::size_t largest_parsed = 0x40000000U;
-
-  static constexpr std::string_view trimmed(std::string_view text) noexcept {
-    constexpr std::string_view whitespace = " \t\r\n";
-    const std::size_t first = text.find_first_not_of(whitespace);
-    if (first == std::string_view::npos) return {};
-    return text.substr(first, text.find_last_not_of(whitespace) - first + 1);
-  }
 
   /// Returns whether a value is a string that evaluates to itself when it is read as a template.
   static bool is_plain(ValueRef value) noexcept {

@@ -43,14 +43,13 @@ namespace detail {
 
 TFPP_INLINE Difference difference_between(const Document& before, const Document& after,
                                           bool with_comments) {
-  DifferenceRecorder recorder;
-  DocumentComparison<DifferenceRecorder>(with_comments, recorder).documents(before, after);
-  std::vector<Change> changes = recorder.take();
-  SecretNames secrets;
+  // Most comparisons find no change, and need no search for secrets.
+  if (changes_between(before, after, with_comments).empty()) return Difference({});
   const SensitiveArguments* schemas = SensitiveArguments::of(DocumentAccess::source(after));
   if (schemas == nullptr) schemas = SensitiveArguments::of(DocumentAccess::source(before));
-  if (!changes.empty()) secrets.add(before, schemas).add(after, schemas);
-  return Difference(secrets.hidden_in(std::move(changes), after.kind()));
+  Secrets secrets;
+  return Difference(screened_changes(before, after, with_comments, secrets,
+                                     {secrets.add(before, schemas), secrets.add(after, schemas)}));
 }
 
 }  // namespace detail

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/compare/change.hpp>
+#include <tfpp/impl/meaning/compare/secret_nodes.hpp>
 #include <tfpp/impl/meaning/compare/value_comparison.hpp>
 
 #include <cstddef>
@@ -29,6 +30,12 @@ class DifferenceRecorder {
  public:
   static constexpr bool listens = true;
 
+  /// @param secret What the changes must not show. Must outlive this object.
+  explicit DifferenceRecorder(const SecretNodes& secret) noexcept : secret_(secret) {}
+
+  /// Returns whether a value changes only as a whole, because even its keys are secret.
+  [[nodiscard]] bool is_opaque(ValueRef value) const { return secret_.nodes.contains(value); }
+
   [[nodiscard]] std::vector<Change> take() noexcept { return std::move(changes_); }
 
   /// Sets the address of the changes that follow.
@@ -39,12 +46,10 @@ class DifferenceRecorder {
   std::size_t enter_index(std::size_t index);
   void leave(std::size_t mark) { path_.resize(mark); }
 
-  void added(const Fragment& fragment) { record(ChangeKind::added, {}, CompactText::of(fragment)); }
-  void removed(const Fragment& fragment) {
-    record(ChangeKind::removed, CompactText::of(fragment), {});
-  }
+  void added(const Fragment& fragment) { record(ChangeKind::added, {}, text_of(fragment)); }
+  void removed(const Fragment& fragment) { record(ChangeKind::removed, text_of(fragment), {}); }
   void changed(const Fragment& before, const Fragment& after) {
-    record(ChangeKind::changed, CompactText::of(before), CompactText::of(after));
+    record(ChangeKind::changed, text_of(before, after), text_of(after, before));
   }
   /// Records that the documents have different file kinds.
   void changed_kind(std::string_view before, std::string_view after);
@@ -59,8 +64,11 @@ class DifferenceRecorder {
   }
 
  private:
+  /// Returns `hidden_text` if `fragment`, or its `other` version, has a secret.
+  [[nodiscard]] std::string text_of(const Fragment& fragment, const Fragment& other = {}) const;
   void record(ChangeKind kind, std::string before, std::string after);
 
+  const SecretNodes& secret_;
   std::vector<Change> changes_{};
   std::string address_{};
   std::string path_{};

@@ -5,6 +5,7 @@
 #include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/document/view/path.hpp>
 #include <tfpp/impl/document/write/json_writer.hpp>
+#include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/meaning/compare/difference_recorder.hpp>
 
@@ -98,6 +99,14 @@ TFPP_INLINE void DifferenceRecorder::changed_kind(std::string_view before, std::
   path_ = "kind";
   record(ChangeKind::changed, std::string(before), std::string(after));
   path_.clear();
+}
+
+TFPP_INLINE std::string DifferenceRecorder::text_of(const Fragment& fragment,
+                                                    const Fragment& other) const {
+  const bool is_secret = fragment.kind == Fragment::Kind::comments
+                             ? secret_.commented.contains(address_)
+                             : secret_.are_in(fragment.at) || secret_.are_in(other.at);
+  return is_secret ? std::string(hidden_text) : CompactText::of(fragment);
 }
 
 TFPP_INLINE void DifferenceRecorder::record(ChangeKind kind, std::string before,

@@ -3,7 +3,7 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
-#include <tfpp/impl/language/hcl/secret_defaults.hpp>
+#include <tfpp/impl/language/hcl/excerpt_screen.hpp>
 
 #include <cstddef>
 #include <memory>
@@ -20,38 +20,36 @@ namespace detail {
 /// comparisons that need this.
 class SensitiveArguments {
  public:
-  /// Takes the member of the top-level block that is the argument or has it, and the argument.
-  using Found =
-      FunctionRef<void(std::string_view member, std::string_view name, const ValueReader& value)>;
+  using Found = FunctionRef<void(const ValueReader&)>;
 
   SensitiveArguments() = default;
   SensitiveArguments(const SensitiveArguments&) = delete;
   SensitiveArguments& operator=(const SensitiveArguments&) = delete;
   virtual ~SensitiveArguments() = default;
 
-  /// Returns those of the schemas that a text was loaded or conformed with, or null.
+  /// Returns the sensitive arguments of the schemas that a text was loaded or conformed with, or
+  /// null.
   static const SensitiveArguments* of(const Source& source) noexcept {
     const auto* stored = source.schemas.get<std::shared_ptr<const SensitiveArguments>>();
     return stored == nullptr ? nullptr : stored->get();
   }
 
-  /// Calls `found` for each such argument of a top-level block, at any depth.
+  /// Calls `found` with the value of each such argument of a top-level block, at any depth.
   virtual void for_each_in(const BlockView& block, Found found) const = 0;
 
-  /// Returns the end of the first name in `text` that may be one, or 0. The text need not parse.
-  [[nodiscard]] virtual std::size_t first_in(std::string_view text) const = 0;
+  /// Returns whether `text`, which need not parse, has the name of such an argument.
+  [[nodiscard]] virtual bool are_named_in(std::string_view text) const = 0;
 
-  /// Returns what a loader has found, without the excerpts from the first such name of a file on.
+  /// Returns what a loader has found, without the excerpts of the files that have such a name.
   /// @param text_of Returns the text of the file with this name.
   [[nodiscard]] Diagnostics screened(
       const Diagnostics& found, FunctionRef<std::string_view(const std::string&)> text_of) const {
     Diagnostics out;
     std::optional<std::string> file;
-    std::size_t first = 0;
+    bool is_secret = false;
     for (Diagnostic& one : found.with_notes()) {
-      if (file != one.range.file) first = first_in(text_of(file.emplace(one.range.file)));
-      if (first != 0 && first <= one.snippet_offset + one.snippet.size())
-        screen_excerpt(one, {.is_about_secret = true});
+      if (file != one.range.file) is_secret = are_named_in(text_of(file.emplace(one.range.file)));
+      screen_excerpt(one, is_secret);
       out.add(std::move(one));
     }
     return out;

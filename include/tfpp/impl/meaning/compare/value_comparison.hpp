@@ -52,6 +52,13 @@ class ValueComparison {
   /// @param is_ordered whether the order of a list matters even if `reads_sets(reading)` is true
   bool values(ValueRef a, ValueRef b, Reading reading, bool is_ordered = false) {
     if (a.is_copy_of(b)) return true;
+    if constexpr (Listener::listens) {
+      if (NoListener silent; listener_.is_opaque(a) || listener_.is_opaque(b)) {
+        const bool is_same = ValueComparison<NoListener>(silent).values(a, b, reading, is_ordered);
+        if (!is_same) listener_.changed(value(a, reading), value(b, reading));
+        return is_same;
+      }
+    }
     if (a.is_object() && b.is_object() && !orders_generated_blocks(a, b, reading))
       return objects(a, b, reading);
     if (a.is_list() && b.is_list()) {

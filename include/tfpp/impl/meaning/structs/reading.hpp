@@ -141,6 +141,7 @@ class OpenData;
 template <class T>
 struct DataTarget {
   using File = OpenData;
+  static constexpr bool is_struct = PlainStruct<T>;
 
   /// Returns the names that the header of a table is compared with.
   TFPP_HIDDEN static const MemberNames* columns() {

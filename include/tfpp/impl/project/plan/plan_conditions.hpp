@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/text/trim.hpp>
 #include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
 #include <tfpp/impl/project/plan/plan_scope.hpp>
 #include <tfpp/plan/values.hpp>
@@ -79,8 +80,8 @@ class PlanConditions {
     const EvaluatedValue message = convert(text, EvaluatedType::string()).value;
     const bool is_shown = message.has_content() && message.marks() == EvaluatedMarks::none &&
                           scope.spend(message.weight());
-    messages.push_back(is_shown ? trimmed(message.as_string())
-                                : "The error message is sensitive or unknown.");
+    messages.emplace_back(is_shown ? trimmed(message.as_string())
+                                   : "The error message is sensitive or unknown.");
     Finding finding = failure(scope.site().block, block, messages.back());
     if (is_validation) {
       plan_.reject(scope.site(), std::move(finding),
@@ -111,13 +112,6 @@ class PlanConditions {
     Finding finding(rules::failed_condition, "Check block assertion failed", message);
     finding.severity = Severity::warning;
     return finding;
-  }
-
-  static std::string trimmed(const std::string& text) {
-    constexpr std::string_view space = " \t\r\n";
-    const std::size_t first = text.find_first_not_of(space);
-    if (first == std::string::npos) return {};
-    return text.substr(first, text.find_last_not_of(space) + 1 - first);
   }
 
   PlanContext& plan_;

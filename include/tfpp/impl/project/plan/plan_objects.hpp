@@ -167,7 +167,7 @@ class PlanObject {
     unsigned flags = 0;
     for (const PlannedAttribute& one : given) {
       if (one.shown.is_wholly_known()) continue;
-      if (one.causes.bind_terraform()) return Causes::late;
+      if (one.causes.is_unknown_in_real_plan()) return Causes::late;
       if (one.causes.has(Causes::other) && !one.causes.has(Causes::offline)) flags = Causes::other;
     }
     return flags;

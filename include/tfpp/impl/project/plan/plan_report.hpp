@@ -106,7 +106,7 @@ class PlanReport {
         out.add(std::move(diagnostic));
       }
     }
-    return presented(out, root.merged(), root.target());
+    return presented(out, root.target());
   }
 
  private:

@@ -185,7 +185,7 @@ class PlanScope final : public InstanceScope {
     if (file.kind == ReferencedFile::Kind::unknown || (is_found && !file.content)) {
       causes_.add(plan_.inputs.notes.offline(
           joined({"tfpp cannot read the file ",
-                  hides_values() || current_ == nullptr || marks_literal(current_->source())
+                  hides_values() || current_ == nullptr || mentions_secret(current_->source())
                       ? std::string(hidden_text)
                       : quoted_text(path),
                   is_found ? ", because its limit is 1 MiB, and 16 MiB for a module's files"

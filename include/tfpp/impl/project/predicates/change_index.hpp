@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/text/misspelling.hpp>
 #include <tfpp/impl/check/stamp.hpp>
 #include <tfpp/impl/check/testing/name_index.hpp>
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
@@ -8,7 +9,6 @@
 #include <tfpp/plan/values.hpp>
 
 #include <algorithm>
-#include <atomic>
 #include <cstddef>
 #include <functional>
 #include <iterator>
@@ -26,7 +26,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The addresses in a plan, so that a predicate about one of them need not read the rest.
+/// The addresses in a plan, so that a predicate about one of them need not parse the rest.
 class ChangeIndex {
  public:
   /// Returns the index that the plan keeps until its addresses change.
@@ -39,12 +39,6 @@ class ChangeIndex {
     if (index->is_current(plan)) return index;
     forget(plan.memo);
     return recall<ChangeIndex>(plan.memo, std::move(stamp), plan);
-  }
-
-  /// Returns whether `of` now compares only a sample of the addresses. Nothing signals an edit of a
-  /// string, and comparing all each time would make one predicate for each address quadratic.
-  [[nodiscard]] bool is_sampled() const noexcept {
-    return size_ > most_compared && uses_ > most_compared;
   }
 
   explicit ChangeIndex(const Plan& plan) : size_(plan.changes.size()), sources_(plan) {
@@ -92,13 +86,10 @@ class ChangeIndex {
 
   /// Returns the key of this resource or module that `step` seems to misspell, or nothing.
   [[nodiscard]] std::string_view key_like(const InstanceAddress::Step& step) const {
-    if (by_step_.contains(step.name + step.key) || keys_.has(step.name, step.key)) return {};
-    for (const NameIndex::Entry* other : keys_.resembling(step.name, step.key)) {
-      const auto bare = [](std::string_view key) { return key.substr(2, key.size() - 4); };
-      if (other->first == step.name && step.key.starts_with("[\"") &&
-          is_slip_of_key(bare(step.key), bare(other->second)))
-        return other->second;
-    }
+    if (!step.key.starts_with("[\"") || keys_.names_of(step.name).contains(step.key)) return {};
+    const auto bare = [](std::string_view key) { return key.substr(2, key.size() - 4); };
+    for (const std::string& other : keys_.names_of(step.name))
+      if (misspells_key(bare(step.key), bare(other))) return other;
     return {};
   }
 
@@ -108,12 +99,9 @@ class ChangeIndex {
   [[nodiscard]] const PlanSources& sources() const noexcept { return sources_; }
 
  private:
-  static constexpr std::size_t most_compared = 256;
-  static constexpr std::size_t sample_size = 16;
-
+  /// A program may edit the strings of a plan without notice, so this compares every address.
   [[nodiscard]] bool is_current(const Plan& plan) const {
-    ++uses_;
-    for (std::size_t i = 0; i < size_; i += is_sampled() ? size_ / sample_size : 1) {
+    for (std::size_t i = 0; i < size_; ++i) {
       if (plan.changes[i].address != addresses_[i].first ||
           plan.changes[i].previous_address != addresses_[i].second)
         return false;
@@ -147,7 +135,6 @@ class ChangeIndex {
   }
 
   std::size_t size_;
-  mutable std::atomic<std::size_t> uses_ = 0;
   std::vector<std::pair<std::string, std::string>> addresses_{};
   PlanSources sources_;
   std::map<std::string, std::vector<std::size_t>, std::less<>> by_step_{};

@@ -37,7 +37,6 @@ class ChangeSearch {
     if (std::string problem = failure(); !problem.empty())
       return testing::Verdict::cannot_tell(std::move(problem));
     tests_values_ = expected.size() != 0;
-    forbids_ = quantifier != Quantifier::all;
     std::vector<Candidate> candidates;
     for (const auto& [root, plan] : plans_)
       selector_.selects_outputs ? select_outputs(*plan, root, candidates)
@@ -45,7 +44,7 @@ class ChangeSearch {
     BlockSearch search(description(), expected, std::move(candidates),
                        [this] { return nothing_selected(); });
     search.leave_out(left_out());
-    search.beware_of(std::move(others_), std::move(unlikely_));
+    search.beware_of(std::move(others_));
     search.hide([this](std::string_view text) { return is_secret(text); });
     const GuardCheck check = guard_check();
     testing::Verdict verdict = search.judge(quantifier, count, check);
@@ -58,12 +57,10 @@ class ChangeSearch {
       std::string doubt = doubt_about_modules();
       if (doubt.empty() && verdict) doubt = doubt_about_names(check, expected.size() != 0);
       if (!doubt.empty()) return testing::Verdict::cannot_tell(std::move(doubt));
-      if (verdict)
-        verdict = {true, verdict.message() + check.warning_about_absence(present_names())};
+      if (verdict && !is_in_plan_) verdict = {true, verdict.message() + check.warning_about_type()};
     }
     if (verdict && quantifier == Quantifier::some) return verdict;
-    return {static_cast<bool>(verdict),
-            verdict.message() + remark_on_state() + remark_on_mocks() + remark_on_edits()};
+    return {static_cast<bool>(verdict), verdict.message() + remark_on_state() + remark_on_mocks()};
   }
 
  private:
@@ -106,9 +103,6 @@ class ChangeSearch {
 
   void select(const Plan& plan, std::string_view root, std::vector<Candidate>& out) {
     const ChangeIndex& index = *indexes_.emplace_back(ChangeIndex::of(plan));
-    std::vector<std::pair<AddressPattern, std::string>> wider;
-    for (const AddressPattern::Wider& one : pattern_.wider())
-      wider.emplace_back(AddressPattern(one.pattern), one.advice);
     for (const std::size_t position : index.narrowed(pattern_)) {
       const ResourceChange& change = plan.changes[position];
       const auto present = [&](std::string doubt, bool shows_old = false) -> Candidate {
@@ -129,31 +123,16 @@ class ChangeSearch {
         if (has_action(change) && !change.previous_address.empty() &&
             pattern_.selects(change.previous_address, {}))
           others_.push_back(present("it has moved from a selected address; select the new one"));
-        const auto selects = [&](const auto& one) { return one.first.selects(change.address, {}); };
-        if (const auto found = std::ranges::find_if(wider, selects);
-            found != wider.end() && has_action(change))
-          unlikely_.push_back(
-              present(joined({"it is in another module; write \"", found->second, "\""})));
         continue;
       }
       is_in_plan_ = true;
       if (may_have_action(change))
         out.push_back(present(has_action(change) ? "" : "its action is not known"));
-      if (selector_.action == ChangeAction::create && tests_values_ && forbids_ &&
-          !may_have_action(change) && (change.is_import || change.action == ChangeAction::update))
-        unlikely_.push_back(present("it exists already, so creates does not select it"));
-      if (selector_.action == ChangeAction::update && has_action(change) && tests_values_ &&
-          forbids_)
-        unlikely_.push_back(present("only its new values are tested", true));
-      if (change.action == ChangeAction::replace && forbids_ && !has_action(change) &&
-          (selector_.action == ChangeAction::create || selector_.action == ChangeAction::update))
-        unlikely_.push_back(present("it is replaced; select it with replaces or destroys"));
       if (change.action != ChangeAction::replace || change.forgets_old || !tests_values_) continue;
       if (selector_.action == ChangeAction::create)
         others_.push_back(present("it is created as a replacement, which only replaces selects"));
       constexpr const char* old = "it is replaced, and only its new values are tested";
       if (selector_.action == ChangeAction::destroy) others_.push_back(present(old, true));
-      if (selector_.action == ChangeAction::replace) unlikely_.push_back(present(old, true));
     }
   }
 
@@ -200,14 +179,6 @@ class ChangeSearch {
     for (const auto& [root, plan] : plans_)
       mocked.insert(mocked.end(), plan->mocked_modules.begin(), plan->mocked_modules.end());
     return mocked.empty() ? "" : "\n  not planned, because of mocks: " + first_few(mocked);
-  }
-
-  [[nodiscard]] const char* remark_on_edits() const {
-    const bool is_sampled =
-        std::ranges::any_of(indexes_, [](const auto& one) { return one->is_sampled(); });
-    return is_sampled ? "\n  not checked: addresses that the program has edited since it began to "
-                        "test this plan; test a copy after such an edit"
-                      : "";
   }
 
   /// An address starts at the root module, unlike the name of a block in a directory.
@@ -263,7 +234,7 @@ class ChangeSearch {
     const std::vector<const NameIndex*> present = present_names();
     // Only an object that exists can be changed.
     const bool presumes_object = has_expectations || selector_.action != ChangeAction::create;
-    // A star in front stands for a module path, which does not excuse the rest.
+    // The star in `*aws_vpc.mian` stands for a module path, so the rest is still checked.
     const std::string_view given = selector_.pattern;
     const std::size_t start = given.starts_with("*.") ? 2 : given.starts_with('*') ? 1 : 0;
     for (const InstanceAddress::Step& step : AddressPattern(given.substr(start)).certain_steps()) {
@@ -345,10 +316,8 @@ class ChangeSearch {
   /// The values that the candidates refer to.
   std::deque<ChangedObject> objects_{};
   std::vector<Candidate> others_{};
-  std::vector<Candidate> unlikely_{};
   std::vector<PlanSecrets> secrets_{};
   bool tests_values_ = false;
-  bool forbids_ = false;
   /// Whether the pattern selects a change, whatever its action.
   bool is_in_plan_ = false;
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/check/testing/place.hpp>
+#include <tfpp/impl/check/testing/tested_value.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/project/predicates/configured.hpp>
 #include <tfpp/plan/values.hpp>
@@ -132,7 +132,7 @@ class ChangedObject {
   ChangedObject& operator=(const ChangedObject&) = delete;
   ~ChangedObject() = default;
 
-  [[nodiscard]] Place place() const { return {value_.node(), marks_, schema_}; }
+  [[nodiscard]] TestedValue place() const { return {value_.node(), marks_, schema_}; }
 
   /// Returns an object that says why attributes are unknown. Only offline plans have one.
   [[nodiscard]] const ValueReader& causes() const noexcept { return causes_; }

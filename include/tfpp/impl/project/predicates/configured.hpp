@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/check/testing/place.hpp>
 #include <tfpp/impl/check/testing/shape.hpp>
+#include <tfpp/impl/check/testing/tested_value.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/project/predicates/plan_sources.hpp>
 
@@ -90,7 +90,7 @@ class ConfiguredParts {
                             !item.is_attribute_as_blocks();
       (is_unset ? marks_.unset : marks_.unsure).push_back(value.node());
     } else if ((value.is_list() || value.is_object()) && value.empty()) {
-      // If a sibling has blocks of this name, then this is a list of none.
+      // If a sibling block has nested blocks of this name, their absence here is an empty list.
       if (is_complete || !nested.all.empty()) {
         marks_.unset.push_back(value.node());
       } else if (!item) {

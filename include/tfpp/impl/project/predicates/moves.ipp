@@ -54,7 +54,8 @@ TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
     return losses.is_certain ? Verdict(false, message) : Verdict::cannot_tell(message);
   if (losses.selected == 0)
     return {false, detail::joined({"there is no ", what, " in the earlier version"})};
-  return {true, detail::joined({what, ": all ", std::to_string(losses.selected), " are kept"})};
+  return {true, detail::joined({what, ": all ", std::to_string(losses.selected), " are kept",
+                                losses.assumptions})};
 }
 
 }  // namespace testing

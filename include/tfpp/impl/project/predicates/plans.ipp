@@ -24,7 +24,7 @@ class UnknownRule final : public MatcherRule {
   explicit UnknownRule(bool until_apply) noexcept : until_apply_(until_apply) {}
 
   [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
-  void match(const Place& place, MatchRecord& record) const override {
+  void match(const TestedValue& place, MatchRecord& record) const override {
     if (!place.is_in_plan() || !place.is_expression()) return record.reject(description(), place);
     if (until_apply_ && place.is_not_computed())
       record.doubt(description(), place, "Terraform may know what the offline plan does not");

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/project/refactor/surroundings.hpp>
-#include <tfpp/impl/project/root_state.hpp>
+#include <tfpp/impl/project/states/root_state.hpp>
 
 #include <algorithm>
 #include <map>
@@ -48,10 +48,17 @@ inline std::string source_of_other_state(const ComparedVersion& before,
                             has_paths ? before.path_in_project : ".");
   const RootState new_state(module_with_backend(after, before), target,
                             has_paths ? after.path_in_project : ".");
-  std::map<std::string, std::string> old_files = backend_files_of(old_state, last);
-  std::map<std::string, std::string> new_files = backend_files_of(new_state, next);
-  if (!after.is_saved()) before.lend(old_files, new_files);
-  // The usual directory of the workspaces moves with a root. A saved one shows if that matters.
+  const BackendFiles old_files = backend_files_of(old_state, last);
+  BackendFiles new_files = backend_files_of(new_state, next);
+  if (!after.is_saved()) before.lend(old_files.own, new_files.own);
+  for (const auto& [file, path] : old_files.outside) {
+    if (is_partial(new_state.backend()) &&
+        old_state.place(last, {}, path).key !=
+            new_state.place(next, {}, new_files.outside[file]).key)
+      return "the backend with " + file;
+  }
+  // Renaming a root also renames its `terraform.tfstate.d`. That is harmless if the saved root has
+  // no such directory.
   const bool lacks_workspaces =
       before.is_saved() &&
       system::type_of(joined({before.root.path(), "/", grammar::local_workspaces.fallback})) ==
@@ -60,15 +67,15 @@ inline std::string source_of_other_state(const ComparedVersion& before,
       has_paths && lacks_workspaces
           ? RootState({}, target, before.path_in_project).place(last).workspaces
           : "-";
-  const StatePlaces news = places_of(new_state, next, new_files);
-  for (const auto& [file, place] : places_of(old_state, last, old_files)) {
+  const StatePlaces news = places_of(new_state, next, new_files.own);
+  for (const auto& [file, place] : places_of(old_state, last, old_files.own)) {
     const auto is_same = [&, &own = place](const auto& other) {
       return other.second.key == own.key &&
              (other.second.workspaces == own.workspaces || own.workspaces == unused);
     };
     const auto heir = news.find(file);
     if (heir != news.end() ? !is_same(*heir) : std::ranges::none_of(news, is_same))
-      return file.empty() ? "the backend" : "the backend with " + shown_file(file);
+      return file.empty() ? "the backend" : "the backend with " + file;
   }
   return {};
 }

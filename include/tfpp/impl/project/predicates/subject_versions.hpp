@@ -3,9 +3,9 @@
 
 #include <tfpp/impl/check/testing/held_subject.hpp>
 #include <tfpp/impl/project/folder_access.hpp>
-#include <tfpp/impl/project/manifest.hpp>
 #include <tfpp/impl/project/refactor/comparison.hpp>
 #include <tfpp/impl/project/refactor/surroundings.hpp>
+#include <tfpp/impl/project/save/manifest.hpp>
 #include <tfpp/plan/offline.hpp>
 #include <tfpp/testing/subject.hpp>
 

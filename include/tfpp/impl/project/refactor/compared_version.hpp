@@ -18,25 +18,27 @@ namespace detail {
 /// One of two versions of a root module that are compared.
 struct ComparedVersion {
   LoadedDirectory root;
-  /// If not, it is a single file, and uses the variable files of the other version.
+  /// False for a single file, which uses the variable files of the other version.
   bool is_whole_directory = false;
   /// Keeps a temporary directory in existence.
   std::shared_ptr<void> copy{};
   /// The folder of the project in that directory, with a final `/`.
   std::string staged_top{};
-  /// Its path in its project, if it is a generated root.
+  /// The path of the root in its project, if it is a generated root.
   std::string path_in_project{};
   /// The real paths of the files here that the other version would not have after a save.
   std::set<std::string> withheld{};
 
-  /// Returns whether it is a directory that may have files which are kept by hand.
+  /// Returns whether this version is a directory that may have files which are kept by hand.
   [[nodiscard]] bool is_saved() const noexcept { return is_whole_directory && staged_top.empty(); }
 
   [[nodiscard]] std::string path_of(const LoadedFile& file) const {
     return PathText(filesystem_path(root.path()) / filesystem_path(file.path).filename());
   }
 
-  /// Returns whether a version that is not saved lacks one of the files here only for that reason.
+  /// Returns whether the file at `path` is kept by hand, as `prod.tfvars` may be. A version in
+  /// memory then counts as having it too, because saving that version would leave the file in
+  /// place.
   [[nodiscard]] bool lends(const std::string& path) const {
     return is_saved() && !withheld.contains(real_path_of(path));
   }

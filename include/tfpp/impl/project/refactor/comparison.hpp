@@ -36,6 +36,8 @@ struct Losses {
   std::size_t selected = 0;
   /// Whether a line says more than "cannot tell".
   bool is_certain = false;
+  /// See `PossibleLosses::assumptions`.
+  std::string assumptions{};
 };
 
 /// Follows the selected objects of `before` through the `moved` blocks of `after`.

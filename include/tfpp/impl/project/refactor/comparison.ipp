@@ -80,6 +80,7 @@ TFPP_INLINE Losses find_losses(const ComparedVersion& before, const ComparedVers
   const RootVersion old_values = as_deployed(last, !before.is_whole_directory);
   const RootVersion new_values = as_deployed(next, !after.is_whole_directory);
   const PossibleLosses possible(old_values, new_values);
+  out.assumptions = possible.assumptions();
   for (const MoveWarning& move :
        out.is_certain ? std::vector<MoveWarning>() : possible.rejected_moves())
     out.lines.push_back(joined(

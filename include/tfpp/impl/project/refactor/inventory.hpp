@@ -4,7 +4,8 @@
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/check/instances/addresses.hpp>
 #include <tfpp/impl/check/instances/declared_addresses.hpp>
-#include <tfpp/impl/project/refactor/open_contents.hpp>
+#include <tfpp/impl/project/refactor/symbolic_contents.hpp>
+#include <tfpp/impl/project/refactor/variable_files.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -42,11 +43,11 @@ struct InventoryItem {
 };
 
 /// Lists the objects of a configuration, and what was left out.
-class Inventory final : private OpenContents {
+class Inventory final : private SymbolicContents {
  public:
   /// @param deployment If given, the items are the objects that may exist in it, without contents.
   explicit Inventory(const RootVersion& root_version, const Deployment* deployment = nullptr)
-      : OpenContents(root_version, deployment) {
+      : SymbolicContents(root_version, deployment) {
     const LoadedDirectory& directory = *root_version.directory;
     if (!directory.files().empty())
       root_target_ = DocumentAccess::source(directory.files().front().document).target;
@@ -66,21 +67,12 @@ class Inventory final : private OpenContents {
   /// Returns the `.tofu` files that were skipped, each with the module that has it.
   [[nodiscard]] const std::set<std::string>& skipped_files() const noexcept { return skipped_; }
 
-  using OpenContents::is_open;
-  using OpenContents::reads_workspace;
-  using OpenContents::variables;
+  using SymbolicContents::has_computed_path;
+  using SymbolicContents::is_open;
+  using SymbolicContents::reads_workspace;
+  using SymbolicContents::variables;
   /// Describes the named output of the root module. An undeclared name stands for all outputs.
   std::string output_text(std::string_view name) { return text_of_value(outputs_of(root(), name)); }
-  [[nodiscard]] bool has_secret_output(std::string_view name) {
-    return has_mark(outputs_of(root(), name).deep_marks(), EvaluatedMarks::sensitive);
-  }
-  /// Returns an output as another root reads it, or an unknown value if any part is open.
-  EvaluatedValue output_value(std::string_view name) {
-    const BlockView block = root().facts.module.find(grammar::output_block.name, {name});
-    const EvaluatedValue value = block ? output(root(), block).value : EvaluatedValue();
-    return has_mark(value.deep_marks(), ValueSymbol::mark) ? EvaluatedValue()
-                                                           : value.deeply_unmarked();
-  }
   /// Describes an expression in the root module.
   std::string root_text(const ValueReader& value) {
     Scope scope(*this, root().site({}));
@@ -96,6 +88,26 @@ class Inventory final : private OpenContents {
   }
 
  private:
+  const std::set<std::string>& offered_paths() override {
+    std::optional<std::set<std::string>>& known = *version().offered_paths;
+    if (known) return *known;
+    // The inventories below get this empty set, so they start no search of their own.
+    known.emplace();
+    std::set<std::string> paths;
+    RootVersion watched = version();
+    watched.fetch = [&](std::string_view path) {
+      paths.emplace(path);
+      if (version().fetch) version().fetch(path);
+    };
+    const OfferedValues offered(version());
+    for (const auto& [file, values] : offered.by_file()) {
+      Deployment one{.values = values, .workspace = grammar::default_workspace};
+      one.values.merge(VariableSources(offered.by_file().at("")));
+      static_cast<void>(Inventory(watched, &one));
+    }
+    return *known = std::move(paths);
+  }
+
   void add_module(ModuleInstance& module, const InstanceAddress& place,
                   const std::vector<std::string>& unknowns) {
     const InstanceAddress pattern = with_any_keys(place);

@@ -71,11 +71,12 @@ class PossibleLosses {
   PossibleLosses(const RootVersion& before, const RootVersion& after,
                  std::vector<MoveStatement> added = {})
       : before_(before), after_(after), added_(std::move(added)) {
-    const std::set<std::string> deciding = compare({});
+    deciding_ = compare({});
     if ((*before.directory)->variables().empty()) return;
     const OfferedValues old_values(before);
     const OfferedValues new_values(after);
-    for (const Deployments& each : deployments_for(deciding, old_values, new_values)) compare(each);
+    for (const Deployments& each : deployments_for(deciding_, old_values, new_values))
+      compare(each);
     for (const auto& [path, values] : old_values.by_file()) {
       const auto next = new_values.by_file().find(path);
       if (!path.empty() && next != new_values.by_file().end() && !are_equal(values, next->second))
@@ -85,6 +86,20 @@ class PossibleLosses {
 
   /// Returns every object that may exist in the earlier version, by address.
   [[nodiscard]] const std::map<std::string, Entry>& entries() const noexcept { return entries_; }
+
+  /// Names the inputs that the comparison cannot see and takes as unchanged, each on a new line.
+  [[nodiscard]] std::string assumptions() const {
+    std::string out;
+    for (const std::string& name : deciding_)
+      out.append(out.empty() ? "\n  assumed unchanged: any value from outside these files for var."
+                             : ", var.")
+          .append(name);
+    if (has_computed_path_)
+      out +=
+          "\n  assumed unchanged: any outside file that a computed path reaches only with other "
+          "values or workspaces";
+    return out;
+  }
 
   /// Returns the objects at risk that a report does not mention yet.
   [[nodiscard]] std::vector<const Entry*> missing_from(const MoveSuggestions& report) const {
@@ -234,6 +249,7 @@ class PossibleLosses {
         if (item.place.steps[i].key == unknown_key)
           open_blocks_.insert(prefix_of(item.place, i + 1).without_keys());
     }
+    has_computed_path_ = has_computed_path_ || before.has_computed_path();
     has_moves_ = !after.declarations().moves.empty();
     renamed_.clear();
     for (std::size_t i = 0; i < places.size(); ++i)
@@ -316,7 +332,10 @@ class PossibleLosses {
   std::map<std::string, Entry> entries_{};
   /// The blocks of the later version whose keys a deployment decides.
   std::set<InstanceAddress> open_blocks_{};
+  /// The variables that decide instances in the earlier version.
+  std::set<std::string> deciding_{};
   bool has_moves_ = false;
+  bool has_computed_path_ = false;
 };
 
 }  // namespace detail

@@ -14,6 +14,7 @@
 #include <filesystem>
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -42,30 +43,21 @@ inline bool declares_objects(const Document& module) {
   return !module.resources().empty() || !module.modules().empty();
 }
 
-/// What a manifest may record of an output. The keys are the paths of variable files, and the empty
-/// one stands for none.
-struct OutputRecord {
-  std::map<std::string, std::string> digests{};
-  /// Its values if they are secret. Only the addresses that follow from them may be recorded.
-  std::map<std::string, EvaluatedValue> secrets{};
-  /// Whether a secret may change it while both of these stay the same.
-  bool is_partial = false;
-};
-
 /// One version of a root module, and what it can read.
 struct RootVersion {
-  /// Loaded without errors. It must outlive everything that is made from this object.
+  /// The root's files, loaded without errors. They must outlive everything that is made from this
+  /// object.
   const LoadedDirectory* directory = nullptr;
   std::optional<Target> target{};
   VariableSources values = automatic_values_in(*directory);
   /// The directory that holds all its files.
   std::string top = directory->path();
-  /// Its path in a project.
+  /// The path of the root in its project, such as `env/prod`, or nothing.
   std::string path_in_project{};
   /// If set, it is called with the path of each file or directory before that is read.
   std::function<void(std::string_view)> fetch{};
-  /// Likewise for all files below a directory whose names match a pattern. An empty path stands for
-  /// `top`.
+  /// Like `fetch`, for all files below a directory whose names match a pattern. An empty path
+  /// stands for `top`.
   std::function<void(std::string_view, std::string_view)> fetch_below{};
   /// If set, it returns the files below `top` that are in no module's directory.
   std::function<const std::set<std::string>&()> shared_files{};
@@ -74,8 +66,10 @@ struct RootVersion {
   /// If set, it describes an output that the `terraform_remote_state` block of a name reads. An
   /// empty first name stands for any other reader, and an empty second one for all outputs.
   std::function<std::string(std::string_view, std::string_view)> remote_output{};
-  /// Likewise for a manifest, with paths from this root.
-  std::function<OutputRecord(std::string_view, std::string_view)> remote_record{};
+  /// The paths that decide its instances with any of its variable files. `Inventory` finds them on
+  /// demand, and the copies of this object share them.
+  std::shared_ptr<std::optional<std::set<std::string>>> offered_paths =
+      std::make_shared<std::optional<std::set<std::string>>>();
 
   /// Takes the values of `other` for the variables that have none here.
   /// @param over_defaults Whether that includes the variables that have a default.

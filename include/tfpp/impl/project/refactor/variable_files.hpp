@@ -50,6 +50,14 @@ inline SharedValues shared_variable_files(
   return out;
 }
 
+/// Returns the path of a project's file as `-var-file` names it in `root`: `../env/prod.tfvars`. If
+/// `root` is empty, it is taken to be directly in the project.
+inline std::string path_from_root(const std::string& root, const std::string& file) {
+  if (root.empty()) return "../" + file;
+  return PathText(
+      filesystem_path(file).lexically_normal().lexically_relative(filesystem_path(root)));
+}
+
 /// The values that a root's own files offer to its variables, by the file that `-var-file` would
 /// name. Those under the empty name apply without that option.
 class OfferedValues {
@@ -64,7 +72,8 @@ class OfferedValues {
     for (const auto& [name, value] : automatic.replaced())
       hidden_[std::string(name)].push_back(value);
     if (version.fetch_below) version.fetch_below({}, "*.tfvars*");
-    // The top of a project may be that of a repository, with a build below it.
+    // A root at `.` may be the top of a repository, so its subfolders, such as `build/`, are not
+    // copied.
     if (version.fetch_below && !(*version.directory)->variables().empty())
       version.path_in_project == "." ? version.fetch("*") : version.fetch_below("./", "*.json");
     const std::string& folder = version.directory->path();
@@ -76,7 +85,8 @@ class OfferedValues {
         add_if_values(path, joined({folder, "/", path}), **version.directory);
     }
     if (!version.shared_values) return;
-    for (const auto& [name, path] : version.shared_values()) add('/' + name, path);
+    for (const auto& [name, path] : version.shared_values())
+      add(path_from_root(version.path_in_project, name), path);
   }
 
   [[nodiscard]] const std::map<std::string, VariableSources>& by_file() const noexcept {
@@ -108,7 +118,7 @@ class OfferedValues {
     return !path.empty() && file != by_file_.end() && file->second.contains(variable);
   }
 
-  /// Returns text that changes with any of them.
+  /// Returns text that changes with any value that is offered to `variable`.
   [[nodiscard]] std::string tag_of(const std::string& variable) const {
     std::string usual;
     std::string out;

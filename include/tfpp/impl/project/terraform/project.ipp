@@ -3,8 +3,8 @@
 
 #include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/impl/project/apply_setup.hpp>
 #include <tfpp/impl/project/paths.hpp>
+#include <tfpp/impl/project/states/apply_setup.hpp>
 #include <tfpp/terraform/project.hpp>
 
 #include <algorithm>

@@ -6,7 +6,7 @@
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/impl/base/printable.hpp>
-#include <tfpp/impl/language/hcl/secret_defaults.hpp>
+#include <tfpp/impl/language/hcl/excerpt_screen.hpp>
 #include <tfpp/impl/project/terraform/events.hpp>
 #include <tfpp/terraform/options.hpp>
 #include <tfpp/terraform/program.hpp>
@@ -56,7 +56,7 @@ inline bool is_targeted(const PlanOptions& options, const Diagnostics& diagnosti
 inline Diagnostics safe_to_print(const Diagnostics& diagnostics) {
   Diagnostics out;
   for (Diagnostic each : diagnostics) {
-    screen_excerpt(each, {.is_about_secret = FileName(each.range.file).suffixes == nullptr});
+    screen_excerpt(each, /*is_secret=*/FileName(each.range.file).suffixes == nullptr);
     each.summary = text::printable(each.summary);
     each.detail = printable_output(each.detail);
     each.address = text::printable(each.address);

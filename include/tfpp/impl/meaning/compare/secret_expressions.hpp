@@ -1,0 +1,282 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/grammar.hpp>
+#include <tfpp/grammar/address_words.hpp>
+#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/impl/language/diagnostic/secrets.hpp>
+#include <tfpp/impl/meaning/compare/secret_graph.hpp>
+#include <tfpp/syntax/tree.hpp>
+
+#include <cstddef>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Puts parsed expressions into a `SecretGraph`, and resolves their references.
+class SecretExpressions {
+ public:
+  using Part = SecretGraph::Part;
+  using Role = SecretGraph::Role;
+  /// Returns whether the template file at a path, which is empty if it is computed, may put its
+  /// variables into a secret.
+  using TemplateTest = FunctionRef<bool(const std::string&)>;
+
+  /// What an expression takes from the block around it.
+  struct Context {
+    CredentialScope scope = CredentialScope::anywhere;
+    /// May be null.
+    const TemplateTest* is_secret_template = nullptr;
+    /// The names `each` and `self`, iterators and loop variables. The innermost comes last.
+    std::vector<std::pair<std::string_view, Part>> names{};
+    /// Gets the strings and numbers.
+    PlainArray<Part> literals{};
+    /// Whether the block itself has made any value secret.
+    bool has_marks = false;
+  };
+
+  /// @param graph Must outlive this object.
+  explicit SecretExpressions(SecretGraph& graph)
+      : graph_(graph), files_(graph.add()), outputs_(graph.add()) {}
+
+  /// Returns the part for an address such as `var.a`, which is the same in every module.
+  Part named(const std::string& address) {
+    if (!addresses_.contains(address)) addresses_[address] = graph_.add();
+    return addresses_[address];
+  }
+  [[nodiscard]] const std::map<std::string, Part>& addresses() const noexcept { return addresses_; }
+  /// Returns the part that stands for the contents of all data files.
+  [[nodiscard]] Part files() const noexcept { return files_; }
+  /// Returns the object of all outputs, which any module call or remote state may yield.
+  [[nodiscard]] Part outputs() const noexcept { return outputs_; }
+
+  /// Returns a new part that has one link.
+  Part wrap(Role role, Part part, SecretGraph::Path path = {}) {
+    const Part outer = graph_.add();
+    graph_.link(outer, role, part, std::move(path));
+    return outer;
+  }
+
+  void mark(Part part, Context& context) {
+    graph_.mark(part);
+    context.has_marks = true;
+  }
+
+  /// Adds a string or a number, which is secret if it has a password.
+  Part add_literal(std::string_view text, Context& context) {
+    const Part part = add_piece(text, context);
+    if (has_password(text)) {
+      mark(part, context);
+      graph_.note_login(part);
+    }
+    return part;
+  }
+
+  /// Links a member to its object, and marks it if it is a credential.
+  /// @param entry_name The object's own `name`, as in `{ name = "API_KEY", value = "x" }`.
+  void add_member(Part object, std::string_view key, Part value, std::string_view entry_name,
+                  Context& context) {
+    graph_.link(object, Role::member, value, {std::string(key)});
+    if (names_credential(key == "value" ? entry_name : key, context.scope)) mark(value, context);
+  }
+
+  Part add(const SyntaxNode& node, Context& context) {
+    switch (node.kind()) {
+      case SyntaxKind::text:
+      case SyntaxKind::number:
+        return add_literal(node.text(), context);
+      case SyntaxKind::reference:
+        return add_reference(node, context);
+      case SyntaxKind::postfix:
+        return wrap(Role::source, add(*node.begin(), context), path_of(++node.begin(), node.end()));
+      case SyntaxKind::call:
+        return add_call(node, context);
+      case SyntaxKind::object:
+        return add_object(node, context);
+      case SyntaxKind::template_text:
+        return add_concatenation(node, context);
+      case SyntaxKind::for_tuple:
+      case SyntaxKind::for_object:
+      case SyntaxKind::template_for:
+        return add_loop(node, context);
+      default:
+        return add_operation(node, context);
+    }
+  }
+
+ private:
+  Part add_piece(std::string_view text, Context& context) {
+    const Part part = graph_.add();
+    if (!text.empty()) context.literals.push_back(part);
+    return part;
+  }
+
+  static std::string key_of(const SyntaxNode& key) {
+    return key.kind() == SyntaxKind::text ? std::string(key.text()) : SecretGraph::any_key;
+  }
+
+  static SecretGraph::Path path_of(SyntaxNode::Iterator at, SyntaxNode::Iterator end) {
+    SecretGraph::Path path;
+    for (; at != end; ++at) {
+      const SyntaxNode step = *at;
+      if (step.kind() == SyntaxKind::attribute) path.push_back(std::string(step.text()));
+      if (step.kind() == SyntaxKind::index && (*step.begin()).kind() != SyntaxKind::number)
+        path.push_back(key_of(*step.begin()));
+    }
+    return path;
+  }
+
+  Part add_reference(const SyntaxNode& node, Context& context) {
+    for (std::size_t i = context.names.size(); i-- > 0;)
+      if (context.names[i].first == node.text())
+        return wrap(Role::source, context.names[i].second, path_of(node.begin(), node.end()));
+    // A lone word, unless it is a type, is a string that has lost its quotes.
+    if (node.empty())
+      return add_piece(grammar::has_word("any bool number string", node.text()) ? "" : node.text(),
+                       context);
+    std::string address(node.text());
+    SyntaxNode::Iterator step = node.begin();
+    const bool has_mode =
+        address == grammar::data_block.name || address == grammar::ephemeral_block.name;
+    for (int labels = has_mode ? 2 : 1; labels != 0 && step != node.end(); --labels, ++step)
+      address.append(".").append((*step).text());
+    const bool reads_output = node.text() == grammar::module_block.name && step != node.end() &&
+                              (*step).kind() == SyntaxKind::attribute;
+    Part block = reads_output ? outputs_ : named(address);
+    if (has_mode && (*node.begin()).text() == grammar::remote_state_type) {
+      // The state may be that of another root in the folder, and its reader may have keys.
+      const std::string name(grammar::remote_state_outputs);
+      block = wrap(Role::member, outputs_, {name});
+      graph_.link(block, Role::member, wrap(Role::member, outputs_, {name}),
+                  {SecretGraph::any_key});
+    }
+    return wrap(Role::source, block, path_of(step, node.end()));
+  }
+
+  /// Adds a tuple, a conditional or an operator. A condition only chooses, so it does not flow on.
+  Part add_operation(SyntaxNode node, Context& context) {
+    const Part part = graph_.add();
+    // A chain such as `a || b || c` may be too long to recurse.
+    for (; node.kind() == SyntaxKind::binary && (*node.begin()).kind() == SyntaxKind::binary;
+         node = *node.begin())
+      graph_.link(part, Role::operand, add(*++node.begin(), context));
+    bool is_condition =
+        node.kind() == SyntaxKind::conditional || node.kind() == SyntaxKind::template_if;
+    for (const SyntaxNode child : node) {
+      const Part own = add(child, context);
+      if (!std::exchange(is_condition, false))
+        graph_.link(part, node.kind() == SyntaxKind::tuple ? Role::element : Role::source, own);
+    }
+    return part;
+  }
+
+  Part add_object(const SyntaxNode& node, Context& context) {
+    const Part part = graph_.add();
+    std::string_view entry_name;
+    for (SyntaxNode::Iterator at = node.begin(); at != node.end(); ++at) {
+      const std::string key = key_of(*at);
+      const SyntaxNode value = *++at;
+      if (key == "name") entry_name = value.text();
+      add_member(part, key, add(value, context), entry_name, context);
+    }
+    return part;
+  }
+
+  Part add_loop(const SyntaxNode& node, Context& context) {
+    SyntaxNode::Iterator at = node.begin();
+    while ((*at).kind() == SyntaxKind::name) ++at;
+    const Part collection = add(*at, context);
+    const std::size_t outer = context.names.size();
+    for (SyntaxNode::Iterator name = node.begin(); name != at; ++name)
+      context.names.push_back({(*name).text(), graph_.add()});
+    graph_.link(context.names.back().second, Role::source, collection, {SecretGraph::any_key});
+    const bool has_keys = node.kind() == SyntaxKind::for_object;
+    if (has_keys) ++at;
+    const Part value = add(*++at, context);
+    while (context.names.size() != outer) context.names.pop_back();
+    return wrap(has_keys ? Role::member : Role::element, value, {SecretGraph::any_key});
+  }
+
+  /// Adds the pieces of a string, and marks those that stand where a password does. So
+  /// `"pg://app:${local.a}@${local.b}"` marks only `local.a`.
+  Part add_concatenation(const SyntaxNode& pieces, Context& context) {
+    const Part part = graph_.add();
+    std::string text;
+    PlainArray<Part> owners;
+    for (const SyntaxNode piece : pieces) {
+      const bool is_text = piece.kind() == SyntaxKind::text;
+      const Part own = is_text ? add_piece(piece.text(), context) : add(piece, context);
+      graph_.link(part, Role::operand, own);
+      text += is_text ? piece.text() : "x";
+      while (owners.size() < text.size()) owners.push_back(own);
+    }
+    using Search = std::string_view (*)(std::string_view);
+    for (const Search search :
+         {Search(password_in_url), Search(password_for_driver), password_in_settings}) {
+      for (std::string_view rest = text, found; !(found = search(rest)).empty();) {
+        rest = text_after(found, rest);
+        const std::string_view password =
+            search == password_in_settings ? found : found.substr(found.find_first_of(":=") + 1);
+        for (const char& c : password)
+          mark(owners[static_cast<std::size_t>(&c - text.data())], context);
+        if (password != "x") graph_.note_login(part);
+      }
+    }
+    return part;
+  }
+
+  Part add_call(const SyntaxNode& call, Context& context) {
+    const std::string_view name = call.text();
+    const Part part = graph_.add();
+    if (grammar::has_word("format formatlist replace", name)) graph_.note_filler(part);
+    if (grammar::has_word("file filebase64 templatefile", name))
+      graph_.link(part, Role::operand, files_);
+    const bool keeps_members = grammar::has_word(
+        "coalesce concat flatten merge nonsensitive one tolist tomap toset try", name);
+    SyntaxNode::Iterator at = call.begin();
+    if (name == "lookup" && !call.empty() && ++call.begin() != call.end()) {
+      const Part map = add(*at, context);
+      graph_.link(part, Role::source, map, {key_of(*++at)});
+      ++at;
+    }
+    for (; at != call.end(); ++at) {
+      const bool is_joined = name == "join" && (*at).kind() == SyntaxKind::tuple;
+      graph_.link(part, keeps_members ? Role::source : Role::operand,
+                  is_joined ? add_concatenation(*at, context) : add(*at, context));
+    }
+    if (name == "sensitive" || (grammar::has_word("templatefile templatestring", name) &&
+                                !call.empty() && context.is_secret_template != nullptr &&
+                                (*context.is_secret_template)(path_in_module(*call.begin()))))
+      mark(part, context);
+    return part;
+  }
+
+  /// Returns `a.tpl` for `"a.tpl"`, `/a.tpl` for `"${path.module}/a.tpl"`, and otherwise nothing.
+  static std::string path_in_module(const SyntaxNode& node) {
+    if (node.kind() != SyntaxKind::template_text)
+      return std::string(node.kind() == SyntaxKind::text ? node.text() : "");
+    std::string path;
+    for (const SyntaxNode piece : node) {
+      if (piece.kind() == SyntaxKind::text)
+        path += piece.text();
+      else if (piece.text() != "path")
+        return {};
+    }
+    return path;
+  }
+
+  SecretGraph& graph_;
+  std::map<std::string, Part> addresses_{};
+  Part files_;
+  Part outputs_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/project/refactor/inventory.hpp>
+#include <tfpp/impl/project/save/history.hpp>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The digests of one version of a root, or of one of its outputs.
+struct RootDigests {
+  /// A `moved` or `removed` block has an entry too, such as `moved.aws_vpc.old`. An output has the
+  /// only entry, with an empty address.
+  std::map<std::string, DigestParts> blocks{};
+  /// The blocks whose instances a sensitive value can change without a change of their digest.
+  std::set<std::string> unrecordable{};
+  /// The blocks that depend on a sensitive value. Release 0.4 made their digests in another way.
+  std::set<std::string> with_secrets{};
+  /// Whether that may be true of any block, because of a computed path or a carriage return.
+  bool differs_from_version_1 = false;
+
+  /// Returns whether `block` exists and still has the `recorded` digest.
+  [[nodiscard]] bool has(const std::string& block, const BlockDigest& recorded) const {
+    const auto found = blocks.find(block);
+    return found != blocks.end() && found->second.combined().digest == recorded.digest;
+  }
+};
+
+/// Works out the `RootDigests` of a root.
+///
+/// A block is described once with every variable open, and once more for each value that a variable
+/// file gives. A sensitive value could be guessed from its digest, so it counts only by the
+/// addresses that follow from it, which every plan shows.
+class RootDigester {
+ public:
+  /// Returns the digests of another root's output; see `RootVersion::remote_output`.
+  using ReadOutput = FunctionRef<RootDigests(std::string_view state, std::string_view name)>;
+
+  /// @param output If given, this output is described instead of the blocks.
+  static RootDigests digests_of(RootVersion version, ReadOutput read,
+                                std::optional<std::string> output = {}) {
+    if (!*version.directory) return {};
+    return RootDigester(std::move(version), std::move(output)).run(read);
+  }
+
+ private:
+  /// A block in one deployment.
+  struct Description {
+    std::string digest{};
+    /// The addresses, each with the number of conditions that are still open.
+    std::string addresses{};
+    /// What decides the open keys and conditions. It may contain secrets.
+    std::set<std::string> unknowns{};
+  };
+  using Descriptions = std::map<std::string, Description>;
+
+  RootDigester(RootVersion version, std::optional<std::string> output)
+      : version_(std::move(version)), output_(std::move(output)) {
+    for (const BlockView& variable : (*version_.directory)->variables()) {
+      const std::string name(variable.label(0));
+      const ValueReader usual = variable.get("default");
+      if (is_secret_variable(variable)) secret_defaults_[name] = usual;
+      open_.tags[name] = usual && !is_secret_variable(variable) ? usual.json() : "";
+    }
+  }
+
+  RootDigests run(ReadOutput read) {
+    // The variable files of the roots that this one reads, and the one that applies at the moment.
+    std::set<std::string> remote_files;
+    std::string remote_file;
+    // Whether an output depends on a secret, and whether such outputs count as changed at the
+    // moment.
+    bool reads_secret = false;
+    bool changes_secrets = false;
+    version_.remote_output = [&](std::string_view state, std::string_view name) {
+      RootDigests other = read(state, name);
+      DigestParts& parts = other.blocks[""];
+      for (const auto& entry : parts.by_file) remote_files.insert(entry.first);
+      out_.differs_from_version_1 |= other.differs_from_version_1;
+      reads_secret |= !other.unrecordable.empty();
+      return parts.open + parts.by_file[remote_file] +
+             (changes_secrets && !other.unrecordable.empty() ? " changed" : "");
+    };
+    usual_ = described(open_);
+    for (const auto& [block, usual] : usual_) out_.blocks[block].open = usual.digest;
+    if (!deciding_.empty()) add_variable_files();
+    for (const std::string& file : std::set(remote_files)) {
+      remote_file = file;
+      for (const auto& [block, found] : described(open_))
+        if (usual_.contains(block) && found.digest != usual_[block].digest)
+          out_.blocks[block].by_file[file] += fingerprint(found.digest);
+    }
+    remote_file.clear();
+    changes_secrets = true;
+    for (const auto& [block, found] : reads_secret ? described(open_) : Descriptions())
+      note_secret(block, found);
+    return std::move(out_);
+  }
+
+  /// Compares a block's usual description with the one that it has with some sensitive value.
+  void note_secret(const std::string& block, const Description& found) {
+    if (found.digest != usual_[block].digest) out_.with_secrets.insert(block);
+    if (!std::ranges::includes(usual_[block].unknowns, found.unknowns))
+      out_.unrecordable.insert(block);
+  }
+
+  Descriptions described(const Deployment& deployment) {
+    Inventory inventory(version_, &deployment);
+    Descriptions out;
+    if (output_) {
+      const std::string text = inventory.output_text(*output_);
+      out[""] = {.digest = digest_of(text), .unknowns = {text}};
+    } else {
+      out = blocks_in(inventory);
+    }
+    if (&deployment == &open_) deciding_ = inventory.variables();
+    out_.differs_from_version_1 |= inventory.has_computed_path();
+    return out;
+  }
+
+  Descriptions blocks_in(const Inventory& inventory) {
+    Descriptions out;
+    for (const InventoryItem& item : inventory.items()) {
+      if (!item.is_object()) continue;
+      Description& block = out[item.place.without_keys().text()];
+      std::string text = block.digest + item.address + item.trigger.value_or("");
+      for (const std::string& unknown : item.unknowns) text += unknown;
+      block.digest = digest_of(std::move(text));
+      block.addresses += item.address + std::to_string(item.unknowns.size());
+      // The last entry of a remote module has all its inputs, and a password is often among them.
+      block.unknowns.insert(item.unknowns.begin(),
+                            item.unknowns.end() - (item.place.is_module() ? 1 : 0));
+    }
+    for (const MoveStatement& move : inventory.declarations().moves)
+      out["moved." + MoveStatement::text_of_end(move.from)].digest =
+          fingerprint(MoveStatement::text_of_end(move.to));
+    for (const InstanceAddress& kept : inventory.declarations().forgets)
+      out["removed." + kept.without_keys().text()].digest = "forgets";
+    return out;
+  }
+
+  /// Ignores the line ends of a checkout, which the source of a long expression has.
+  std::string digest_of(std::string text) {
+    out_.differs_from_version_1 |= std::erase(text, '\r') != 0;
+    return fingerprint(text);
+  }
+
+  void add_variable_files() {
+    std::map<std::string, VariableSources> files = OfferedValues(version_).by_file();
+    files.erase("");
+    for (const LoadedFile& file : version_.directory->files()) {
+      const std::string name = file.path.substr(file.path.rfind('/') + 1);
+      if (FileName(name).is_automatic()) files[name] = values_in(file.document);
+    }
+    for (const auto& [block, effect] : effects_of(secret_defaults_))
+      out_.blocks[block].open = fingerprint(out_.blocks[block].open + effect);
+    for (const auto& [file, values] : files)
+      for (const auto& [block, effect] : effects_of(values))
+        out_.blocks[block].by_file[file] = fingerprint(effect);
+  }
+
+  /// Returns text for each block that `values` change. A deployment may take any other variable
+  /// from elsewhere, so each value is tried with all the others open.
+  std::map<std::string, std::string> effects_of(const VariableSources& values) {
+    std::map<std::string, std::string> effects;
+    for (const auto& [name, value] : values) {
+      if (!value || !deciding_.contains(name)) continue;
+      const bool is_secret = secret_defaults_.contains(name);
+      const auto recordable = is_secret ? &Description::addresses : &Description::digest;
+      Deployment one = open_;
+      one.values[name] = value;
+      Descriptions found = described(one);
+      for (const auto& [block, usual] : usual_) {
+        if (found[block].*recordable != usual.*recordable)
+          effects[block] += joined({name, "=", found[block].*recordable});
+        if (is_secret && value.is_null()) out_.with_secrets.insert(block);
+        if (is_secret && !value.is_null()) note_secret(block, found[block]);
+      }
+    }
+    return effects;
+  }
+
+  RootVersion version_;
+  std::optional<std::string> output_;
+  /// The deployment in which every variable is open, and the blocks in it.
+  Deployment open_{};
+  Descriptions usual_{};
+  /// The variables that those blocks depend on.
+  std::set<std::string> deciding_{};
+  /// The sensitive variables, with their defaults if they have any.
+  VariableSources secret_defaults_{};
+  RootDigests out_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

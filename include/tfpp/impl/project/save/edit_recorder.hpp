@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/project/save/project_change.hpp>
+#include <tfpp/impl/project/save/state_succession.hpp>
+
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Records a digest of each block, and reports the blocks that have changed between two saves.
+///
+/// A save compares its version with what the folder holds today. Only the recorded digests can show
+/// that someone has edited, added or deleted a file since the last save.
+class EditRecorder {
+ public:
+  /// The arguments must outlive this object.
+  EditRecorder(ProjectChange& change, const SavedFolder& saved, bool has_moves)
+      : change_(change), saved_(saved), history_(saved.history()), has_moves_(has_moves) {}
+
+  /// Returns the next `History::blocks`.
+  Recorded<ByRoot<BlockDigests>> run(const StateSuccession& succession) && {
+    ByRoot<BlockDigests> unclaimed = history_.blocks;
+    for (const std::string& root : change_.after().hand_written()) follow(root, root);
+    for (const auto& [root, state] : change_.after().roots()) {
+      const std::string& former = has_moves_ ? succession.former_path_of(root) : root;
+      follow(root, former);
+      unclaimed.erase(former);
+    }
+    for (const auto& [root, blocks] : unclaimed)
+      if (!blocks.empty() && !out_.record.contains(root)) follow_missing_root(root, blocks);
+    return std::move(out_);
+  }
+
+ private:
+  [[nodiscard]] bool is_generated(const std::string& root) const {
+    return change_.after().roots().contains(root);
+  }
+
+  /// @param former The path of `root` before this save.
+  void follow(const std::string& root, const std::string& former) {
+    const BlockDigests recorded = entry_of(history_.blocks, former);
+    BlockDigests& next = out_.record[root] = recorded;
+    if (!change_.after().files().load(root)) return;
+    const RootDigests now = change_.after().digests_of(root);
+    warn_of_secrets(root, now);
+    if (is_generated(root) && !has_moves_) return record_save_without_moves(root, now, next);
+    next.clear();
+    for (const auto& [block, parts] : now.blocks) {
+      next[block] = parts.combined();
+      if (history_.follows_edits && !recorded.contains(block)) require_save(root, block);
+    }
+    // A change that this save makes is reported by comparing its two versions.
+    std::optional<RootDigests> found;
+    for (const auto& [block, digest] : recorded) {
+      if (now.has(block, digest) || is_accounted_for(block, now)) continue;
+      if (!found) found = change_.before().digests_of(former);
+      if (!found->has(block, digest)) report(root, block, digest, now);
+    }
+  }
+
+  /// Adds the new blocks, and marks the changed ones for the next save with moves to report. A
+  /// state may keep this version even if a later save undoes it.
+  void record_save_without_moves(const std::string& root, const RootDigests& now,
+                                 BlockDigests& blocks) const {
+    for (const auto& [block, parts] : now.blocks) {
+      BlockDigest& entry = blocks.try_emplace(block, parts.combined()).first->second;
+      if (!now.has(block, entry) && missing_file(root, entry).empty()) entry.digest.clear();
+    }
+  }
+
+  /// Returns `module.db` for `module.db.aws_db_instance.main`, and nothing for a `moved` block.
+  static std::string outermost(const std::string& block) {
+    const std::optional<InstanceAddress> address = InstanceAddress::parse(block);
+    return address ? address->steps.front().name : std::string();
+  }
+
+  /// Returns whether a block is gone, and a `moved` or `removed` block says what becomes of it.
+  static bool is_accounted_for(const std::string& block, const RootDigests& now) {
+    return !now.blocks.contains(block) && (now.blocks.contains("moved." + outermost(block)) ||
+                                           now.blocks.contains("removed." + outermost(block)));
+  }
+
+  /// Makes `is_current` fail. Whoever works in a hand-written root need not save after deleting a
+  /// block, or after adding one whose instances nothing else can change.
+  void require_save(const std::string& root, const std::string& block) {
+    const std::string name = outermost(block);
+    const BlockView own =
+        name.empty() ? BlockView() : change_.after().files().load(root)->find(name);
+    if (is_generated(root) || (own && own.row() == grammar::module_block) || own.get("count") ||
+        own.get("for_each") || own.get(grammar::replacement_trigger))
+      out_.findings.unrecorded.insert(joined({block, " in ", root}));
+  }
+
+  /// Returns a variable file of a digest that this checkout lacks, or nothing.
+  [[nodiscard]] std::string missing_file(const std::string& root,
+                                         const BlockDigest& recorded) const {
+    for (const std::string& file : recorded.files)
+      if (!saved_.has(path_from_root(".", path_in(root, file)))) return file;
+    return {};
+  }
+
+  void report(const std::string& root, const std::string& block, const BlockDigest& recorded,
+              const RootDigests& now) {
+    std::string reason =
+        "the block, or a file or another root's output that it depends on, was added or changed "
+        "outside "
+        "a save with moves or while the root had errors; read the plan, and add a moved block only "
+        "if it has moved";
+    if (const std::string file = missing_file(root, recorded); !file.empty()) {
+      reason = joined(
+          {"it depends on ", file, ", which is missing here; if it was removed, read the plan"});
+    } else if (history_.is_migrated &&
+               (now.differs_from_version_1 || now.with_secrets.contains(block))) {
+      reason =
+          "it was edited by hand, or release 0.4 only recorded it in another way; read the plan "
+          "once";
+    } else {
+      require_save(root, block);
+    }
+    if (is_generated(root)) return out_.findings.moves[root].unknown.push_back({block, reason});
+    out_.findings.warnings.push_back(
+        joined({"the hand-written root ", root, " may lose ", block, ": ", reason}));
+  }
+
+  void warn_of_secrets(const std::string& root, const RootDigests& now) {
+    if (now.unrecordable.empty()) return;
+    out_.findings.warnings.push_back(
+        joined({"no save can tell what an edit by hand does to ",
+                listed(std::vector(now.unrecordable.begin(), now.unrecordable.end())),
+                " in the root ", root,
+                ", because sensitive values are not recorded; read the plan after such an edit, "
+                "or let values that are not sensitive decide the instances"}));
+  }
+
+  /// Reports a recorded root that is gone without this save's doing, or keeps its record for later.
+  void follow_missing_root(const std::string& root, const BlockDigests& blocks) {
+    const bool was_hand_written = history_.hand_written.contains(root);
+    if (was_hand_written ? change_.damaged().contains(root) : !has_moves_) {
+      out_.record[root] = blocks;
+    } else if (was_hand_written && !saved_.has_generated_in(root)) {
+      out_.findings.warnings.push_back(
+          joined({"the hand-written root ", root,
+                  " is gone, so its state may be left behind; destroy its objects with the "
+                  "previous version, or move them"}));
+    } else if (!was_hand_written && !change_.before().roots().contains(root)) {
+      out_.findings.unrecorded.insert("the end of the root " + root);
+      out_.findings.moves[root].unknown.push_back(
+          {"the root " + root,
+           "it was renamed or removed outside a save with moves; read the plan of its state"});
+    }
+  }
+
+  ProjectChange& change_;
+  const SavedFolder& saved_;
+  const History& history_;
+  bool has_moves_;
+  Recorded<ByRoot<BlockDigests>> out_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/text/line_diff.hpp>
+#include <tfpp/impl/project/assembly.hpp>
+#include <tfpp/impl/project/copied_files.hpp>
+#include <tfpp/impl/project/refactor/folder_entries.hpp>
+#include <tfpp/impl/project/save/folder_secrets.hpp>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Describes how a save changes the files of a folder, without their secrets.
+class FileDifferences {
+ public:
+  /// @param prefix The folder, with a final `/`.
+  /// @param files All that the save writes.
+  FileDifferences(std::string prefix, const FileContents& files, const Schemas* schemas)
+      : prefix_(std::move(prefix)), secrets_(schemas) {
+    for (const auto& [path, content] : files)
+      if (!may_declare(path)) secrets_.add_data(prefix_ + path, content.text);
+    for (const auto& [path, content] : files)
+      if (may_declare(path)) secrets_.add_file(prefix_ + path, *load(content.text, {.name = path}));
+    for (const std::string& path : files_below(prefix_))
+      if (may_declare(path)) secrets_.add_file(prefix_ + path, *load_file(prefix_ + path));
+  }
+
+  /// Compares by meaning if Terraform reads the file, and otherwise by line.
+  std::string of(const std::string& path, const std::string& before, const std::string& after) {
+    const bool is_read = FileName(path).suffixes != nullptr;
+    // A backup such as `main.tf.bak` has the same secrets, but tfpp does not load it.
+    const bool is_backup =
+        !is_read && !path.ends_with(".map") && path.find(".tf.") != std::string::npos;
+    if (is_backup || is_state_text(before) || is_state_text(after))
+      return std::string(lines_not_shown);
+    if (!is_read) return by_line(before, after);
+    const Loaded old_file = load(before, {.name = path});
+    const Loaded new_file = load(after, {.name = path});
+    if (!old_file || !new_file) return std::string(lines_not_shown);
+    const Difference changes(
+        secrets_.changes(prefix_ + path, *old_file, *new_file, /*with_comments=*/true));
+    if (!changes.empty()) return changes.text();
+    return secrets_.may_show(prefix_ + path, new_file) ? by_line(before, after)
+                                                       : std::string(lines_not_shown);
+  }
+
+ private:
+  static bool may_declare(const std::string& path) {
+    return FileName(path).is_configuration() || file_kind(path) == FileKind::test;
+  }
+
+  std::string by_line(const std::string& before, const std::string& after) {
+    const text::LineDiff lines(before, after);
+    std::string out;
+    const auto add = [&](std::string_view sign, std::string_view line) {
+      out +=
+          joined({sign, secrets_.may_show(line) ? text::without_newline(line) : hidden_text, "\n"});
+    };
+    for (const auto& [removed, added] : lines.changes()) {
+      for (std::size_t at = removed.begin; at < removed.end; ++at) add("- ", lines.before()[at]);
+      for (std::size_t at = added.begin; at < added.end; ++at) add("+ ", lines.after()[at]);
+    }
+    return out;
+  }
+
+  std::string prefix_;
+  FolderSecrets secrets_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/held_files.hpp>
+#include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/impl/project/refactor/root_version.hpp>
+#include <tfpp/impl/project/save/saved_folder.hpp>
+#include <tfpp/temporary_directory.hpp>
+
+#include <cerrno>
+#include <cstddef>
+#include <filesystem>
+#include <fstream>
+#include <ios>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <system_error>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// One version of the project's folder, in a temporary directory. Unlike `Staging`, it also gets
+/// the files that users keep next to the generated ones, as they are needed.
+class FolderPreview {
+ public:
+  /// @param saved Says which files are generated. Must outlive this object.
+  FolderPreview(const SavedFolder& saved, const FileContents& generated,
+                const std::optional<Target>& target)
+      : saved_(saved),
+        folder_(std::filesystem::absolute(filesystem_path(saved.path_of(""))).lexically_normal()),
+        target_(target) {
+    for (const auto& [path, content] : generated) {
+      write(folder_ / filesystem_path(path), content.text);
+      if (FileName(path).is_configuration()) folders_.insert(folder_of(path));
+    }
+    for (const auto& file : generated) note_if_shared(file.first);
+  }
+
+  /// Returns the path of the copy.
+  [[nodiscard]] std::string top() const { return PathText(copy_of(folder_)); }
+  /// Returns the folders that have generated configuration files.
+  [[nodiscard]] const std::set<std::string>& folders() const noexcept { return folders_; }
+
+  const LoadedDirectory& load(const std::string& folder) {
+    return load_real(below(folder_, folder));
+  }
+  /// Makes a folder exist, even if it has no files.
+  void create(const std::string& folder) const {
+    make_parent_directories(PathText(copy_of(below(folder_, folder)) / "."));
+  }
+  /// Returns whether a folder that has been loaded calls this one.
+  [[nodiscard]] bool is_called(const std::string& folder) const {
+    return called_.contains(below(folder_, folder));
+  }
+
+  /// Returns whether any root has read a file that no save writes.
+  [[nodiscard]] bool has_own_files() const noexcept { return has_own_files_; }
+
+  /// Copies a file that `root` reads, or the entries of a directory that it lists.
+  void fetch(const std::string& root, std::string_view path) {
+    if (filesystem_path(path).has_root_path()) return;
+    const std::filesystem::path real = below(below(folder_, root), path).parent_path();
+    if (!fetched_.insert(real).second) return;
+    copy(real);
+    system::for_each_entry(PathText(real),
+                           [&](std::string_view name) { copy(real / filesystem_path(name)); });
+  }
+
+  /// Copies the files at any depth below a folder whose names match a pattern.
+  void fetch_below(const std::string& folder, const std::string& names) {
+    const std::filesystem::path real = below(folder_, folder);
+    if (!searched_.emplace(real, names).second) return;
+    for (const std::string& file : files_below(PathText(real)))
+      if (matches_glob(names, file)) copy(real / filesystem_path(file));
+  }
+
+  /// Returns the fetched files that are in no folder with generated configuration files.
+  [[nodiscard]] const std::set<std::string>& shared_files() const noexcept { return shared_; }
+
+  /// Names the user's files in place of their copies.
+  [[nodiscard]] Diagnostics located(const Diagnostics& diagnostics) const {
+    Diagnostics out;
+    for (Diagnostic diagnostic : diagnostics) {
+      for (std::string* text : {&diagnostic.range.file, &diagnostic.detail}) rename_in(*text);
+      if (diagnostic.related) rename_in(diagnostic.related->file);
+      out.add(std::move(diagnostic));
+    }
+    return out;
+  }
+
+ private:
+  /// Links can give a folder any number of paths. A module beyond this is reported as not read.
+  static constexpr std::size_t most_folders = 100'000;
+
+  static std::filesystem::path below(const std::filesystem::path& start, std::string_view way) {
+    return (start / filesystem_path(way) / "").lexically_normal();
+  }
+
+  /// The copy has the whole absolute path, so that `../` in a module source stays inside it.
+  [[nodiscard]] std::filesystem::path copy_of(const std::filesystem::path& real) const {
+    return directory_.path() / real.relative_path();
+  }
+
+  void rename_in(std::string& text) const {
+    const std::string from = top();
+    for (std::size_t at = 0; (at = text.find(from, at)) != std::string::npos; ++at)
+      text.replace(at, from.size(), saved_.path_of(""));
+  }
+
+  const LoadedDirectory& load_real(const std::filesystem::path& real) {
+    if (const auto known = loaded_.find(real); known != loaded_.end()) return known->second;
+    copy(real);
+    system::for_each_entry(PathText(real), [&](std::string_view name) {
+      if (FileName(name).is_configuration() || file_kind(name) == FileKind::variables)
+        copy(real / filesystem_path(name));
+    });
+    const LoadedDirectory& loaded =
+        loaded_.emplace(real, load_directory(copy_of(real), {.target = target_})).first->second;
+    for (const BlockView& call : loaded->blocks(grammar::module_block.name)) {
+      const std::string_view source = text_in(call.get("source"));
+      if (ModuleFolders::is_local(source) && loaded_.size() < most_folders)
+        load_real(*called_.insert(below(real, source)).first);
+    }
+    return loaded;
+  }
+
+  void note_if_shared(const std::string& path) {
+    if (!is_in_any(path, folders_)) shared_.insert(path);
+  }
+
+  /// Recognizes the output of `plan -out` and of `show -json`.
+  static bool is_saved_plan(std::string_view text) {
+    return text.starts_with(R"({"format_version":)") ||
+           (text.starts_with("PK") && text.substr(0, 64).find("tfplan") != std::string_view::npos);
+  }
+
+  /// Copies a file that saves leave alone, or creates a directory.
+  void copy(const std::filesystem::path& real) {
+    std::error_code error;
+    if (std::filesystem::exists(copy_of(real), error) ||
+        saved_.manifest().files.contains(PathText(real.lexically_relative(folder_))))
+      return;
+    if (std::filesystem::is_directory(real, error))
+      make_parent_directories(PathText(copy_of(real) / "."));
+    if (!std::filesystem::is_regular_file(real, error)) return;
+    // A link to a generated file shows this version of it.
+    const std::filesystem::path target = real_path(real).lexically_relative(real_folder_);
+    const bool is_generated = saved_.manifest().files.contains(PathText(target));
+    int failure = 0;
+    const std::string text =
+        read_file(PathText(is_generated ? copy_of(folder_ / target) : real), failure);
+    if (is_generated && failure != 0) return;
+    // Someone else's private file, such as a state, is no reason to stop.
+    if (failure != 0 && (failure != EACCES || FileName(PathText(real)).is_configuration()))
+      fail_file("read", PathText(real), failure);
+    if (failure != 0 || is_saved_plan(text)) return;
+    write(real, text);
+    note_if_shared(PathText(real.lexically_relative(folder_)));
+    has_own_files_ = has_own_files_ || !belongs_to_tool(PathText(real.filename()));
+  }
+
+  void write(const std::filesystem::path& real, const std::string& text) const {
+    std::error_code error;
+    std::filesystem::create_directories(copy_of(real).parent_path(), error);
+    if (!(std::ofstream(copy_of(real), std::ios::binary) << text << std::flush))
+      fail_file("make a temporary copy of", PathText(real), errno, "; make room, or set TMPDIR");
+  }
+
+  const SavedFolder& saved_;
+  std::filesystem::path folder_;
+  std::filesystem::path real_folder_ = real_path(folder_);
+  std::optional<Target> target_;
+  TemporaryDirectory directory_{};
+  std::set<std::string> folders_{};
+  std::map<std::filesystem::path, LoadedDirectory> loaded_{};
+  std::set<std::filesystem::path> called_{};
+  std::set<std::filesystem::path> fetched_{};
+  std::set<std::pair<std::filesystem::path, std::string>> searched_{};
+  std::set<std::string> shared_{};
+  bool has_own_files_ = false;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/diff.hpp>
+#include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/impl/files/places/secret_templates.hpp>
+#include <tfpp/impl/files/schema/module_schemas.hpp>
+#include <tfpp/impl/meaning/compare/secret_changes.hpp>
+#include <tfpp/impl/project/real_path.hpp>
+#include <tfpp/load.hpp>
+
+#include <filesystem>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Takes the place of a difference by lines.
+inline constexpr std::string_view lines_not_shown =
+    "its lines are not shown, because they may hold a sensitive value\n";
+
+/// The secrets of some files, of their folders, and of the local modules that they call at any
+/// depth. It reads the folders only once there is something to show.
+class FolderSecrets {
+ public:
+  /// @param schemas May be null, and must outlive this object.
+  explicit FolderSecrets(const Schemas* schemas) : schemas_(schemas) {}
+
+  /// Adds a file that is about to be written, which may be a template.
+  void add_data(const std::string& path, std::string_view text) { templates_.add_file(path, text); }
+
+  /// Adds a file, and the modules that it calls from `path`.
+  Secrets::Candidates add_file(const std::string& path, const Document& file) {
+    std::vector<BlockView> calls = file.blocks(grammar::module_block.name);
+    for (const BlockView& run : file.blocks(grammar::run_block.name))
+      calls.push_back(run.block(grammar::module_block.name));
+    for (const BlockView& call : calls) {
+      if (const std::string_view source = text_in(call.get("source"));
+          ModuleFolders::is_local(source))
+        add_folder(filesystem_path(path).parent_path() / filesystem_path(source));
+    }
+    const ModuleSchemas described(file, schemas_, {});
+    return templates_.add_to(secrets_, path, file, schemas_ == nullptr ? nullptr : &described);
+  }
+
+  /// Adds the module that a file belongs to. Values and tests may be in a folder below it.
+  void add_module_of(const std::filesystem::path& file) {
+    add_folder(file.parent_path() / ".");
+    if (!FileName(PathText(file.filename())).is_configuration())
+      add_folder(file.parent_path() / "..");
+  }
+
+  void add_folder(const std::filesystem::path& folder) {
+    const std::string real = PathText(real_path(folder.lexically_normal()));
+    if (seen_.insert(real).second) pending_.push_back(real + '/');
+  }
+
+  /// Returns the changes between two versions of the file at `path`, without their secrets.
+  std::vector<Change> changes(const std::string& path, const Document& before,
+                              const Document& after, bool with_comments) {
+    if (changes_between(before, after, with_comments).empty()) return {};
+    const std::pair own(add_file(path, before), add_file(path, after));
+    return screened_changes(before, after, with_comments, secrets(), own);
+  }
+
+  /// Returns whether a message may show the lines of a Terraform file as they are written.
+  bool may_show(const std::string& path, const Loaded& file) {
+    const Secrets::Candidates own = add_file(path, *file);
+    return file && secrets().among(own).nodes.empty() &&
+           (file->locals().empty() || !secrets().lacks_local());
+  }
+
+  /// Returns whether a message may show a line of any other file, such as a script.
+  bool may_show(std::string_view line) {
+    const auto is_secret = [&](std::string_view name) {
+      return name.starts_with("TF_VAR_") || name.starts_with("TF_TOKEN_") ||
+             name.ends_with("_KEY") || secrets_.has_secret_variable(name);
+    };
+    return !secrets().has_secret_file() && !mentions_secret(line) && !has_name(line, is_secret);
+  }
+
+ private:
+  /// Reads the folders that have been added.
+  const Secrets& secrets() {
+    while (!pending_.empty()) {
+      const std::string folder = std::move(pending_.back());
+      pending_.pop_back();
+      system::for_each_entry(folder, [&](std::string_view name) {
+        const std::string path = joined({folder, name});
+        if (FileName(name).is_configuration()) add_file(path, *load_file(path));
+      });
+    }
+    secrets_.hide_undeclared_inputs();
+    return secrets_;
+  }
+
+  const Schemas* schemas_;
+  Secrets secrets_{};
+  SecretTemplates templates_{};
+  std::set<std::string> seen_{};
+  std::vector<std::string> pending_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

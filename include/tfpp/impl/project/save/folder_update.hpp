@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/project/save/file_difference.hpp>
+#include <tfpp/impl/project/save/saved_folder.hpp>
+#include <tfpp/project/report.hpp>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstddef>
+#include <filesystem>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Brings a folder up to date with the files of a project.
+///
+/// First the old contents go into the journal, and the manifest is extended to accept both the old
+/// and the new content of each file. Then the files change, each atomically. Writing the final
+/// manifest commits the save. Before that, the next save starts from the version in the journal.
+class FolderUpdate {
+ public:
+  /// Compares the files with the folder, and changes nothing.
+  /// @param saved Must outlive this object, as must `files`.
+  /// @param schemas Those that say which arguments the differences must hide, or null.
+  FolderUpdate(const SavedFolder& saved, const FileContents& files, bool with_diff,
+               const Schemas* schemas)
+      : saved_(saved),
+        prefix_(saved.path_of("")),
+        files_(files),
+        manifest_(saved.manifest()),
+        with_diff_(with_diff),
+        schemas_(schemas) {
+    FolderBoundary boundary(saved.folder());
+    boundary.claim(std::string(journal_file));
+    boundary.claim(std::string(manifest_file));
+    for (const auto& [path, content] : files_) boundary.claim(path);
+    for (const auto& [path, fingerprints] : manifest_.files) boundary.locate(path);
+    for (const auto& [path, content] : files_) compare(path, &content);
+    for (const auto& [path, fingerprints] : manifest_.files)
+      if (!files_.contains(path)) compare(path, nullptr);
+    std::sort(report_.edited.begin(), report_.edited.end());
+    if (!with_diff || !manifest_.is_pending || report_.has_changes()) return;
+    report_.written.emplace_back(manifest_file);
+    report_.diff = "finish a save that was interrupted\n";
+  }
+
+  [[nodiscard]] const SaveReport& report() const noexcept { return report_; }
+
+  /// Writes the files, and a manifest with `history`.
+  /// @param report That of the whole save, for the message if its last step fails.
+  void commit(const History& history, const SaveReport& report) const {
+    for (const std::string& path : report_.written) {
+      const std::string file = prefix_ + path;
+      if (system::type_of(file) == system::FileType::regular && !system::is_writable(file))
+        fail_file("write", file, errno);
+    }
+    if (manifest_.is_pending) remove_all_leftovers();
+    for (const std::string& path : report_.written) {
+      if (const std::string other = obstacle_to(path); !other.empty())
+        fail({"cannot save the project in ", saved_.folder(), ": ", text::printable(other),
+              " is in the way of the file ", path, ", and no save wrote it; move it elsewhere"});
+    }
+    const Manifest finished = finished_manifest(history);
+    if (report_.has_changes()) {
+      std::vector<std::string> changed = report_.written;
+      changed.insert(changed.end(), report_.removed.begin(), report_.removed.end());
+      saved_.write_journal(std::move(changed));
+      Manifest pending{manifest_.files, history, /*is_pending=*/true};
+      for (const auto& [path, fingerprints] : finished.files)
+        for (const std::string& one : fingerprints)
+          if (!manifest_.accepts(path, one)) pending.files[path].push_back(one);
+      save(pending);
+    }
+    // Removal comes first, because a new file may need the name of an old directory, or the
+    // reverse.
+    for (const std::string& path : report_.removed)
+      if (!system::remove_file(prefix_ + path)) fail_file("remove", prefix_ + path, errno);
+    for (const auto& [path, fingerprints] : manifest_.files)
+      if (!files_.contains(path)) remove_empty_directories(path);
+    for (const auto& [path, content] : files_) {
+      // Where case is ignored, removing `A.tf` also removes an unchanged `a.tf`.
+      if (std::binary_search(report_.written.begin(), report_.written.end(), path) ||
+          system::type_of(prefix_ + path) == system::FileType::missing)
+        write_project_file(prefix_ + path, content);
+    }
+    // A manifest of version 1 stays until there is something new to record.
+    if (!history.is_migrated || manifest_.is_pending || report_.has_changes() ||
+        finished.files != manifest_.files)
+      save(finished);
+    if (saved_.remove_journal()) return;
+    // The next save could say only that there was a report.
+    const int error = errno;
+    fail_file("remove", saved_.path_of(journal_file), error,
+              "; the project was saved: " + report.text());
+  }
+
+ private:
+  /// Stands among the fingerprints of a file that was already there, so that no save wrote it.
+  static std::string found_mark(const std::string& text) { return "found " + fingerprint(text); }
+
+  [[nodiscard]] Manifest finished_manifest(const History& history) const {
+    Manifest finished{.history = history};
+    for (const auto& [path, content] : files_) finished.files[path] = {fingerprint(content.text)};
+    for (const std::string& path : report_.unchanged) {
+      if (files_.at(path).is_rendered) continue;
+      // A checkout may have given both a copy and its source other line ends. The entry stays then.
+      std::string text = files_.at(path).text;
+      if (!manifest_.is_pending) manifest_.restore_generated(path, text);
+      finished.files[path] = {fingerprint(text)};
+      if (!manifest_.files.contains(path) || manifest_.accepts(path, found_mark(text)))
+        finished.files[path].insert(finished.files[path].begin(), found_mark(text));
+    }
+    return finished;
+  }
+
+  /// @param content The new content, or null for a file that the project no longer has.
+  void compare(const std::string& path, const FileContent* content) {
+    std::optional<std::string> existing = read_existing(prefix_ + path);
+    if (content == nullptr && !existing) return;
+    if (content == nullptr && is_state_text(*existing)) {
+      report_.warnings.push_back(
+          path +
+          " is no longer in the project, but stays, because it is a state and may be in use");
+      return;
+    }
+    const auto is_wanted = [&] { return content != nullptr && existing == content->text; };
+    const bool is_edited =
+        existing && !is_wanted() && !manifest_.restore_generated(path, *existing);
+    if (is_wanted()) {
+      const system::Access access = system::access_of(prefix_ + path);
+      const bool has_mode = content->mode.applied_to(access.mode) == access.mode;
+      (has_mode ? report_.unchanged : report_.written).push_back(path);
+      if (with_diff_ && !has_mode) report_.diff += joined({"change the mode of ", path, "\n"});
+      return;
+    }
+    (content == nullptr ? report_.removed : report_.written).push_back(path);
+    if (is_edited || (content == nullptr &&
+                      (is_behind_link(path) || manifest_.accepts(path, found_mark(*existing)))))
+      report_.edited.push_back(path);
+    if (content != nullptr && existing && manifest_.accepts(path, found_mark(*existing)))
+      report_.warnings.push_back(
+          path +
+          " is overwritten, although a save only found it in place; if it is maintained by hand, "
+          "restore it and take it out of the project");
+    if (!with_diff_) return;
+    report_.diff += joined({content == nullptr ? "remove "
+                            : existing         ? "change "
+                                               : "create ",
+                            path, "\n"});
+    // The difference would show the contents of a private file.
+    if (!existing || content == nullptr || content->mode.withheld != 0) return;
+    if (!differences_) differences_.emplace(prefix_, files_, schemas_);
+    append_lines(report_.diff, differences_->of(path, *existing, content->text));
+  }
+
+  /// Returns someone else's file where `path` needs a directory, or their entry at or below it.
+  [[nodiscard]] std::string obstacle_to(const std::string& path) const {
+    const system::FileType type = system::type_of(prefix_ + path);
+    if (type == system::FileType::directory) return foreign_entry_at(path);
+    if (type == system::FileType::regular) return {};
+    for (std::size_t end = 0; (end = path.find('/', end + 1)) != std::string::npos;) {
+      std::string above = path.substr(0, end);
+      if (system::type_of(prefix_ + above) == system::FileType::regular &&
+          !manifest_.files.contains(above))
+        return above;
+    }
+    return {};
+  }
+
+  [[nodiscard]] std::string foreign_entry_at(const std::string& path) const {
+    if (system::type_of(prefix_ + path) != system::FileType::directory)
+      return manifest_.files.contains(path) ? std::string() : path;
+    const auto own = manifest_.files.lower_bound(path + '/');
+    if (own == manifest_.files.end() || !own->first.starts_with(path + '/')) return path;
+    std::string found;
+    system::for_each_entry(prefix_ + path, [&](std::string_view name) {
+      if (found.empty() && name != "." && name != "..")
+        found = foreign_entry_at(joined({path, "/", name}));
+    });
+    return found;
+  }
+
+  /// A link to the original may have taken the place of a copied directory.
+  [[nodiscard]] bool is_behind_link(const std::string& path) const {
+    const std::filesystem::path parent = filesystem_path(path).parent_path();
+    return !parent.empty() && real_path(filesystem_path(prefix_) / parent) !=
+                                  real_path(filesystem_path(prefix_)) / parent;
+  }
+
+  void save(const Manifest& manifest) const {
+    const std::string path = joined({prefix_, manifest_file});
+    const std::string text = manifest.text();
+    if (with_line_ends(read_existing(path).value_or(""), "\n") == text)
+      return remove_leftovers_of(prefix_, manifest_file);
+    replace_file(path, text);
+  }
+
+  void remove_empty_directories(std::string path) const {
+    for (std::size_t slash = 0; (slash = path.rfind('/')) != std::string::npos;) {
+      path.resize(slash);
+      if (system::remove_directory(prefix_ + path) || errno == ENOENT) continue;
+      // Terraform's own files, or anyone else's, keep a directory alive.
+      if (errno == ENOTEMPTY || errno == EEXIST || errno == ENOTDIR) return;
+      fail_file("remove", prefix_ + path, errno);
+    }
+  }
+
+  void remove_all_leftovers() const {
+    std::map<std::string, std::set<std::string_view>> directories;
+    for (const auto& [path, fingerprints] : manifest_.files) {
+      const std::size_t name = path.rfind('/') + 1;
+      directories[path.substr(0, name)].insert(temporary_stem(std::string_view(path).substr(name)));
+    }
+    for (const auto& directory : directories) {
+      remove_leftovers(prefix_ + directory.first,
+                       [&](std::string_view stem) { return directory.second.contains(stem); });
+    }
+  }
+
+  const SavedFolder& saved_;
+  std::string prefix_;
+  const FileContents& files_;
+  const Manifest& manifest_;
+  bool with_diff_;
+  const Schemas* schemas_;
+  std::optional<FileDifferences> differences_{};
+  SaveReport report_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

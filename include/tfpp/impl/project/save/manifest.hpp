@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/fingerprint.hpp>
+#include <tfpp/impl/project/paths.hpp>
+#include <tfpp/impl/project/save/history.hpp>
+#include <tfpp/impl/project/save/manifest_version_1.hpp>
+#include <tfpp/load/json_value.hpp>
+#include <tfpp/refactor/suggestions.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Returns `text` with every line ending in `line_end`, as version control may check it out.
+inline std::string with_line_ends(std::string_view text, std::string_view line_end) {
+  std::string out;
+  out.reserve(text.size());
+  for (std::size_t end = 0; (end = text.find('\n')) != std::string_view::npos;) {
+    out.append(text.substr(0, end != 0 && text[end - 1] == '\r' ? end - 1 : end)) += line_end;
+    text.remove_prefix(end + 1);
+  }
+  out += text;
+  return out;
+}
+
+/// What earlier saves wrote into a folder.
+struct Manifest {
+  /// The fingerprints that each file may have. During a save, a file may be old or new.
+  std::map<std::string, std::vector<std::string>, std::less<>> files{};
+  History history{};
+  /// Whether a save has started and not finished.
+  bool is_pending = false;
+
+  /// Returns an empty manifest if there is no text.
+  /// @throws Error if the text is damaged.
+  static Manifest parse(const std::optional<std::string>& text, const std::string& path) {
+    Manifest manifest;
+    if (!text) return manifest;
+    Diagnostics problems;
+    const JsonValue json = parse_json_object(*text, path, problems);
+    const auto reject = [&](std::string_view reason) {
+      fail({"cannot read the manifest ", path, ": ", reason,
+            " Restore it, because it has the recorded moves. After a merge, keep the moves of both "
+            "sides."});
+    };
+    if (!json)
+      reject(text->find("<<<<<<<") == std::string::npos
+                 ? problems[0].detail
+                 : "It has the markers of a merge conflict.");
+    const auto version = count_in(json, "version");
+    if ((version != 1 && version != 2) || !json["files"].is_object())
+      reject("Its format is unknown; a later release may have written it.");
+    for (const ObjectMember& file : json["files"].members()) {
+      // The manifest may come from anyone, and its files get deleted.
+      const auto fingerprints = file.value.try_as<std::vector<std::string>>();
+      if (!is_project_path(file.name) || !fingerprints)
+        reject(joined({"The entry \"", file.name, "\" is not valid."}));
+      manifest.files.emplace(file.name, fingerprints.value_or(std::vector<std::string>()));
+    }
+    try {
+      manifest.history = version == 1 ? digests_of_version_1(json) : digests_in(json);
+      manifest.history.deleted = table_in<Deletions>(json, "deleted");
+    } catch (const Error& error) {
+      reject(joined({"An entry is not valid: ", error.what(), "."}));
+    }
+    for (const ValueReader move : json["moves"]) {
+      manifest.history.moves.push_back(
+          {{string_in(move, "from"), string_in(move, "to"), string_in(move, "reason")},
+           string_in(move, "root"),
+           static_cast<unsigned>(count_in(move, "version"))});
+    }
+    manifest.is_pending = is_true_in(json, "pending");
+    return manifest;
+  }
+
+  [[nodiscard]] bool accepts(std::string_view path, const std::string& fingerprint) const {
+    const auto file = files.find(path);
+    return file != files.end() &&
+           std::find(file->second.begin(), file->second.end(), fingerprint) != file->second.end();
+  }
+
+  /// Returns whether a save wrote `text`, apart from its line ends, and if so restores those.
+  bool restore_generated(std::string_view path, std::string& text) const {
+    if (accepts(path, fingerprint(text))) return true;
+    if (text.find('\0') != std::string::npos) return false;
+    for (const std::string_view line_end : {"\n", "\r\n"}) {
+      std::string generated = with_line_ends(text, line_end);
+      if (!accepts(path, fingerprint(generated))) continue;
+      text = std::move(generated);
+      return true;
+    }
+    return false;
+  }
+
+  /// Without digests, the text is of version 1, which earlier releases can read too.
+  [[nodiscard]] std::string text() const {
+    Object json{{"//", "The files that tfpp generated here. Keep this file with them."},
+                {"version", history.follows_edits || !history.hand_written.empty() ? 2 : 1}};
+    if (is_pending) json.set("pending", true);
+    json.set("files", files);
+    List<> list;
+    for (const RecordedMove& move : history.moves) {
+      list.add({{"root", move.root},
+                {"from", move.from},
+                {"to", move.to},
+                {"reason", move.reason},
+                {"version", move.version}});
+    }
+    if (!history.moves.empty()) json.set("moves", list);
+    if (!history.deleted.empty()) json.set("deleted", history.deleted);
+    if (history.follows_edits) add_blocks_to(json);
+    if (!history.states.empty()) json.set("states", json_of(history.states));
+    if (!history.hand_written.empty()) json.set("hand_written", json_of(history.hand_written));
+    return JsonValue(json).json(Layout::pretty) + '\n';
+  }
+
+ private:
+  using FileLists = std::map<std::string, std::vector<std::string>>;
+
+  template <class T>
+  static ByRoot<T> table_in(const JsonValue& json, std::string_view name) {
+    return json[name] ? json[name].as<ByRoot<T>>() : ByRoot<T>();
+  }
+
+  static History digests_of_version_1(const JsonValue& json) {
+    History out{.follows_edits = json["addresses"].exists()};
+    for (const char* name : {"hand_written_addresses", "addresses"})
+      for (const auto& [root, table] : table_in<TextTable>(json, name))
+        out.blocks[root] = migrated_blocks(root, table);
+    for (const auto& [root, table] : table_in<TextTable>(json, "states"))
+      out.states[root] = migrated_states(table);
+    for (const auto& [root, table] : table_in<TextTable>(json, "hand_written"))
+      out.hand_written[root] = migrated_states(table);
+    out.is_migrated = out.follows_edits || !out.hand_written.empty();
+    return out;
+  }
+
+  static History digests_in(const JsonValue& json) {
+    History out{.follows_edits = json["blocks"].exists(),
+                .states = states_in(json, "states"),
+                .hand_written = states_in(json, "hand_written")};
+    ByRoot<FileLists> lists = table_in<FileLists>(json, "variable_files");
+    for (const auto& [root, table] : table_in<TextTable>(json, "blocks")) {
+      BlockDigests& blocks = out.blocks[root];
+      for (const auto& [block, digest] : table) blocks[block] = {digest, lists[root][block]};
+    }
+    return out;
+  }
+
+  void add_blocks_to(Object& json) const {
+    ByRoot<TextTable> digests;
+    ByRoot<FileLists> lists;
+    for (const auto& [root, blocks] : history.blocks) {
+      TextTable& table = digests[root];
+      for (const auto& [block, own] : blocks) {
+        table[block] = own.digest;
+        if (!own.files.empty()) lists[root][block] = own.files;
+      }
+    }
+    json.set("blocks", digests);
+    if (!lists.empty()) json.set("variable_files", lists);
+  }
+
+  static ByRoot<StateDigests> states_in(const JsonValue& json, std::string_view name) {
+    ByRoot<StateDigests> out;
+    for (auto& [root, states] : table_in<std::vector<TextTable>>(json, name)) {
+      for (TextTable& one : states) {
+        const bool is_outside = one.contains("outside_file");
+        out[root].insert({one[is_outside ? "outside_file" : "file"], is_outside, one["location"],
+                          one["workspaces"]});
+      }
+    }
+    return out;
+  }
+
+  static ByRoot<std::vector<TextTable>> json_of(const ByRoot<StateDigests>& roots) {
+    ByRoot<std::vector<TextTable>> out;
+    for (const auto& [root, states] : roots) {
+      for (const StateDigest& one : states) {
+        out[root].push_back({{"location", one.location}, {"workspaces", one.workspaces}});
+        if (!one.file.empty())
+          out[root].back()[one.is_outside ? "outside_file" : "file"] = one.file;
+      }
+    }
+    return out;
+  }
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

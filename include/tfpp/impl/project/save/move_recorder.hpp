@@ -1,0 +1,318 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/project/refactor/earlier_moves.hpp>
+#include <tfpp/impl/project/refactor/move_finder.hpp>
+#include <tfpp/impl/project/refactor/skipped_versions.hpp>
+#include <tfpp/impl/project/save/state_succession.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The moves and deletions after a save.
+struct MoveRecord {
+  std::vector<RecordedMove> moves{};
+  ByRoot<Deletions> deleted{};
+};
+
+/// Keeps the `moved` blocks that saving adds to the roots of a project.
+class MoveRecorder {
+ public:
+  /// @param files What the assembly renders, without moves.
+  MoveRecorder(const Assembly& assembly, const FileContents& files, const SavedFolder& saved,
+               ProjectChange& change, const StateSuccession& states, const ProjectOptions& options)
+      : assembly_(assembly),
+        saved_(saved),
+        manifest_(saved.manifest()),
+        options_(options),
+        change_(change),
+        before_(change.before()),
+        after_(change.after()),
+        states_(states) {
+    if (saved.has_lost_report())
+      found_["."].unknown.push_back(
+          {"the previous save",
+           "it was complete, but ended before it could report; read the plan with care"});
+    if (!saved.has_other_draft(files)) return;
+    for (const std::string& root : assembly.order())
+      found_[root].unknown.push_back(
+          {"an interrupted save of another version",
+           saved.is_mixed()
+               ? "it left no journal, so moves may be missing; read the plan with care"
+               : "it was discarded; if you applied its files, read the plan with care"});
+  }
+
+  /// Returns the moves to keep, and reports those that are new and the objects that may be lost.
+  Recorded<MoveRecord> run() && {
+    std::map<std::string, std::vector<RecordedMove>> recorded;
+    for (const RecordedMove& move : manifest_.history.moves) recorded[move.root].push_back(move);
+    std::map<std::string, std::vector<RecordedMove>> unused = recorded;
+    std::vector<RecordedMove> all;
+    for (const std::string& root : assembly_.order()) {
+      const std::string& former = states_.former_path_of(root);
+      std::vector<RecordedMove> moves = recorded[former];
+      for (RecordedMove& move : moves) move.root = root;
+      unused.erase(root);
+      unused.erase(former);
+      if (options_.moves || !moves.empty()) report(root, update(root, former, moves));
+      report_unrecorded(root, recorded[former], moves);
+      all.insert(all.end(), moves.begin(), moves.end());
+    }
+    // The state of a root outlives its files, and the root may come back.
+    for (auto& [root, moves] : unused) {
+      drop_expired(moves);
+      all.insert(all.end(), moves.begin(), moves.end());
+      if (moves.empty() || !manifest_.files.contains(path_in(root, moved_file))) continue;
+      found_[root].unknown.push_back(
+          {path_in(root, moved_file),
+           "the root is no longer in the project, and its recorded moves apply only at this path; "
+           "if its state lives on elsewhere, apply the previous version to it first"});
+    }
+    if (!options_.moves) report_discarded(all);
+    if (options_.moves && !manifest_.history.follows_edits) report_edited_files();
+    return {{std::move(all), std::move(deleted_)}, {.moves = std::move(found_)}};
+  }
+
+ private:
+  /// Returns the diagnostics of a root, without the excerpts that schemas call sensitive.
+  [[nodiscard]] Diagnostics errors_of(const LoadedDirectory& root) const {
+    const Schemas* const schemas = assembly_.schemas_for(options_.write.schemas.get());
+    if (schemas == nullptr) return root.diagnostics();
+    return with_schemas(root, {.target = options_.write.target, .schemas = schemas}).diagnostics();
+  }
+  /// Returns whether `root` has all the blocks that were recorded for `former`, unchanged.
+  bool has_recorded_blocks(const std::string& root, const std::string& former) {
+    const auto recorded = manifest_.history.blocks.find(former);
+    const RootDigests now = after_.digests_of(root);
+    return recorded != manifest_.history.blocks.end() &&
+           std::ranges::all_of(recorded->second, [&](const auto& block) {
+             return now.has(block.first, block.second);
+           });
+  }
+
+  /// A merge or a lost manifest can leave moves in the file that the next save would drop.
+  void report_unrecorded(const std::string& root, const std::vector<RecordedMove>& earlier,
+                         const std::vector<RecordedMove>& moves) {
+    const std::string path = path_in(root, moved_file);
+    if (manifest_.is_pending || (moves.empty() && !manifest_.files.contains(path))) return;
+    std::set<std::pair<std::string, std::string>> known;
+    for (const std::vector<RecordedMove>* all : {&earlier, &moves})
+      for (const RecordedMove& move : *all) known.emplace(move.from, move.to);
+    std::optional<std::string> text = read_existing(saved_.path_of(path));
+    if (!text || manifest_.restore_generated(path, *text)) return;
+    const Loaded file = load(*std::move(text), {.name = path});
+    if (!file)
+      found_[root].unknown.push_back(
+          {path, "it has errors, so saving drops any move that only it has; read the plan"});
+    for (const BlockView& block : file->blocks(grammar::moved_block.name)) {
+      const std::string from(text_in(block.get("from")));
+      const std::string to(text_in(block.get("to")));
+      if (from.empty() || to.empty() || known.contains({from, to})) continue;
+      found_[root].unknown.push_back(
+          {from, joined({"its move to ", to, " is in ", path,
+                         " but not in the manifest, so saving drops it; add it to the program"})});
+    }
+  }
+
+  void report_discarded(const std::vector<RecordedMove>& kept) {
+    std::set<std::string> lost = saved_.draft_moves();
+    for (const RecordedMove& move : kept) lost.erase(move.key());
+    if (lost.empty()) return;
+    found_["."].unknown.push_back({"an interrupted save",
+                                   "its new moves were discarded, and a save without moves finds "
+                                   "none; add moved blocks, and read the plan"});
+  }
+
+  void report_edited_files() {
+    FileContents found = saved_.files();
+    for (const auto& [path, fingerprints] : manifest_.files) {
+      if (!FileName(path).is_configuration() || path.ends_with(moved_file) ||
+          manifest_.is_pending ||
+          (found.contains(path) && manifest_.restore_generated(path, found[path].text)))
+        continue;
+      found_[folder_of(path)].unknown.push_back(
+          {path,
+           "it was edited or deleted after the last save, so moves may be missing; read the "
+           "plan with care"});
+    }
+  }
+
+  void report(const std::string& root, MoveSuggestions news) {
+    if (news.text().empty()) return;
+    MoveSuggestions& all = found_[root];
+    news.unknown.insert(news.unknown.end(), all.unknown.begin(), all.unknown.end());
+    all = std::move(news);
+  }
+
+  void drop_expired(std::vector<RecordedMove>& moves) const {
+    const unsigned oldest = options_.moves.value_or(MoveHistory()).drop_before;
+    std::erase_if(moves, [&](const RecordedMove& move) { return move.version < oldest; });
+  }
+
+  static std::vector<MoveStatement> statements_of(const std::vector<RecordedMove>& moves) {
+    std::vector<MoveStatement> statements;
+    statements.reserve(moves.size());
+    for (const RecordedMove& move : moves) {
+      const auto from = InstanceAddress::parse(move.from);
+      const auto to = InstanceAddress::parse(move.to);
+      if (!from || !to || from->is_module() != to->is_module()) {
+        fail({"cannot read the manifest ", manifest_file, ": the move from \"",
+              text::printable(move.from), "\" to \"", text::printable(move.to),
+              "\" is not valid. Restore the file, or delete this entry."});
+      }
+      statements.push_back(MoveStatement::written(*from, *to));
+    }
+    return statements;
+  }
+
+  static std::vector<MoveStatement> without(std::vector<MoveStatement> moves,
+                                            const std::vector<MoveStatement>& others) {
+    const std::set<MoveStatement> known(others.begin(), others.end());
+    std::erase_if(moves, [&](const MoveStatement& move) { return known.contains(move); });
+    return moves;
+  }
+
+  /// Compares a root with its saved version at the path `former`, and updates its `moves`.
+  MoveSuggestions update(const std::string& root, const std::string& former,
+                         std::vector<RecordedMove>& moves) {
+    const std::vector<MoveStatement> known = statements_of(moves);
+    drop_expired(moves);
+    const RootVersion next = after_.root(root);
+    RootVersion last = before_.root(former);
+    // The variable files of a renamed root may have been moved to its new folder already.
+    if (former != root && has_recorded_blocks(root, former))
+      last.borrow_values(*next.directory, /*over_defaults=*/true);
+    if (!*next.directory) {
+      MoveSuggestions failed{.diagnostics = after_.files().located(errors_of(*next.directory))};
+      if (options_.moves && change_.rewrites_configuration())
+        failed.unknown.push_back(
+            {"the root " + root,
+             "it has errors, so this save records no moves; if blocks have moved, restore the "
+             "folder, repair the errors and save again, or add moved blocks"});
+      return failed;
+    }
+    const LoadedDirectory& previous = *last.directory;
+    const Inventory after(next);
+    std::optional<Inventory> old;
+    if (previous && !previous->empty()) old.emplace(last);
+    const Inventory& before = old ? *old : after;
+    // Terraform implies a move only from the latest address, and only if no block names it.
+    const MoveFinder finder(before, after,
+                            {options_.moves.has_value(), MoveGraph::Implied::ignored});
+    MoveSuggestions news =
+        options_.moves && old ? finder.suggestions() : MoveSuggestions{.moves = finder.moves()};
+    // Before the first save, a hand-written override file has nothing to override.
+    if (options_.moves && !previous && !previous.files().empty() && !manifest_.files.empty())
+      news.diagnostics = before_.files().located(errors_of(previous));
+
+    const std::vector<MoveStatement> written = without(before.declarations().moves, known);
+    const std::vector<MoveStatement> earlier = statements_of(moves);
+    const EarlierMoves carried(earlier, written, before, after, finder);
+    news.refused.insert(news.refused.end(), carried.refused().begin(), carried.refused().end());
+    moves = records_of(root, moves, carried, news.moves);
+    if (!options_.moves || !old) return news;
+    const PossibleLosses losses(last, next, statements_of(moves));
+    losses.add_to(news);
+
+    const std::vector<MoveStatement>& own = after.declarations().moves;
+    std::vector<MoveStatement> added = statements_of(moves);
+    std::vector<MoveStatement> dropped = without(written, own);
+    if (!dropped.empty()) report_removed_moves(before, written, after, added, news);
+    // Narrower moves cover only the keys that the files give.
+    for (const MoveStatement& move : without(earlier, added)) dropped.push_back(move);
+    if (!dropped.empty()) {
+      const Deployment any;
+      std::vector<MoveStatement> all = written;
+      all.insert(all.end(), earlier.begin(), earlier.end());
+      report_removed_moves(Inventory(last, &any), std::move(all), Inventory(next, &any), added,
+                           news);
+    }
+    added.insert(added.end(), own.begin(), own.end());
+    added = without(without(std::move(added), known), written);
+    report_removed_forgets(before.declarations(), after.declarations(), added, dropped, news);
+    report_reused_addresses(deleted_in(root, former), added, news);
+    record_deletions(root, losses, after, news);
+    return news;
+  }
+
+  Deletions& deleted_in(const std::string& root, const std::string& former) {
+    Deletions& deleted = deleted_[root];
+    if (former != root) deleted = entry_of(manifest_.history.deleted, former);
+    if (!after_.roots().contains(former)) deleted_.erase(former);
+    std::erase_if(deleted,
+                  [&](const auto& entry) { return entry.second < options_.moves->drop_before; });
+    return deleted;
+  }
+
+  void record_deletions(const std::string& root, const PossibleLosses& losses,
+                        const Inventory& after, const MoveSuggestions& news) {
+    // An unreadable module counts as one object. Once it is readable, that object must not be
+    // reported as lost.
+    std::set<std::string> calls;
+    for (const InventoryItem& item : after.items())
+      for (std::size_t size = 1; size < item.place.steps.size(); ++size)
+        calls.insert(prefix_of(item.place, size).without_keys().text());
+    Deletions& deleted = deleted_[root];
+    const Deletions earlier = deleted;
+    for (const MoveWarning& object : news.lost)
+      if (InstanceAddress::parse(object.address)) deleted[object.address] = new_version();
+    for (const auto& [address, entry] : losses.entries()) {
+      if (entry.risk == PossibleLosses::Risk::gone || entry.risk == PossibleLosses::Risk::forgotten)
+        deleted[entry.item.place.without_keys().text()] = new_version();
+    }
+    for (const std::string& call : calls)
+      if (!earlier.contains(call)) deleted.erase(call);
+    std::erase_if(deleted_, [](const auto& entry) { return entry.second.empty(); });
+  }
+
+  /// Returns the version for a new move. Below `drop_before`, the next save would drop the move
+  /// before any state has applied it.
+  [[nodiscard]] unsigned new_version() const {
+    return (std::max)(options_.moves->version, options_.moves->drop_before);
+  }
+
+  [[nodiscard]] std::vector<RecordedMove> records_of(const std::string& root,
+                                                     const std::vector<RecordedMove>& earlier,
+                                                     const EarlierMoves& carried,
+                                                     const std::vector<SuggestedMove>& news) const {
+    unsigned version = 1;
+    for (const RecordedMove& move : earlier) version = (std::max)(version, move.version);
+    if (options_.moves) version = new_version();
+    std::vector<RecordedMove> records;
+    records.reserve(carried.moves().size() + news.size());
+    for (const auto& [statement, origin] : carried.moves()) {
+      RecordedMove& record = records.emplace_back(
+          origin < earlier.size() ? earlier[origin]
+                                  : RecordedMove{{{}, {}, "an earlier address"}, root, version});
+      record.from = MoveStatement::text_of_end(statement.from);
+      record.to = MoveStatement::text_of_end(statement.to);
+    }
+    for (const SuggestedMove& move : news) records.push_back({move, root, version});
+    return records;
+  }
+
+  const Assembly& assembly_;
+  const SavedFolder& saved_;
+  const Manifest& manifest_;
+  const ProjectOptions& options_;
+  ByRoot<Deletions> deleted_ = manifest_.history.deleted;
+  ProjectChange& change_;
+  ProjectVersion& before_;
+  ProjectVersion& after_;
+  const StateSuccession& states_;
+  std::map<std::string, MoveSuggestions> found_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

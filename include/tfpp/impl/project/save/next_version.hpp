@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/project/save/edit_recorder.hpp>
+#include <tfpp/impl/project/save/folder_update.hpp>
+#include <tfpp/impl/project/save/move_recorder.hpp>
+#include <tfpp/impl/project/save/state_record.hpp>
+#include <tfpp/impl/project/save/unmanaged_roots.hpp>
+
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+/// The steps of `Project::save` between reading the folder and writing it.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The version of a project that a save would write.
+struct NextVersion {
+  FileContents files{};
+  History history{};
+  SaveFindings findings{};
+  /// Whether any root reads a file that is kept by hand.
+  bool has_hand_written_inputs = false;
+};
+
+/// Returns the files of a project, with a `moved.tf.json` in each root that has `moves`.
+inline FileContents rendered_with_moves(Assembly& assembly, const std::vector<RecordedMove>& moves,
+                                        const ProjectOptions& options) {
+  ByRoot<Document> documents;
+  for (const RecordedMove& move : moves) {
+    if (std::ranges::count(assembly.order(), move.root) == 0) continue;
+    documents[move.root].add(
+        Moved(move.from, move.to, no_location)
+            .comment(joined({"Version ", std::to_string(move.version), ": ", move.reason, "."})));
+  }
+  for (auto& [root, document] : documents)
+    assembly.add_document(path_in(root, moved_file), std::move(document));
+  return assembly.render(options.write, options.source_map);
+}
+
+/// Returns `next` with the moves, states and digests that follow from comparing it with the folder.
+inline NextVersion with_history(NextVersion next, Assembly& assembly, ProjectChange& change,
+                                const SavedFolder& saved, const ProjectOptions& options) {
+  const StateSuccession succession(change.before(), change.after(), saved.history());
+  Recorded<MoveRecord> moves =
+      MoveRecorder(assembly, next.files, saved, change, succession, options).run();
+  next.history.moves = std::move(moves.record.moves);
+  next.history.deleted = std::move(moves.record.deleted);
+  next.findings.moves = std::move(moves.findings.moves);
+  if (options.moves) {
+    Recorded states = record_states(change, succession, saved.history());
+    next.history.states = std::move(states.record);
+    next.history.follows_edits = true;
+    next.findings.add(std::move(states.findings));
+    for (const std::string& root : succession.taken_over()) next.history.hand_written.erase(root);
+  } else {
+    next.history.states = record_states_without_moves(change.after(), saved.history().states);
+  }
+  if (next.history.follows_edits) {
+    Recorded blocks = EditRecorder(change, saved, options.moves.has_value()).run(succession);
+    next.history.blocks = std::move(blocks.record);
+    next.findings.add(std::move(blocks.findings));
+  }
+  next.has_hand_written_inputs = change.after().files().has_own_files();
+  if (!next.history.moves.empty())
+    next.files = saved.without_sources(rendered_with_moves(assembly, next.history.moves, options));
+  return next;
+}
+
+/// Works out what a save would write and report. Changes nothing in the folder.
+/// @param rendered The files of `assembly`, without moves.
+/// @throws Error if two roots have one state.
+inline NextVersion next_version(Assembly& assembly, FileContents rendered, const SavedFolder& saved,
+                                const ProjectOptions& options) {
+  const FileContents files = saved.without_sources(std::move(rendered));
+  const FolderRoots roots(assembly, saved, options.write.target);
+  NextVersion next{
+      files, saved.history(), {.warnings = require_own_states(roots.backends(), saved.folder())}};
+  if (!saved.copied_output().empty())
+    next.findings.warnings.push_back("the project copies its own output, such as " +
+                                     saved.copied_output() +
+                                     "; save it outside the source of the copy");
+  UnmanagedRoots unmanaged(assembly, roots, files, saved, options);
+  next.history.hand_written = unmanaged.result().record;
+  next.findings.add(unmanaged.result().findings);
+  if (!options.moves && next.history.moves.empty() && !next.history.follows_edits &&
+      saved.draft_moves().empty())
+    return next;
+  return with_history(std::move(next), assembly, unmanaged.change(), saved, options);
+}
+
+/// Returns the report of a whole save.
+inline SaveReport report_of(const FolderUpdate& update, const SaveFindings& findings,
+                            const SavedFolder& saved, bool is_dry_run) {
+  SaveReport report = update.report();
+  report.unchanged.insert(report.unchanged.end(), saved.spared().begin(), saved.spared().end());
+  std::sort(report.unchanged.begin(), report.unchanged.end());
+  report.moves = findings.moves;
+  report.warnings.insert(report.warnings.begin(), findings.warnings.begin(),
+                         findings.warnings.end());
+  if (is_dry_run && !findings.unrecorded.empty() && !report.has_changes()) {
+    report.written.emplace_back(manifest_file);
+    report.diff =
+        joined({"record what has changed since the last save with moves: ",
+                listed(std::vector(findings.unrecorded.begin(), findings.unrecorded.end())), "\n"});
+  }
+  return report;
+}
+
+/// Returns the history that a save commits. The manifest of an earlier release stays as it is while
+/// the folder is up to date and there is nothing to report.
+inline History history_to_commit(const NextVersion& next, const SavedFolder& saved,
+                                 const SaveReport& report) {
+  History history = next.history;
+  const History& last = saved.history();
+  history.is_migrated = last.is_migrated && history.follows_edits == last.follows_edits &&
+                        history.hand_written == last.hand_written &&
+                        history.deleted == last.deleted &&
+                        history.moves.size() == last.moves.size() && report.moves.empty() &&
+                        report.warnings.empty() && next.findings.unrecorded.empty();
+  if (report.has_changes() || saved.manifest().is_pending || last.follows_edits ||
+      !last.hand_written.empty() || next.has_hand_written_inputs)
+    return history;
+  return {.moves = history.moves, .deleted = history.deleted};
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

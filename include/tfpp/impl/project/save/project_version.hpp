@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/fingerprint.hpp>
+#include <tfpp/impl/project/save/folder_preview.hpp>
+#include <tfpp/impl/project/save/root_outputs.hpp>
+#include <tfpp/impl/project/states/root_state.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The roots of one version of a project: where their states are, and what they read.
+class ProjectVersion {
+ public:
+  struct State {
+    StatePlaces places{};
+    /// The digests of `places`, and of the states that files outside the roots would select.
+    StateDigests digests{};
+    /// The files for `-backend-config`, also those that change nothing.
+    BackendFiles files{};
+    bool has_backend = false;
+    bool is_partial = false;
+    /// Whether the folder has the file of the default workspace.
+    bool has_state_file = false;
+    /// The usual directory of the other workspaces, as `StatePlace` has it, unless that exists.
+    std::string unused_workspaces{};
+
+    /// Returns whether this checkout lacks the file that selected a recorded state.
+    [[nodiscard]] bool lacks_file_of(const StateDigest& recorded) const {
+      return !recorded.file.empty() &&
+             !(recorded.is_outside ? files.outside : files.own).contains(recorded.file);
+    }
+    [[nodiscard]] bool has_local_state() const noexcept {
+      return has_state_file || unused_workspaces.empty();
+    }
+    /// Returns whether the folder has a backend or a state, which no module has.
+    [[nodiscard]] bool is_evident() const noexcept { return has_backend || has_local_state(); }
+  };
+
+  /// @param saved Must outlive this object.
+  ProjectVersion(const SavedFolder& saved, const FileContents& generated,
+                 const std::optional<Target>& target)
+      : saved_(saved), files_(saved, generated, target), target_(target) {}
+
+  ProjectVersion(const ProjectVersion&) = delete;
+  ProjectVersion& operator=(const ProjectVersion&) = delete;
+
+  [[nodiscard]] FolderPreview& files() noexcept { return files_; }
+  [[nodiscard]] const std::map<std::string, State>& roots() const noexcept { return roots_; }
+
+  [[nodiscard]] const std::set<std::string>& hand_written() const noexcept { return hand_written_; }
+
+  /// Returns whether a path of the project is inside any of its roots.
+  [[nodiscard]] bool is_in_root(const std::string& path) const {
+    return is_in_any(path, hand_written_) || std::ranges::any_of(roots_, [&](const auto& root) {
+             return path.starts_with(root.first + '/');
+           });
+  }
+
+  /// Names the roots that are not the project's. Call this before `add_root`.
+  void set_hand_written(const std::set<std::string>& paths) {
+    hand_written_ = paths;
+    for (const std::string& path : paths) outputs_.add_root(path, /*is_generated=*/false);
+  }
+
+  void add_root(const std::string& path) {
+    roots_.emplace(path, state_of(path));
+    outputs_.add_root(path, /*is_generated=*/true);
+  }
+
+  /// Works out which folders were roots before `next`. The manifest knows only those of a save with
+  /// moves.
+  void add_roots_before(ProjectVersion& next) {
+    for (const std::string& path : files_.folders()) files_.load(path);
+    for (const auto& [path, state] : next.roots_) {
+      const LoadedDirectory& found = files_.load(path);
+      // A folder that holds only hand-written variables or settings has no earlier version.
+      if (!found.files().empty() &&
+          (saved_.history().states.empty() || saved_.history().states.contains(path) ||
+           !files_.is_called(path)) &&
+          (files_.folders().contains(path) || state_of(path).has_local_state() ||
+           declares_objects(*found)))
+        add_root(path);
+    }
+
+    for (const std::string& path : files_.folders())
+      if (!roots_.contains(path) && was_root(path, next)) add_root(path);
+    exclude_roots_of(next);
+    next.exclude_roots_of(*this);
+  }
+
+  /// Returns whether a folder without generated files may have been used as a root.
+  [[nodiscard]] bool was_used_by_hand(const std::string& path) {
+    if (files_.folders().contains(path)) return false;
+    if (saved_.has(path_in(path, grammar::dependency_lock_file))) return true;
+    return std::ranges::any_of(files_.load(path).files(), [](const LoadedFile& file) {
+      const FileName name(file.path);
+      return name.is_configuration() && !name.is_override();
+    });
+  }
+
+  [[nodiscard]] RootVersion root(const std::string& path) {
+    return {
+        .directory = &files_.load(path),
+        .target = target_,
+        .top = files_.top(),
+        .path_in_project = path,
+
+        .fetch = [this, path](std::string_view file) { files_.fetch(path, file); },
+        .fetch_below =
+            [this, path](std::string_view start, std::string_view names) {
+              files_.fetch_below(start.empty() ? "." : path_in(path, start), std::string(names));
+            },
+        .shared_files = [this]() -> const std::set<std::string>& { return files_.shared_files(); },
+        .shared_values = [this]() -> const SharedValues& { return shared_values(); },
+        .remote_output =
+            [this, path](std::string_view state, std::string_view name) {
+              return outputs_.described(path, state, name);
+            }};
+  }
+
+  [[nodiscard]] RootDigests digests_of(const std::string& path) {
+    return RootDigester::digests_of(root(path), [&](std::string_view state, std::string_view name) {
+      return outputs_.digests(path, state, name);
+    });
+  }
+
+  [[nodiscard]] State state_of(const std::string& path) {
+    const auto has = [&](std::string_view name) { return saved_.has(path_in(path, name)); };
+    const RootState state(*files_.load(path), target_, path);
+    const RootVersion version = root(path);
+    State out{.files = backend_files_of(state, version),
+              .has_backend = state.has_backend(),
+              .is_partial = is_partial(state.backend()),
+              .has_state_file = has(grammar::default_state_file)};
+    std::erase_if(out.files.outside,
+                  [&](const auto& file) { return is_in_any(file.first, hand_written_); });
+    out.places = places_of(state, version, out.files.own, saved_.folder());
+    const auto add_digest = [&](const std::string& file, bool is_outside, const StatePlace& place) {
+      out.digests.insert({file, is_outside, fingerprint(place.key), fingerprint(place.workspaces)});
+    };
+    for (const auto& [file, place] : out.places)
+      add_digest(file, /*is_outside=*/false,
+                 state.place(version, {}, file.empty() ? "" : out.files.own.at(file)));
+    for (const auto& [file, place] : places_of(state, version, out.files.outside))
+      if (!file.empty()) add_digest(file, /*is_outside=*/true, place);
+    if (!has(grammar::local_workspaces.fallback))
+      out.unused_workspaces =
+          RootState({}, target_, path).place(version, saved_.folder()).workspaces;
+    return out;
+  }
+
+ private:
+  /// Decides about a folder with generated files that is no root in `next`.
+  bool was_root(const std::string& path, ProjectVersion& next) {
+    const auto& recorded = saved_.history().states;
+    if (recorded.contains(path)) return true;
+    if (hand_written_.contains(path) || saved_.history().hand_written.contains(path)) return false;
+    const bool stays = next.files_.folders().contains(path);
+    if (!state_of(path).is_evident()) return recorded.empty() && !stays && !files_.is_called(path);
+    if (stays && !recorded.empty()) return next.files_.is_called(path) && !files_.is_called(path);
+    // A hand-written root may get some of its files from the project.
+    return (recorded.empty() && !stays) || !has_objects(saved_.with_own_files({path}), target_);
+  }
+
+  /// The variable files of a root that comes or goes are not meant for the others.
+  void exclude_roots_of(const ProjectVersion& other) {
+    for (const auto& [path, state] : other.roots_)
+      if (!roots_.contains(path)) others_.insert(path);
+    shared_values_.reset();
+  }
+
+  const SharedValues& shared_values() {
+    const auto load = [this](const std::string& folder) -> const LoadedDirectory& {
+      return files_.load(folder);
+    };
+    if (shared_values_) return *shared_values_;
+    shared_values_ = shared_variable_files(files_.top(), load);
+    std::erase_if(*shared_values_,
+                  [&](const auto& file) { return is_in_any(file.first, others_); });
+    return *shared_values_;
+  }
+
+  const SavedFolder& saved_;
+  FolderPreview files_;
+  std::optional<Target> target_;
+  std::optional<SharedValues> shared_values_{};
+  std::map<std::string, State> roots_{};
+  std::set<std::string> hand_written_{};
+  /// The roots that only the other version has.
+  std::set<std::string> others_{};
+  RootOutputs outputs_{[this](const std::string& path) { return root(path); }};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

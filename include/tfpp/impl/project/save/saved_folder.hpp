@@ -1,0 +1,258 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/impl/base/fingerprint.hpp>
+#include <tfpp/impl/base/leftovers.hpp>
+#include <tfpp/impl/project/assembly.hpp>
+#include <tfpp/impl/project/folder_access.hpp>
+#include <tfpp/impl/project/save/folder_boundary.hpp>
+#include <tfpp/impl/project/save/manifest.hpp>
+
+#include <algorithm>
+#include <cerrno>
+#include <charconv>
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// A project's folder as the last complete save left it.
+///
+/// While the manifest is pending, a journal has the former content of each file that has changed
+/// since. An entry is a line with the path, a line with the size, and the bytes. The size is empty
+/// for a file that did not exist.
+class SavedFolder {
+ public:
+  /// @param next What the save would write. It says which files are the source of a `copy`.
+  /// @throws Error if the manifest or the journal is damaged, or `next` would change such a source.
+  SavedFolder(std::string folder, const FileContents& next) : folder_(std::move(folder)) {
+    FolderBoundary boundary(folder_);
+    for (const std::string_view name : {manifest_file, journal_file})
+      boundary.claim(std::string(name));
+    const std::string file = path_of(manifest_file);
+    manifest_ = Manifest::parse(read_existing(file), file);
+    if (manifest_.is_pending) {
+      undo_interrupted_save();
+    } else {
+      committed_.files = manifest_.files;
+    }
+    spare_sources(next);
+  }
+
+  [[nodiscard]] const std::string& folder() const noexcept { return folder_; }
+  [[nodiscard]] std::string path_of(std::string_view name) const {
+    return joined({folder_, "/", name});
+  }
+  [[nodiscard]] bool has(std::string_view name) const {
+    return system::type_of(path_of(name)) != system::FileType::missing;
+  }
+  /// Returns whether a folder has a state at a usual path of the local backend.
+  [[nodiscard]] bool has_local_state_in(const std::string& folder) const {
+    return has(path_in(folder, grammar::default_state_file)) ||
+           has(path_in(folder, grammar::local_workspaces.fallback));
+  }
+  /// Returns whether a save has written a file directly into a folder.
+  [[nodiscard]] bool has_generated_in(const std::string& folder) const {
+    const std::string start = path_in(folder, "");
+    for (auto at = manifest_.files.lower_bound(start);
+         at != manifest_.files.end() && at->first.starts_with(start); ++at)
+      if (at->first.find('/', start.size()) == std::string::npos) return true;
+    return false;
+  }
+  [[nodiscard]] const History& history() const noexcept { return manifest_.history; }
+  /// Returns the manifest. It accepts the files of an interrupted save too.
+  [[nodiscard]] const Manifest& manifest() const noexcept { return manifest_; }
+  /// Returns whether an interrupted save left no journal, as those of 0.2 and 0.3 did. The manifest
+  /// then has the moves of that save, and the files are of no single version.
+  [[nodiscard]] bool is_mixed() const noexcept { return manifest_.is_pending && former_.empty(); }
+
+  /// Returns the keys of the moves that an interrupted save was adding.
+  [[nodiscard]] const std::set<std::string>& draft_moves() const noexcept { return draft_moves_; }
+
+  /// Returns whether the last save stopped between its commit and its end. A journal from before
+  /// any change has the current manifest.
+  [[nodiscard]] bool has_lost_report() const {
+    if (manifest_.is_pending) return false;
+    const std::optional<std::string> journal = read_existing(path_of(journal_file));
+    const std::optional<std::string> manifest = read_existing(path_of(manifest_file));
+    return journal && manifest && journal->find(*manifest) == std::string::npos;
+  }
+
+  /// Returns the generated files.
+  /// @param next Supplies those that are missing, as in a checkout that ignores them, if it has
+  /// the same bytes.
+  [[nodiscard]] FileContents files(const FileContents& next = {}) const {
+    FileContents out;
+    for (const auto& [path, fingerprints] : manifest_.files) {
+      const auto former = former_.find(path);
+      if (auto text = former != former_.end() ? former->second : read_existing(path_of(path))) {
+        out[path].text = *std::move(text);
+      } else if (const auto same = next.find(path);
+                 same != next.end() && committed_.accepts(path, fingerprint(same->second.text))) {
+        out[path].text = same->second.text;
+      }
+    }
+    return out;
+  }
+
+  /// Returns `next` as a save leaves it: a file that differs only in its line ends stays.
+  [[nodiscard]] FileContents with_kept_line_ends(FileContents next) const {
+    for (auto& [path, content] : next) {
+      if (!manifest_.accepts(path, fingerprint(content.text))) continue;
+      const std::optional<std::string> found = read_existing(path_of(path));
+      if (std::string restored = found.value_or("");
+          found && manifest_.restore_generated(path, restored) && restored == content.text)
+        content.text = *found;
+    }
+    return next;
+  }
+
+  /// Returns `root` with the configuration files that the user keeps in its folder.
+  [[nodiscard]] FolderContent with_own_files(FolderContent root) const {
+    system::for_each_entry(path_of(root.path), [&](std::string_view name) {
+      const std::string path = path_in(root.path, name);
+      if (!FileName(name).is_configuration() || manifest_.files.contains(path) ||
+          root.documents.contains(name))
+        return;
+      if (auto text = read_existing(path_of(path)))
+        root.files.emplace(name, FileContent{*std::move(text)});
+    });
+    return root;
+  }
+
+  /// Returns whether an interrupted save may have written something that `next` does not have.
+  [[nodiscard]] bool has_other_draft(const FileContents& next) const {
+    const auto is_unknown = [&](const auto& file) {
+      return !manifest_.accepts(file.first, fingerprint(file.second.text));
+    };
+    const auto is_other = [&](const auto& entry) {
+      const std::string& path = entry.first;
+      if (path.ends_with(moved_file) || path.ends_with(source_map_suffix)) return false;
+      const auto wanted = next.find(path);
+      if (is_mixed())
+        return wanted != next.end() && !entry.second.empty() &&
+               entry.second.back() != fingerprint(wanted->second.text);
+      const std::optional<std::string> now = read_existing(path_of(path));
+      return former_.contains(path) && now != former_.at(path) &&
+             (wanted == next.end() ? now.has_value() : now != wanted->second.text);
+    };
+    return manifest_.is_pending && (std::ranges::any_of(manifest_.files, is_other) ||
+                                    (is_mixed() && std::ranges::any_of(next, is_unknown)));
+  }
+
+  /// Returns the files of the project that are the source of a `copy`. No save touches them.
+  [[nodiscard]] const std::set<std::string>& spared() const noexcept { return spared_; }
+  /// Returns `next` without those files.
+  [[nodiscard]] FileContents without_sources(FileContents next) const {
+    for (const std::string& path : spared_) next.erase(path);
+    return next;
+  }
+
+  /// Returns a generated file that is the source of a copy, if any.
+  [[nodiscard]] const std::string& copied_output() const noexcept { return copied_output_; }
+
+  /// Puts the files that are about to change into the journal.
+  void write_journal(std::vector<std::string> paths) const {
+    if (is_mixed()) return;
+    paths.emplace_back(manifest_file);
+    auto former = former_;
+    for (const std::string& path : paths) former.try_emplace(path, read_existing(path_of(path)));
+    std::string out;
+    for (const auto& [path, text] : former)
+      out +=
+          joined({path, "\n", text ? std::to_string(text->size()) : "", "\n", text.value_or("")});
+    replace_file(path_of(journal_file), out, ReplacementFile::Leftovers::removed,
+                 {.withheld = 077});
+  }
+
+  /// Returns false and sets `errno` if that fails.
+  [[nodiscard]] bool remove_journal() const {
+    remove_leftovers_of(path_of(""), journal_file);
+    const std::string path = path_of(journal_file);
+    return system::type_of(path) == system::FileType::missing || system::remove_file(path);
+  }
+
+ private:
+  /// Goes back to the history in the journal, if there is one.
+  void undo_interrupted_save() {
+    if (const auto journal = read_existing(path_of(journal_file))) read_journal(*journal);
+    if (is_mixed()) return;
+    committed_ = Manifest::parse(former_[std::string(manifest_file)], path_of(journal_file));
+    for (const RecordedMove& move : manifest_.history.moves) draft_moves_.insert(move.key());
+    for (const RecordedMove& move : committed_.history.moves) draft_moves_.erase(move.key());
+    manifest_.history = committed_.history;
+  }
+
+  /// Finds the `spared` files, and takes the sources of copies out of the manifest.
+  void spare_sources(const FileContents& next) {
+    std::set<std::string> sources;
+    for (const auto& [path, content] : next)
+      if (!content.source.empty()) sources.insert(content.source);
+    if (sources.empty()) return;
+    const auto real = [&](const std::string& path) -> std::string {
+      return PathText(real_path(filesystem_path(path_of(path))));
+    };
+    for (const auto& [path, content] : next) {
+      const auto text = sources.contains(real(path)) ? read_existing(path_of(path)) : std::nullopt;
+      if (text && text != content.text) {
+        fail({"cannot save the project in ", folder_, ": it would change ", path,
+              ", which is the source of a copy; edit that file by hand, or copy it from outside "
+              "the folder"});
+      }
+      if (text && (content.source == real(path) || !manifest_.files.contains(path))) {
+        spared_.insert(path);
+      } else if (text) {
+        copied_output_ = path;
+      }
+    }
+    std::erase_if(manifest_.files, [&](const auto& file) {
+      return (spared_.contains(file.first) || !next.contains(file.first)) &&
+             sources.contains(real(file.first));
+    });
+  }
+
+  void read_journal(std::string_view text) {
+    const auto require = [&](bool holds) {
+      if (!holds)
+        fail({"cannot read ", path_of(journal_file),
+              ", which an interrupted save left; restore the folder from version control"});
+    };
+    const auto take = [&](std::size_t size, std::size_t skipped) {
+      require(size <= text.size());
+      std::string part(text.substr(0, size));
+      text.remove_prefix(size + skipped);
+      return part;
+    };
+    while (!text.empty()) {
+      const std::string path = take(text.find('\n'), 1);
+      const std::string digits = take(text.find('\n'), 1);
+      const char* const end = digits.data() + digits.size();
+      std::size_t size = std::string::npos;
+      require(is_project_path(path) && std::from_chars(digits.data(), end, size).ptr == end);
+      former_[path] = digits.empty() ? std::nullopt : std::optional(take(size, 0));
+    }
+    require(former_.contains(std::string(manifest_file)));
+  }
+
+  std::string folder_;
+  Manifest manifest_{};
+  /// Has the files of the last complete save.
+  Manifest committed_{};
+  std::map<std::string, std::optional<std::string>> former_{};
+  std::set<std::string> draft_moves_{};
+  std::set<std::string> spared_{};
+  std::string copied_output_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/project/refactor/move_finder.hpp>
+#include <tfpp/impl/project/refactor/possible_losses.hpp>
+#include <tfpp/impl/project/save/project_change.hpp>
+#include <tfpp/impl/project/save/state_record.hpp>
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// What a save may cost the roots in its folder that are not the project's. They get no moves, but
+/// may use its modules, files and outputs.
+class UnmanagedLosses {
+ public:
+  /// @param change Must outlive this object, as must `saved`.
+  UnmanagedLosses(ProjectChange& change, const FileContents& next, const SavedFolder& saved)
+      : before_(change.before()), after_(change.after()), saved_(saved) {
+    const FileContents& earlier = change.earlier_files();
+    changes_files_ = std::ranges::any_of(earlier, [&](const auto& file) {
+      return !next.contains(file.first) && !file.first.ends_with(moved_file);
+    });
+    for (const auto& [path, content] : next) {
+      const auto same = earlier.find(path);
+      changes_files_ = changes_files_ || same == earlier.end() || same->second.text != content.text;
+      lacks_earlier_ = lacks_earlier_ || (same == earlier.end() && may_be_deleted(path));
+    }
+  }
+
+  /// Says what the save may cost a root, or returns nothing.
+  std::string harm_to(const std::string& root) {
+    if (!changes_files_ || is_new(root)) return {};
+    const ProjectVersion::State earlier = before_.state_of(root);
+    const ProjectVersion::State now = after_.state_of(root);
+    if (!changed_outside_file(earlier.digests, now).empty()) return "its state";
+    for (const auto& [file, place] : earlier.places) {
+      const auto heir = now.places.find(file);
+      if (heir == now.places.end() || heir->second.key != place.key) return "its state";
+    }
+    const RootVersion last = before_.root(root);
+    const RootVersion next = after_.root(root);
+    if (!*next.directory) return {};
+    if (!*last.directory) return "objects";
+    const std::vector<std::string> blocks = at_risk(last, next);
+    if (!blocks.empty()) return listed(blocks);
+    // If someone has deleted the earlier files, any object in the new ones may replace a lost one.
+    if (lacks_earlier_ && !at_risk(next, last).empty()) return "objects";
+    return drops_history(last, next) ? "objects that a dropped moved or removed block kept" : "";
+  }
+
+ private:
+  /// Returns whether a file that the save creates may replace one that someone has deleted.
+  [[nodiscard]] bool may_be_deleted(const std::string& path) const {
+    const std::string folder = folder_of(path);
+    return FileName(path).is_configuration() && !saved_.has(path) &&
+           !after_.roots().contains(folder) &&
+           (saved_.manifest().files.contains(path) || !before_.files().folders().contains(folder));
+  }
+
+  /// Returns whether this save brings a root, to a folder that has never had one.
+  bool is_new(const std::string& root) {
+    return saved_.with_own_files({root}).files.empty() && !before_.was_used_by_hand(root) &&
+           !before_.state_of(root).has_local_state() && !saved_.has_generated_in(root);
+  }
+
+  static std::vector<std::string> at_risk(const RootVersion& from, const RootVersion& to) {
+    const Inventory before(from);
+    const Inventory after(to);
+    const MoveFinder finder(before, after, {.by_content = false});
+    const MoveSuggestions known{.lost = finder.suggestions().lost};
+    std::vector<std::string> out;
+    out.reserve(known.lost.size());
+    for (const MoveWarning& object : known.lost) out.push_back(object.address);
+    const PossibleLosses possible(from, to);
+    for (const PossibleLosses::Entry* entry : possible.missing_from(known))
+      if (entry->risk != PossibleLosses::Risk::forgotten) out.push_back(entry->item.address);
+    for (const MoveWarning& file : finder.outcome().skipped_files())
+      out.push_back(joined({"objects of ", file.address, " (read only for an OpenTofu target)"}));
+    return out;
+  }
+
+  static bool drops_history(const RootVersion& from, const RootVersion& to) {
+    const Deployment any;
+    const Inventory before(from, &any);
+    const Inventory after(to, &any);
+    const auto lacks_one = []<class T>(const std::vector<T>& earlier, const std::vector<T>& later) {
+      const std::set<T> kept(later.begin(), later.end());
+      return std::ranges::any_of(earlier, [&](const T& one) { return !kept.contains(one); });
+    };
+    return lacks_one(before.declarations().moves, after.declarations().moves) ||
+           lacks_one(before.declarations().forgets, after.declarations().forgets);
+  }
+
+  ProjectVersion& before_;
+  ProjectVersion& after_;
+  const SavedFolder& saved_;
+  /// Whether the save writes a module whose earlier files may have been deleted.
+  bool lacks_earlier_ = false;
+  bool changes_files_ = false;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

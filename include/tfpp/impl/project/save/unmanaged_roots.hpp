@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/project/save/saved_folder.hpp>
+#include <tfpp/impl/project/save/unmanaged_losses.hpp>
+#include <tfpp/impl/project/states/folder_states.hpp>
+#include <tfpp/impl/project/states/root_state.hpp>
+#include <tfpp/impl/project/states/shared_states.hpp>
+
+#include <list>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+/// What a project's folder holds besides the generated files, and how a save may harm it.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The roots of a project, with the configuration files that the user keeps in their folders.
+class FolderRoots {
+ public:
+  FolderRoots(const Assembly& assembly, const SavedFolder& saved,
+              const std::optional<Target>& target) {
+    for (const RootBackend& own : assembly.backends())
+      backends_.emplace_back(roots_.emplace_back(saved.with_own_files(own.root())), target);
+  }
+  FolderRoots(const FolderRoots&) = delete;
+  FolderRoots& operator=(const FolderRoots&) = delete;
+
+  [[nodiscard]] const std::vector<RootBackend>& backends() const noexcept { return backends_; }
+
+ private:
+  std::list<FolderContent> roots_{};
+  std::vector<RootBackend> backends_{};
+};
+
+/// Finds the hand-written roots and the files for `-backend-config`, and warns of what a save may
+/// do to them.
+class UnmanagedRoots {
+ public:
+  /// The arguments must outlive this object.
+  UnmanagedRoots(const Assembly& assembly, const FolderRoots& roots, const FileContents& next,
+                 const SavedFolder& saved, const ProjectOptions& options)
+      : assembly_(assembly),
+        next_(next),
+        saved_(saved),
+        target_(options.write.target),
+        follows_edits_(options.moves || saved.history().follows_edits),
+        generated_(assembly.order().begin(), assembly.order().end()) {
+    for (const RootBackend& backend : roots.backends())
+      all_states_.add_root(backend, /*is_own=*/true);
+    for (const auto& [path, content] : next)
+      if (is_backend_file(path)) all_states_.add_file(path, content.text);
+    find_other_folders(read_own_files());
+    try {
+      if (!others_.empty()) compare();
+    } catch (const Error& error) {
+      warn(joined({"the hand-written roots cannot be compared: ", error.what()}));
+    }
+    warn_of_departures();
+    if (!options.moves) warn_of_local_states();
+    const std::vector<std::string> shared = all_states_.warnings();
+    for (const std::string& path : all_states_.unread()) warn_of_unread(path);
+    for (const std::string& warning : shared) warn(warning);
+  }
+  UnmanagedRoots(const UnmanagedRoots&) = delete;
+  UnmanagedRoots& operator=(const UnmanagedRoots&) = delete;
+
+  /// The next `History::hand_written`, and the warnings.
+  [[nodiscard]] const Recorded<ByRoot<StateDigests>>& result() const noexcept { return out_; }
+
+  /// Returns both versions of the folder. Most saves need neither, so they are made on demand.
+  ProjectChange& change() {
+    return change_ ? *change_ : change_.emplace(assembly_, others_, next_, saved_, target_);
+  }
+
+ private:
+  void warn(std::string text) { out_.findings.warnings.push_back(std::move(text)); }
+
+  /// @param place That of the first error, if it is known.
+  void warn_of_unread(const std::string& path, const std::string& place = {}) {
+    warn(
+        joined({path,
+                " cannot be read or has errors, so tfpp cannot tell what it "
+                "uses; repair ",
+                place.empty() ? std::string_view("it") : place, ", or move it out of the folder"}));
+  }
+
+  /// Returns the folders with hand-written configuration files that no `copy` reads.
+  std::set<std::string> read_own_files() {
+    std::set<std::string> sources;
+    for (const auto& [path, content] : next_) sources.insert(content.source);
+    std::set<std::string> found;
+    for (const std::string& path : files_below(saved_.folder())) {
+      const bool is_configuration = FileName(path).is_configuration();
+      if ((!is_configuration && !is_backend_file(path)) || saved_.manifest().files.contains(path))
+        continue;
+      const std::string file = saved_.path_of(path);
+      if (sources.contains(PathText(real_path(filesystem_path(file))))) continue;
+      int error = 0;
+      const std::string text = read_file(file, error);
+      if (error != 0) warn_of_unread(path);
+      if (is_configuration) (error == 0 ? found : unread_).insert(folder_of(path));
+      if (!is_configuration) all_states_.add_file(path, text);
+    }
+    std::erase_if(found, [&](const std::string& folder) { return unread_.contains(folder); });
+    return found;
+  }
+
+  /// The project can bring a root too: as loose files, or as a module with a backend or a state.
+  void find_other_folders(std::set<std::string> folders) {
+    std::map<std::string, FolderContent> written;
+    for (const auto& [path, content] : next_) {
+      const std::string folder = folder_of(path);
+      if (!FileName(path).is_configuration() || generated_.contains(folder)) continue;
+      if (assembly_.is_loose(path)) folders.insert(folder);
+      FolderContent& module = written.try_emplace(folder, FolderContent{folder}).first->second;
+      const std::string name = path.substr(path.rfind('/') + 1);
+      if (const auto built = assembly_.documents().find(path);
+          built != assembly_.documents().end()) {
+        module.documents.emplace(name, built->second);
+      } else {
+        module.files.emplace(name, content);
+      }
+    }
+    for (const auto& [folder, module] : written) {
+      if (RootBackend(module, target_).block() || saved_.history().hand_written.contains(folder) ||
+          saved_.has_local_state_in(folder))
+        folders.insert(folder);
+    }
+    std::erase_if(folders, [&](const std::string& folder) { return generated_.contains(folder); });
+    others_ = std::move(folders);
+  }
+
+  void compare() {
+    ProjectVersion& after = change().after();
+    for (const auto& [folder, place] : change().damaged()) warn_of_unread(folder, place);
+    for (const std::string& root : after.hand_written())
+      all_states_.add_root(states_.emplace_back(*after.files().load(root), target_, root).backend(),
+                           /*is_own=*/false);
+    if (!states_.empty() && (saved_.has_lost_report() || saved_.is_mixed()))
+      warn(
+          "the previous save ended before it could report; read the plans of the hand-written "
+          "roots");
+    for (const std::string& root : after.hand_written()) change().before().files().load(root);
+    UnmanagedLosses roots(change(), next_, saved_);
+    for (const std::string& root : after.hand_written()) {
+      if (const std::string harm = roots.harm_to(root); !harm.empty()) {
+        warn(joined({"the hand-written root ", root, " may lose ", harm,
+                     ", because generated files change; it gets no moves, so read its plan"}));
+      }
+      if (after.files().is_called(root) && !change().before().files().is_called(root) &&
+          !saved_.manifest().files.empty() && change().before().state_of(root).is_evident())
+        warn(joined({"the root ", root,
+                     " is now called as a module, so its caller creates its objects "
+                     "again; move them out of its state, or destroy them there"}));
+      if (was_taken_for_module(root))
+        warn(joined({"the module ", root,
+                     " now has a state or a backend, so it counts as a root; tfpp cannot tell "
+                     "what was edited by hand since the last save, so read its plan"}));
+      record_states(root);
+    }
+  }
+
+  /// Records the states of a root, and warns of those that an edit by hand has replaced.
+  void record_states(const std::string& root) {
+    const ProjectVersion::State now = change().after().state_of(root);
+    for (const StateDigest& one : std::exchange(out_.record[root], now.digests)) {
+      // A checkout may lack a file of settings.
+      if (std::ranges::count(now.digests, one.file, &StateDigest::file) == 0)
+        out_.record[root].insert(one);
+      if (out_.record[root].contains(one) || !follows_edits_ ||
+          !change().after().files().load(root) ||
+          change().before().state_of(root).digests.contains(one))
+        continue;
+      out_.findings.unrecorded.insert("the states of " + root);
+      warn(joined({"the hand-written root ", root, " may lose its state",
+                   one.file.empty() ? "" : " with ", one.file,
+                   ": its backend settings were changed outside a save; move the state, and read "
+                   "the plan"}));
+    }
+  }
+
+  /// Returns whether the last save with moves took this root for a module.
+  bool was_taken_for_module(const std::string& root) {
+    const History& history = saved_.history();
+    FolderPreview& files = change().before().files();
+    return history.follows_edits && !history.blocks.contains(root) &&
+           !history.hand_written.contains(root) &&
+           (files.is_called(root) || files.folders().contains(root)) &&
+           change().before().state_of(root).is_evident();
+  }
+
+  /// Finds the roots that the project has copied or written as loose files, and now drops or calls.
+  void warn_of_departures() {
+    for (const auto& [root, states] : saved_.history().hand_written) {
+      if (all_states_.has_root(root) || !saved_.has_generated_in(root)) continue;
+      out_.record.erase(root);
+      warn(
+          joined({"the hand-written root ", root,
+                  " is no root after this save, so its state may be left behind, or pass to a root "
+                  "that lacks some of its objects; read the plan of that state"}));
+    }
+  }
+
+  /// A save with moves knows more; see `StateSuccession`.
+  void warn_of_local_states() {
+    std::set<std::string> emptied;
+    for (const auto& [path, fingerprints] : saved_.manifest().files)
+      if (FileName(path).is_configuration()) emptied.insert(folder_of(path));
+    for (const auto& [path, content] : next_)
+      if (FileName(path).is_configuration()) emptied.erase(folder_of(path));
+    for (const std::string& folder : emptied) {
+      if (all_states_.has_root(folder) || saved_.history().hand_written.contains(folder) ||
+          !saved_.has_local_state_in(folder))
+        continue;
+      warn(joined({"the root ", folder,
+                   " is gone, but its local state is left; move it, or destroy its "
+                   "objects with the previous version"}));
+    }
+  }
+
+  const Assembly& assembly_;
+  const FileContents& next_;
+  const SavedFolder& saved_;
+  std::optional<Target> target_;
+  bool follows_edits_;
+  std::set<std::string> generated_;
+  /// The other folders that may be roots.
+  std::set<std::string> others_{};
+  /// The folders with a configuration file that cannot be read.
+  std::set<std::string> unread_{};
+  std::optional<ProjectChange> change_{};
+  std::list<RootState> states_{};
+  FolderStates all_states_{saved_.folder()};
+  Recorded<ByRoot<StateDigests>> out_{saved_.history().hand_written};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
