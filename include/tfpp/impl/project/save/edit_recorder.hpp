@@ -108,7 +108,8 @@ class EditRecorder {
   void report(const std::string& root, const std::string& block, const BlockDigest& recorded,
               const RootDigests& now) {
     std::string reason =
-        "the block, or a file or another root's output that it depends on, was added or changed "
+        "the block, or a file or another root's output that it depends on, was added, changed or "
+        "deleted "
         "outside "
         "a save with moves or while the root had errors; read the plan, and add a moved block only "
         "if it has moved";
