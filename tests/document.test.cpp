@@ -142,8 +142,8 @@ BOOST_AUTO_TEST_CASE(duplicate_errors_name_both_lines) {
                   Terraform().required_version("> 1").backend("s3", {}), "backend");
   check_duplicate(Terraform().cloud(Cloud()), Terraform().cloud(Cloud().organization("o")),
                   "cloud");
-  check_duplicate(Terraform().required_provider("a", {}), Terraform().required_provider("b", {}),
-                  "required_providers");
+  check_duplicate(Terraform().required_provider("a", {}),
+                  Terraform().required_provider("a", {.version = "1"}), "required_providers");
   check_duplicate(Terraform().provider_meta("a", {}), Terraform().provider_meta("a", {}),
                   "provider_meta \"a\"");
   check_duplicate(Terraform().encryption(Body()), Terraform().encryption(Body()), "encryption");

@@ -92,6 +92,8 @@ class Document : public detail::Printable, private detail::Watched {
   ///
   ///     doc.add(Variable("a"), Variable("b"))  // {"variable": {"a": {}, "b": {}}}
   ///
+  /// The entries of a second `required_providers` block join those of the first.
+  ///
   /// @throws Error if a block is not allowed in this kind of file or conflicts with an existing
   ///   block. For a conflict, the message names the C++ lines of both. Earlier arguments of the
   ///   call remain added.
@@ -237,6 +239,8 @@ class Document : public detail::Printable, private detail::Watched {
   friend struct detail::DocumentAccess;
 
   void add_block(const detail::BodyStore& block);
+  /// Adds a `terraform` block whose `required_providers` go into an earlier one, or returns false.
+  bool join_requirements(const detail::BodyStore& block);
   void add_part(const detail::BodyStore& block) { add_block(block); }
   void add_part(const Document& other);
 

@@ -229,7 +229,7 @@ BOOST_AUTO_TEST_CASE(writes_several_blocks_as_an_array) {
 
 BOOST_AUTO_TEST_CASE(rejects_settings_repeated_within_a_module) {
   const Terraform one = Terraform().required_provider("a", {.version = "1"}).provider_meta("a", {});
-  const Terraform two = Terraform().required_provider("b", {.version = "1"});
+  const Terraform two = Terraform().required_provider("a", {.version = "2"});
   const Terraform three = Terraform().provider_meta("a", {});
   BOOST_TEST(rejects([&] { return written(one, two); },
                      {"required_providers", line_of(one), line_of(two)}));

@@ -3,6 +3,8 @@
 
 #include <tfpp/document.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/document_watch.hpp>
+#include <tfpp/impl/document/model/joined_requirements.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -36,6 +38,8 @@ TFPP_INLINE Document& Document::comment_value(const LiteralView& value) TFPP_LIF
 TFPP_INLINE void Document::add_block(const detail::BodyStore& block) {
   using namespace detail;
   const grammar::BlockType& row = top_level_row(kind_, block);
+  if (row.content == grammar::Content::closed && join_requirements(block)) [[unlikely]]
+    return;
   const std::size_t at = tape_.size();
   try {
     append_top_level(tape_, block, row);
@@ -49,6 +53,25 @@ TFPP_INLINE void Document::add_block(const detail::BodyStore& block) {
     tape_.truncate(at);
     throw;
   }
+}
+
+TFPP_NOINLINE TFPP_INLINE bool Document::join_requirements(const detail::BodyStore& block) {
+  using namespace detail;
+  if (block.node().type() != grammar::terraform_block.name) return false;
+  const std::uint32_t entry = entry_to_join(*this, block.node());
+  if (entry == BlockTree::none) return false;
+  const BlockRef added = block.items().block(grammar::required_providers_block.name);
+  const BodyStore both = with_requirements(block_of(*this, entry), added);
+  Tape rest;
+  for (const ItemRef item : block.items())
+    if (item != added) rest.append(item);
+  // The rest comes first, because it may conflict and throw.
+  if (!rest.items().empty()) add_block(block.with_items(rest.items()));
+  const std::size_t at = tape_.size();
+  append_top_level(tape_, both, grammar::terraform_block);
+  unused_ += block_of(*this, entry).byte_size();
+  DocumentWatch::move_block(*this, entry, at);
+  return true;
 }
 
 TFPP_INLINE void Document::add_part(const Document& other) {
@@ -68,7 +91,9 @@ TFPP_INLINE void Document::check_addition(const Document& other) const {
   for (const BlockTree::Entry& entry : other.tree_.entries()) {
     const BlockRef block = block_of(other, entry);
     declarations_.check(tree_, tape_, block, [&](const Collision& collision) {
-      fail_collision(collision, block.where());
+      if (collision.what != grammar::required_providers_block.name ||
+          entry_to_join(*this, block) == BlockTree::none)
+        fail_collision(collision, block.where());
     });
     alone.add_block(BodyStore::copy_of(block));
   }
@@ -106,7 +131,15 @@ TFPP_INLINE void Document::fail_collision(const detail::Collision& collision,
     detail::fail({collision.what, " is declared twice in the block created at ", to_text(where),
                   "; it must be unique within ", detail::scope_of(collision, kind_)});
   }
-  const std::string there = to_text(detail::block_of(*this, collision.earlier).where());
+  const bool is_from_file =
+      tree_.entry(collision.earlier).origin != detail::BlockTree::none && !source_.name.empty();
+  const std::string there =
+      is_from_file ? source_.name : to_text(detail::block_of(*this, collision.earlier).where());
+  if (collision.what == grammar::required_providers_block.name) {
+    detail::fail({collision.what, " is declared twice, at ", there, " and at ", to_text(where),
+                  "; give a provider the same source and version in both, or change the first "
+                  "with edit<Terraform>"});
+  }
   if (!collision.conflicts_with.empty()) {
     detail::fail({collision.what, ", at ", to_text(where), ", cannot be combined with ",
                   collision.conflicts_with, ", at ", there, "; use only one of them"});

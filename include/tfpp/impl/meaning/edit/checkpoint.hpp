@@ -3,6 +3,7 @@
 
 #include <tfpp/document.hpp>
 #include <tfpp/impl/base/watch.hpp>
+#include <tfpp/impl/document/model/document_watch.hpp>
 #include <tfpp/view/block_view.hpp>
 
 #include <algorithm>
@@ -39,7 +40,7 @@ inline void require_open(const Watch& watch, std::string_view what) {
 ///
 /// Taking one costs constant time. Adding and replacing blocks only append to the tape, so the
 /// earlier blocks need no copy until the document is rebuilt, which takes linear time anyway.
-class Checkpoint : public Watch {
+class Checkpoint : public DocumentWatch {
  public:
   /// Something that happened since the checkpoint, and that the blocks do not show.
   struct Event {
@@ -53,7 +54,7 @@ class Checkpoint : public Watch {
     std::function<void()> undo{};
   };
 
-  explicit Checkpoint(Document& document) : Watch(DocumentAccess::checkpoints(document)) { take(); }
+  explicit Checkpoint(Document& document) : DocumentWatch(document, note_move) { take(); }
 
   /// Returns the latest open checkpoint of `document`, or null.
   static Checkpoint* innermost(const Document& document) noexcept {
@@ -118,18 +119,8 @@ class Checkpoint : public Watch {
       static_cast<Checkpoint*>(watch)->take();
   }
 
-  // Apart from additions, these are the only changes to the blocks of a document.
-
-  /// Points `entry` at the block at `offset`.
-  static void move_block(Document& document, std::uint32_t entry, std::size_t offset) {
-    record(document, {.replaced = document.tree().entry(entry).serial});
-    for_each_of(document, [&](Checkpoint& open) {
-      if (!open.saved_) open.moves_.push_back({entry, document.tree().entry(entry).block});
-    });
-    DocumentAccess::tree(document).move_block(entry, offset);
-  }
-
-  /// Indexes `blocks` and moves them into the document, in place of its own.
+  /// Indexes `blocks` and moves them into the document, in place of its own. Apart from additions
+  /// and `move_block`, this is the only change to the blocks of a document.
   static void install(Document& document, BlockSequence& blocks) {
     for_each_of(document, [](Checkpoint& open) { open.save(); });
     BlockTree tree;
@@ -154,6 +145,13 @@ class Checkpoint : public Watch {
     std::uint32_t entry;
     std::size_t from;
   };
+
+  static void note_move(DocumentWatch& watch, std::uint32_t entry) {
+    auto& open = static_cast<Checkpoint&>(watch);
+    const BlockTree::Entry& before = open.owner().tree().entry(entry);
+    open.events_.push_back({.replaced = before.serial});
+    if (!open.saved_) open.moves_.push_back({entry, before.block});
+  }
 
   template <class F>
   static void for_each_of(Document& document, const F& f) {

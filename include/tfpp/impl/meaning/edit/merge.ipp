@@ -4,6 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
+#include <tfpp/impl/document/model/joined_requirements.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/meaning/edit/filter.hpp>
 #include <tfpp/merge.hpp>
@@ -48,6 +49,9 @@ class Merger {
       const BodyStore rest = with_items(store, [&](ItemRef item) {
         if (item.as_comment()) return true;
         std::vector<MergeConflict> own = item_conflicts(store, item);
+        if (item.name() == grammar::required_providers_block.name && !own.empty() &&
+            !own[0].identical && entry_to_join(into_, block) != BlockTree::none)
+          return true;
         for (MergeConflict& conflict : own) conflicts.push_back(std::move(conflict));
         return own.empty();
       });

@@ -86,7 +86,7 @@ class ScopeAddition {
     }
     BodyStore result = rewritten(with_prefix(block).node(), use.mentions, notes);
     use.block = description(result.node());
-    added_.push_back(std::make_shared<ScopeUse>(std::move(use)));
+    if (!may_be_joined(result.node())) added_.push_back(std::make_shared<ScopeUse>(std::move(use)));
     return result;
   }
 
@@ -97,14 +97,16 @@ class ScopeAddition {
     for (const std::string& address : names_)
       for (const std::shared_ptr<ScopeUse>& use : scope_.uses_[address])
         if (seen.insert(use.get()).second) plan_update(use, updates);
+    auto entry = static_cast<std::uint32_t>(scope_.document_.size());
     Checkpoint::change_or_restore(scope_.document_, [&](const Watch&) {
       for (const Update& update : updates)
         editor_.replace(editor_.entry_of(update.use->serial), update.after);
       add();
     });
-    auto entry = static_cast<std::uint32_t>(scope_.document_.size() - added_.size());
-    for (const std::shared_ptr<ScopeUse>& use : added_)
+    for (const std::shared_ptr<ScopeUse>& use : added_) {
+      while (may_be_joined(editor_.block(entry))) ++entry;
       use->serial = scope_.document_.tree().entry(entry++).serial;
+    }
     if (Checkpoint::innermost(scope_.document_) != nullptr) prepare_undo(updates);
     for (Update& update : updates) update.use->mentions = std::move(update.mentions);
     for (const std::string& address : std::exchange(names_, {})) scope_.uses_.erase(address);
@@ -237,6 +239,15 @@ class ScopeAddition {
           notes.emplace(mention.text, scope->prefixed(other));
     }
     notes.erase({mention.text, mention.text});
+  }
+
+  /// Returns whether `block` only requires providers. It then refers to nothing, and may become a
+  /// part of an earlier block.
+  static bool may_be_joined(BlockRef block) {
+    if (block.type() != grammar::terraform_block.name) return false;
+    for (const ItemRef item : block.items())
+      if (!item.as_comment() && item.name() != grammar::required_providers_block.name) return false;
+    return true;
   }
 
   static ScopeNotes notes_of(BlockRef block) {
