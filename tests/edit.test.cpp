@@ -535,6 +535,14 @@ BOOST_AUTO_TEST_CASE(writes_one_key_for_all_comments) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
+BOOST_AUTO_TEST_CASE(a_conflict_with_a_loaded_block_names_its_file) {
+  Document doc = *load("resource t a {\nlifecycle {}\n}", {.name = "main.tf"});
+  const auto protect = [](Resource& r) { r.lifecycle(Lifecycle().prevent_destroy()); };
+  BOOST_TEST(rejects([&] { return doc.edit<Resource>("t.a", protect), 0; },
+                     {"main.tf", "edit_blocks(\"lifecycle\""}));
+  BOOST_TEST(rejects([&] { return doc.add(Resource("t", "a")); }, {"at main.tf and"}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace edit_tests

@@ -20,7 +20,7 @@ BOOST_AUTO_TEST_CASE(is_a_runtime_error_with_the_message) {
 BOOST_AUTO_TEST_CASE(formats_locations_without_directories) {
   const auto where = std::source_location::current();
   BOOST_TEST(tfpp::detail::to_text(where) == "error.test.cpp:" + std::to_string(where.line()));
-  BOOST_TEST(tfpp::detail::to_text(std::source_location()) == "<loaded JSON>");
+  BOOST_TEST(tfpp::detail::to_text(std::source_location()) == "<loaded file>");
 }
 
 BOOST_AUTO_TEST_CASE(escapes_control_characters_but_keeps_its_layout) {

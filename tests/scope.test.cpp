@@ -137,6 +137,14 @@ BOOST_AUTO_TEST_CASE(an_add_that_throws_changes_nothing) {
   BOOST_TEST(to_native(db.resolve(var("a"))) == "var.a");
 }
 
+BOOST_AUTO_TEST_CASE(a_reference_from_outside_gets_the_prefixed_name_as_a_hint) {
+  Document doc;
+  const Resource web("terraform_data", "web");
+  Scope(doc, "blue").add(web);
+  doc.add(Output("id").value(web.attr("id")));
+  BOOST_TEST(tfpp_test::says(check(doc).text(), {"terraform_data.blue_web?", "Scope::resolve"}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace scope_tests

@@ -62,6 +62,7 @@ class ThrowingReport {
   static bool check_instance_key_version(ValueRef /*value*/) noexcept { return true; }
   static void check_unique_provider(ValueRef /*key*/) noexcept {}
   static void check_alias_owners(ValueRef /*list*/) noexcept {}
+  static bool allows_wildcard_target() noexcept { return true; }
   static bool allows_requirement_templates() noexcept { return true; }
 
  private:

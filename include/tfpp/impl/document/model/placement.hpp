@@ -53,7 +53,8 @@ inline bool is_single(const grammar::NestedBlock& place) noexcept {
 inline void check_occurrence(Items earlier, BlockRef block) {
   if (const BlockRef other = earlier.block(block.type())) {
     fail({"only one ", block.type(), " block is allowed here, but there are two, created at ",
-          to_text(other.where()), " and at ", to_text(block.where())});
+          to_text(other.where()), " and at ", to_text(block.where()),
+          "; to change the first, call edit_blocks(\"", block.type(), "\", ...)"});
   }
 }
 

@@ -107,7 +107,7 @@ class ReadingCheck {
         return is_deferred || is_version_constraint(value) ||
                (policy.defers_to_writer && value.needs_template_escape());
       case Reading::traversal:
-        return is_reference(value);
+        return is_reference(value) || is_wildcard_target(value);
       case Reading::traversal_list:
         return check_list(Reading::traversal, value);
       case Reading::keyword:
@@ -182,6 +182,12 @@ class ReadingCheck {
     if constexpr (!policy.rejects_likely_mistakes) return is_traversal(value);
     return holds_native(value) && (text::count_dotted_names(value.text()) >= 2 ||
                                    traversal_shape(value.text()).names >= 2);
+  }
+
+  /// Returns whether an override targets all instances, as in `data.aws_ami.base[*]`.
+  [[nodiscard]] bool is_wildcard_target(ValueRef value) const {
+    return row_.identity == "target" && holds_native(value) && report_.allows_wildcard_target() &&
+           traversal_shape(without_wildcard_keys(native_text(value))).names >= 2;
   }
 
   [[nodiscard]] bool check_attribute_list(ValueRef list) const {

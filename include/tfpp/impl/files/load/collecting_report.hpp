@@ -118,6 +118,10 @@ class CollectingReport {
     return false;
   }
 
+  [[nodiscard]] bool allows_wildcard_target() const {
+    return state_.context().has(grammar::wildcard_target_since);
+  }
+
   /// Reports a key of `providers` that repeats an earlier key.
   void check_unique_provider(ValueRef key) {
     for (const MemberRef other : state_.property_value().members()) {

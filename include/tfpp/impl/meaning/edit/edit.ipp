@@ -37,6 +37,20 @@ inline std::string former_name_in(const BodyStore& block,
   return {};
 }
 
+/// Returns `edit(block)`. A block does not know the `file` that it was loaded from, so this puts
+/// the name into an error about it.
+inline BodyStore edited(const BlockView& block, const std::string& file, BlockEdit edit) {
+  try {
+    return edit(block);
+  } catch (const Error& error) {
+    const std::string placeholder = to_text(no_location);
+    std::string message = error.what();
+    const std::size_t at = message.find(placeholder);
+    if (file.empty() || at == std::string::npos) throw;
+    fail({message.replace(at, placeholder.size(), file)});
+  }
+}
+
 /// Returns false if the block has been erased before its turn.
 inline bool edit_by_serial(Document& document, const Watch& watch, std::size_t serial,
                            BlockEdit edit) {
@@ -45,7 +59,7 @@ inline bool edit_by_serial(Document& document, const Watch& watch, std::size_t s
   if (!before) return false;
   const Checkpoint& checkpoint = *Checkpoint::innermost(document);
   const std::size_t first_event = checkpoint.events().size();
-  const BodyStore block = edit(before);
+  const BodyStore block = edited(before, std::string(DocumentAccess::source(document).name), edit);
   require_open(watch, "document");
   const auto reject = [&](std::string_view why) {
     fail({describe_with_place(before.node()), why});
