@@ -112,6 +112,19 @@ BOOST_AUTO_TEST_CASE(braces_without_designators_are_an_object) {
              R"("main":{"port":1},"named":{"x":{"port":2}})");
 }
 
+BOOST_AUTO_TEST_CASE(fixed_and_dynamic_objects_are_both_kept_in_either_order) {
+  const auto ssh = [](auto& one) { one.port(22); };
+  const auto ports =
+      dynamic_blocks(var("p"), [](auto& one, const Iterator& it) { one.port(it.value); });
+  BOOST_TEST(body_of(Gateway("a").listeners(ssh).listeners(ports)) ==
+             R"("listeners":"${concat([{ port = 22 }], [for k, v in var.p : { port = v }])}")");
+  BOOST_TEST(body_of(Gateway("a").listeners(ports).listeners(ssh)) ==
+             R"("listeners":"${concat([for k, v in var.p : { port = v }], [{ port = 22 }])}")");
+  BOOST_TEST(
+      body_of(Gateway("a").named(ports).named("s", ssh)) ==
+      R"("named":"${merge({ for k, v in var.p : k => { port = v } }, { s = { port = 22 } })}")");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace typed_argument_tests

@@ -35,7 +35,13 @@ class PendingArgument {
   [[nodiscard]] const std::optional<Value>& value() const noexcept { return value_; }
 
  protected:
-  enum class Effect : std::uint8_t { replace, append, set_entry };
+  enum class Effect : std::uint8_t {
+    replace,
+    append,
+    set_entry,
+    extend_list,  ///< Adds the elements that `dynamic_blocks` generates.
+    extend_map,   ///< Adds the entries that it generates.
+  };
 
   PendingArgument(const char* name, typed::Location where) : name_(name), where_(where) {}
 
@@ -100,7 +106,8 @@ namespace typed {
 /// unless the C++ type shows that Terraform would reject the value.
 ///
 /// If `T` is an object or a collection of objects, it also accepts a function that fills the nested
-/// class, and `dynamic_blocks`. A single object for a list or set is appended.
+/// class, and `dynamic_blocks`. A single object for a list or set is appended, and so are the
+/// objects of `dynamic_blocks`.
 template <const char* Name, class T, unsigned Flags = 0>
 class Argument : public detail::PendingArgument {
  public:
@@ -164,7 +171,10 @@ class Argument : public detail::PendingArgument {
   template <class C, class V>
   void take_objects(const V& value, Location where) {
     if constexpr (detail::is_dynamic_blocks<V>) {
-      take(detail::generated_objects<Name, T, C>(value, where));
+      constexpr Effect extend =
+          T::type.is(types::Word::map) ? Effect::extend_map : Effect::extend_list;
+      take(detail::generated_objects<Name, T, C>(value, where),
+           detail::CollectionType<T> ? extend : Effect::replace);
     } else if constexpr (std::invocable<const V&, C&>) {
       take_objects<C>(detail::filled<Name, C>(where, value), where);
     } else if constexpr (!std::derived_from<V, C> || detail::BuiltType<T>) {

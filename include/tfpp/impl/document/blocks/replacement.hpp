@@ -21,6 +21,9 @@ void mark_discarding(Tape& tape, NodeRef node) noexcept;
 void set_collection(BodyStore& body, const Name& name, const ValueView& value,
                     std::source_location where);
 
+/// Sets one entry of the object in the argument `name`, and keeps the others.
+void set_entry(BodyStore& body, const Name& name, std::string_view key, const ValueView& value);
+
 /// Like `set_collection`, but returns `block`.
 template <class B>
 B& with_collection(B& block, const Name& name, const ValueView& value, std::source_location where) {

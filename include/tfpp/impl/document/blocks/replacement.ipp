@@ -89,6 +89,12 @@ TFPP_NOINLINE inline void replace_collection(BodyStore& body, const Name& name,
   body.replace_items(items.items());
 }
 
+TFPP_INLINE void set_entry(BodyStore& body, const Name& name, std::string_view key,
+                           const ValueView& value) {
+  const ValueRef before = body.find_value(name);
+  body.set(name, (before ? Object(Stored{before}) : Object()).set(key, value), no_location);
+}
+
 TFPP_INLINE void set_collection(BodyStore& body, const Name& name, const ValueView& value,
                                 std::source_location where) {
   if (body.find_value(name)) return replace_collection(body, name, value, where);

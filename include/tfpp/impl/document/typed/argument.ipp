@@ -28,6 +28,15 @@ struct AppendedList {
   }
 };
 
+/// Returns whether `value` has the form that `dynamic_blocks` gives it. Any other expression may be
+/// a set or null, which `concat` refuses.
+inline bool has_generated_objects(ValueRef value) noexcept {
+  if (!value || !value.is_expression() || value.is_template()) return false;
+  const std::string_view text = value.text();
+  return text.starts_with("[for ") || text.starts_with("{ for ") || text.starts_with("concat(") ||
+         text.starts_with("merge(");
+}
+
 TFPP_INLINE void PendingArgument::store_in(BodyStore& block) const {
   change_provider_body(block, name_, where_, [this](BodyStore& body) {
     body.set(name_, result(body.find_value(name_)), where_);
@@ -56,7 +65,17 @@ TFPP_INLINE std::optional<Value> PendingArgument::result(ValueRef before) const 
     mark_discarding(tape, tape.cursor<ValueRef>());
     return Value(Stored{tape.cursor<ValueRef>()});
   };
-  if (effect_ == Effect::replace) {
+  const bool extends = effect_ == Effect::extend_list || effect_ == Effect::extend_map;
+  const bool joins = has_generated_objects(before) ? effect_ != Effect::replace
+                                                   : extends && before && before.is_compound();
+  if (joins && value_) {
+    const Value earlier(Stored{before});
+    if (effect_ == Effect::append)
+      return Value(fn::concat(earlier, Value(AppendedList{{}, *value_})));
+    if (effect_ == Effect::extend_list) return Value(fn::concat(earlier, *value_));
+    return Value(fn::merge(earlier, extends ? *value_ : Value(Object().set(key_, value_))));
+  }
+  if (effect_ == Effect::replace || extends) {
     if (!before || !value_) return value_;
     return marked_if(loses_elements(before, value_->node()), *value_);
   }
