@@ -125,6 +125,15 @@ BOOST_AUTO_TEST_CASE(rejects_a_duplicate_declaration) {
   BOOST_TEST(rejects([] { return Module("a.b"); }, {"module", this_file(), "a.b", "identifier"}));
 }
 
+BOOST_AUTO_TEST_CASE(a_loop_passes_one_provider_at_a_time) {
+  Module call = Module("m").source("./m").providers({{"aws", Provider("aws").alias("eu")}});
+  for (const std::string region : {"us", "dr"})
+    call.provider("aws." + region, Provider("aws").alias(region));
+  BOOST_TEST(to_json(Document().add(call), {.layout = Layout::compact})
+                 .find(R"("providers":{"aws":"aws.eu","aws.us":"aws.us","aws.dr":"aws.dr"})") !=
+             std::string::npos);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace blocks_module_tests

@@ -238,6 +238,11 @@ BOOST_AUTO_TEST_CASE(merge_takes_an_object_in_braces) {
   BOOST_TEST(to_native(fn::merge({{"Name", "a"}}, var("t"))) == R"(merge({ Name = "a" }, var.t))");
 }
 
+BOOST_AUTO_TEST_CASE(merge_takes_braces_after_two_maps) {
+  BOOST_TEST(tfpp::to_native(tfpp::fn::merge(tfpp::var("a"), tfpp::var("b"), {{"Name", "x"}})) ==
+             R"(merge(var.a, var.b, { Name = "x" }))");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace expr_functions_tests

@@ -152,12 +152,23 @@ NAMESPACE_ENDS = "}  // namespace fn\n}  // namespace v1\n}  // namespace tfpp"
 
 # A template cannot deduce braces, and an object in braces is the usual argument of merge.
 MERGE_WITH_BRACES = """\
-/// Merges `first` and `second`, of which either may be in braces. For more, write `Object{{...}}`.
+/// Merges `first` and `second`, of which either may be in braces.
 ///
 ///     fn::merge(var("tags"), {{"Name", "web"}})   // merge(var.tags, { Name = "web" })
 template <class = void>
 [[nodiscard]] Expr merge(const ValueView& first, const ValueView& second) {
   return detail::call_variadic("merge", {&first, &second});
+}
+/// Merges `a`, `b` and `c`, of which any may be in braces.
+template <class = void>
+[[nodiscard]] Expr merge(const ValueView& a, const ValueView& b, const ValueView& c) {
+  return detail::call_variadic("merge", {&a, &b, &c});
+}
+/// Merges `a`, `b`, `c` and `d`, of which any may be in braces. For more, write `Object{{...}}`.
+template <class = void>
+[[nodiscard]] Expr merge(const ValueView& a, const ValueView& b, const ValueView& c,
+                         const ValueView& d) {
+  return detail::call_variadic("merge", {&a, &b, &c, &d});
 }
 """
 

@@ -90,7 +90,8 @@ class Module : public FluentBody<Module>,  // Write ::Module for a type of your 
     return set("version", constraint, where);
   }
 
-  /// Passes provider configurations to the child module.
+  /// Passes provider configurations to the child module, in place of any that were passed before.
+  /// To add one, call `provider`.
   ///
   ///     .providers({{"aws", west}})  // "providers": {"aws": "aws.west"}
   ///
@@ -98,6 +99,18 @@ class Module : public FluentBody<Module>,  // Write ::Module for a type of your 
   Module& providers(std::initializer_list<ProviderMapping> mappings) TFPP_LIFETIMEBOUND {
     return detail::with_collection(*this, "providers", detail::ProviderMappings{mappings},
                                    detail::no_location);
+  }
+
+  /// Passes the configuration `in_caller` to the child module, which knows it as `in_child`. The
+  /// other entries of `providers` stay, so a loop can call this.
+  ///
+  ///     .provider("aws.replica", west)  // "providers": {"aws.replica": "aws.west"}
+  ///
+  /// @throws Error if `in_child` is not the name of a provider configuration.
+  template <ProviderLike P>
+  Module& provider(std::string_view in_child, const P& in_caller) TFPP_LIFETIMEBOUND {
+    detail::set_entry(*this, "providers", in_child, detail::provider_reference(in_caller).text());
+    return *this;
   }
 
   /// Adds the escape block `_`, for input variables whose names clash with meta-arguments.
