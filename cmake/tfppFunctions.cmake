@@ -16,12 +16,14 @@ function(tfpp_add_functions folder)
     list(APPEND headers iconv.h)
     list(APPEND packages iconv)
   endif()
+  # vcpkg's static zlib on Windows, and zlib's own builds there.
+  set(other_names_of_z zs zlib)
   set(libraries)
   set(includes)
   set(missing)
   # find_package would define targets, such as ZLIB::ZLIB, that the calling project may define later.
   foreach(name header package IN ZIP_LISTS names headers packages)
-    find_library(TFPP_${name}_LIBRARY ${name})
+    find_library(TFPP_${name}_LIBRARY NAMES ${name} ${other_names_of_${name}})
     find_path(TFPP_${name}_INCLUDE_DIR ${header})
     mark_as_advanced(TFPP_${name}_LIBRARY TFPP_${name}_INCLUDE_DIR)
     if(TFPP_${name}_LIBRARY AND TFPP_${name}_INCLUDE_DIR)
@@ -35,6 +37,13 @@ function(tfpp_add_functions folder)
     list(JOIN missing " " missing)
     set(tfpp_functions_MISSING "tfpp::functions needs libraries that were not found (Debian: ${missing})." PARENT_SCOPE)
     return()
+  endif()
+
+  # A recent re2.h includes Abseil, which Conan keeps in a package of its own.
+  find_path(TFPP_absl_INCLUDE_DIR absl/base/call_once.h HINTS ${TFPP_re2_INCLUDE_DIR})
+  mark_as_advanced(TFPP_absl_INCLUDE_DIR)
+  if(TFPP_absl_INCLUDE_DIR)
+    list(APPEND includes ${TFPP_absl_INCLUDE_DIR})
   endif()
 
   # A static RE2 needs many libraries of Abseil, which only its own package lists.
