@@ -63,9 +63,10 @@ struct BackendNames {
 };
 inline constexpr BackendNames backend_names[] = {
     {"azurerm",
-     "access_key ado_pipeline_service_connection_id client_certificate "
+     "access_key ado_pipeline_service_connection_id ado_service_connection_id client_certificate "
      "client_certificate_password client_certificate_path client_id client_id_file_path "
-     "client_secret client_secret_file_path container_name endpoint environment key "
+     "client_secret client_secret_file_path container_name customer_provided_key "
+     "encryption_scope endpoint environment key "
      "lookup_blob_endpoint metadata_host msi_endpoint oidc_request_token oidc_request_url "
      "oidc_token oidc_token_file_path resource_group_name sas_token snapshot "
      "storage_account_name subscription_id tenant_id timeout_seconds use_aks_workload_identity "
@@ -135,6 +136,11 @@ constexpr std::string_view settings_of_backend(std::string_view type) noexcept {
     if (row.type == type) return row.settings;
   return {};
 }
+
+/// Internal. The settings that the `s3` backend has only before `nested_role_since`.
+inline constexpr std::string_view flat_role_settings =
+    "assume_role_duration_seconds assume_role_policy assume_role_policy_arns assume_role_tags "
+    "assume_role_transitive_tag_keys external_id role_arn session_name";
 
 /// Internal. The backends that exist only before `removed_backends_since`.
 inline constexpr std::string_view removed_backends =

@@ -17,6 +17,7 @@ struct Azurerm
   struct names {
     static constexpr char access_key[] = "access_key";
     static constexpr char ado_pipeline_service_connection_id[] = "ado_pipeline_service_connection_id";
+    static constexpr char ado_service_connection_id[] = "ado_service_connection_id";
     static constexpr char client_certificate[] = "client_certificate";
     static constexpr char client_certificate_password[] = "client_certificate_password";
     static constexpr char client_certificate_path[] = "client_certificate_path";
@@ -25,6 +26,8 @@ struct Azurerm
     static constexpr char client_secret[] = "client_secret";
     static constexpr char client_secret_file_path[] = "client_secret_file_path";
     static constexpr char container_name[] = "container_name";
+    static constexpr char customer_provided_key[] = "customer_provided_key";
+    static constexpr char encryption_scope[] = "encryption_scope";
     static constexpr char endpoint[] = "endpoint";
     static constexpr char environment[] = "environment";
     static constexpr char key[] = "key";
@@ -58,6 +61,12 @@ struct Azurerm
   /// The service connection that an Azure DevOps pipeline signs in through.
   Azurerm& ado_pipeline_service_connection_id(
       tf::Argument<names::ado_pipeline_service_connection_id, tf::String> value) TFPP_LIFETIMEBOUND {
+    return tf::store(*this, value);
+  }
+
+  /// The service connection that an Azure DevOps pipeline signs in through. Only in OpenTofu.
+  Azurerm& ado_service_connection_id(
+      tf::Argument<names::ado_service_connection_id, tf::String> value) TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
   }
 
@@ -108,6 +117,19 @@ struct Azurerm
   /// Required.
   Azurerm& container_name(
       tf::Argument<names::container_name, tf::String> value) TFPP_LIFETIMEBOUND {
+    return tf::store(*this, value);
+  }
+
+  /// Your own key for encrypting the blob, in Base64. Only in OpenTofu.
+  /// Sensitive: Terraform hides the value in its output.
+  Azurerm& customer_provided_key(
+      tf::Argument<names::customer_provided_key, tf::String> value) TFPP_LIFETIMEBOUND {
+    return tf::store(*this, value);
+  }
+
+  /// The encryption scope of the blob. Only in OpenTofu.
+  Azurerm& encryption_scope(
+      tf::Argument<names::encryption_scope, tf::String> value) TFPP_LIFETIMEBOUND {
     return tf::store(*this, value);
   }
 

@@ -34,6 +34,8 @@ struct HeldFiles {
   std::vector<std::string> missing_states{};
   /// Whether it is a whole project, which decides about the files beside its roots too.
   bool is_project = false;
+  /// The schemas that it was conformed or loaded with, or null. `stage` keeps them alive.
+  const Schemas* schemas = nullptr;
   /// Checks the holder, which must still exist.
   std::function<Diagnostics(const CheckOptions&)> check{};
   /// Loads the first of `folders` from a temporary copy, which lasts as long as `copy`.

@@ -5,6 +5,7 @@
 #include <tfpp/impl/check/rules/action_triggers.hpp>
 #include <tfpp/impl/check/rules/addresses.hpp>
 #include <tfpp/impl/check/rules/attribute_paths.hpp>
+#include <tfpp/impl/check/rules/backend_settings.hpp>
 #include <tfpp/impl/check/rules/child_modules.hpp>
 #include <tfpp/impl/check/rules/computed_keys.hpp>
 #include <tfpp/impl/check/rules/conditions.hpp>
@@ -72,6 +73,7 @@ inline RuleSet built_in_rules(const RuleContext& context, bool lint) {
   set.add<UncheckedCallCheck>();
   if (lint) {
     set.add<LintCheck>();
+    set.add<BackendSettingCheck>();
     set.add<LikelyMistakeCheck>();
     set.add<ComputedKeyCheck>();
     set.add<UnusedCheck>();

@@ -161,6 +161,14 @@ BOOST_AUTO_TEST_CASE(finds_interpolations_wherever_text_can_stand) {
   BOOST_TEST(tfpp::check(Document().add(with_input(text))).empty());
 }
 
+BOOST_AUTO_TEST_CASE(text_with_a_blocks_name_and_attribute_looks_like_a_reference) {
+  const auto beside_logs = [](const char* text) {
+    return linted(Document().add(Resource("terraform_data", "logs"), with_input(text)));
+  };
+  BOOST_TEST(beside_logs("${logs.arn}/*") == "reference-in-text");
+  BOOST_TEST(beside_logs("${logs.length} ${event.id}") == "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_likely_mistakes_tests

@@ -49,7 +49,8 @@ BOOST_AUTO_TEST_CASE(reports_literal_secrets) {
         R"("next_token":"x")", R"("tags":{"a":"password"})"}) {
     BOOST_TEST_CONTEXT(members) { BOOST_TEST(of_resource(std::string(members)) == ""); }
   }
-  BOOST_TEST(linted(R"({"terraform":{"backend":{"pg":{"password":"x"}}}})") == "sensitive-literal");
+  BOOST_TEST(linted(R"({"terraform":{"backend":{"http":{"password":"x"}}}})") ==
+             "sensitive-literal");
   BOOST_TEST(linted(R"({"locals":{"password":"x"}})") == "sensitive-literal");
 }
 

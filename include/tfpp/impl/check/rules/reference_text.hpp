@@ -11,6 +11,7 @@
 #include <cstddef>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <unordered_set>
 #include <vector>
 
@@ -29,6 +30,7 @@ class ReferenceTextCheck : public RuleCheck {
           is_row_named(block.row(), grammar::data_block) ||
           is_row_named(block.row(), grammar::provider_block))
         providers_.emplace(grammar::implied_local_name(block.label(0)));
+      if (block.label_count() == 2) by_name_.emplace(block.label(1), block);
     }
   }
 
@@ -164,10 +166,20 @@ class ReferenceTextCheck : public RuleCheck {
       case AddressKind::terraform:
         return name == "workspace";
       default:
-        return is_declared(address) ||
+        return is_declared(address) || lacks_only_type(address) ||
                (address.type.find('_') != std::string::npos &&
                 providers_.contains(std::string(grammar::implied_local_name(address.type))));
     }
+  }
+
+  /// Returns whether the address is a block's name and one of its attributes, as `logs.arn` is
+  /// beside `aws_s3_bucket.logs`. A script may well have `this.id`, so that name does not count.
+  [[nodiscard]] bool lacks_only_type(const Address& address) const {
+    if (address.kind != AddressKind::resource || address.type == "this") return false;
+    const auto named = by_name_.find(address.type);
+    return named != by_name_.end() &&
+           (grammar::has_word("arn id name self_link url", address.name) ||
+            named->second.get(address.name) || module_.schemas().of(named->second)[address.name]);
   }
 
   [[nodiscard]] bool is_declared(const Address& address) const {
@@ -199,6 +211,8 @@ class ReferenceTextCheck : public RuleCheck {
 
   /// The providers that the module's blocks belong to.
   std::unordered_set<std::string> providers_{};
+  /// The first resource or data source of each name.
+  std::unordered_map<std::string_view, BlockView> by_name_{};
 };
 
 }  // namespace detail

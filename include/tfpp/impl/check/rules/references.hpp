@@ -351,10 +351,19 @@ class ReferenceCheck : public RuleCheck {
       nearby = joined({" Did you mean the data source data.", type, ".", name, "?"});
     } else {
       const std::string wanted = joined({type, ".", name});
+      std::string scoped;
       nearby = module_.suggest(wanted, [&](const auto& consider) {
-        for (const BlockView& block : module_.merged().blocks(row.name))
+        for (const BlockView& block : module_.merged().blocks(row.name)) {
           consider(joined({block.label(0), ".", block.label(1)}));
+          if (scoped.empty() && block.label(0) == type &&
+              block.label(1).ends_with(joined({"_", name})))
+            scoped = block.address();
+        }
       });
+      if (!scoped.empty())
+        nearby = joined({" Did you mean ", scoped,
+                         "? If a Scope added it, refer to the block that Scope::add returns, or "
+                         "pass the reference to Scope::resolve."});
     }
     report(expression, steps, first + 1,
            {rules::undeclared_resource, joined({"There is no ", row.name, " \"", type, "\" \"",

@@ -5,6 +5,7 @@
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/module/report.hpp>
 #include <tfpp/impl/language/syntax/address/object_steps.hpp>
+#include <tfpp/impl/language/syntax/address/traversal.hpp>
 
 #include <string_view>
 
@@ -91,7 +92,10 @@ class TestTargetCheck {
  private:
   template <class Found>
   static void with_target(const ValueReader& value, const Found& found) {
-    if (const auto parsed = parse_bare(value)) found(TestTarget::read(parsed->tree().root()));
+    if (!parse_bare(value)) return;
+    const std::string target = without_wildcard_keys(text_in(value));
+    if (const ParsedSyntax parsed = parse_expression(target); parsed.ok())
+      found(TestTarget::read(parsed.tree().root()));
   }
 
   static bool can_override(const BlockView& block, const TestTarget& target) noexcept {

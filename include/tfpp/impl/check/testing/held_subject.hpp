@@ -48,8 +48,6 @@ class HeldSubject {
       if (folder != nullptr && problem_.empty() && !folder->problem.empty())
         problem_ = joined({"cannot tell, because ", folder->problem});
     }
-    for (const auto& entry : files_.documents)
-      if (schemas_ == nullptr) schemas_ = supplied_schemas(entry.second);
     for (const auto& entry : names_) {
       if (!folders_.contains(entry.first))
         uncalled_.append(uncalled_.empty() ? "\n  not tested, because no root calls them: " : ", ")
@@ -70,7 +68,7 @@ class HeldSubject {
   [[nodiscard]] const Document& blocks() const noexcept { return blocks_; }
 
   /// Returns the schemas that one of its documents was loaded or conformed with, or null.
-  [[nodiscard]] const Schemas* schemas() const noexcept { return schemas_; }
+  [[nodiscard]] const Schemas* schemas() const noexcept { return files_.schemas; }
   /// Returns a line that names the modules which are not among `reached()`, if there are any.
   [[nodiscard]] const std::string& uncalled_modules() const noexcept { return uncalled_; }
   /// Returns the room for the trees of its modules.
@@ -173,7 +171,6 @@ class HeldSubject {
   std::vector<const Folder*> reached_{};
   Document blocks_{};
   std::string problem_{};
-  const Schemas* schemas_ = nullptr;
   std::string uncalled_{};
   Memo memo_{};
 };

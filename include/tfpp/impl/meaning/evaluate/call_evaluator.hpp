@@ -41,7 +41,8 @@ class CallEvaluator {
     }
     if (function == nullptr || function->traits.is_newer) {
       if (!evaluator_.scope().may_have_function(name)) return call_other(name);
-      if (function == nullptr || function->result.empty()) return call_unknown();
+      if (function == nullptr) return call_unknown();
+      if (function->result.empty()) return call_assumption(name);
     }
     if (function->traits.takes_type) return call_convert(function->signature());
     if (name == "try") return call_try();
@@ -136,6 +137,21 @@ class CallEvaluator {
   /// Calls a function whose signature is unknown.
   EvaluatedValue call_unknown() {
     for (const SyntaxNode argument : node_) evaluator_.value(argument);
+    return {};
+  }
+
+  /// Calls one of OpenTofu's functions that promise something about an unknown value. Only
+  /// `assumenotnull` is computed. OpenTofu may know more than tfpp about the results of the others.
+  EvaluatedValue call_assumption(std::string_view name) {
+    if (name == "assumenotnull" && !node_.expands() && collect_arguments() &&
+        arguments_.size() == 1) {
+      EvaluatedValue given = evaluator_.value(arguments_.front().node);
+      if (given.has_content()) return given;
+      if (!given.is_known() && !given.type().is_dynamic()) return given.never_null();
+    } else {
+      call_unknown();
+    }
+    evaluator_.scope().leaves_unknown(name);
     return {};
   }
 
@@ -339,7 +355,8 @@ class CallEvaluator {
         return {};
       }
       // Terraform stops checking at the first argument of unknown type.
-      has_dynamic = has_dynamic || values[i].type().is_dynamic();
+      const bool seeks_null = values[i].is_null() && signature.name == "contains";
+      has_dynamic = has_dynamic || (values[i].type().is_dynamic() && !seeks_null);
     }
     if (!evaluator_.budget().spend(cost::collection)) return {};
     const EvaluatedMarks marks = inherited_marks(traits.marks, values);

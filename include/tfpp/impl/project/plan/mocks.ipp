@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
+#include <tfpp/impl/language/syntax/address/traversal.hpp>
 #include <tfpp/plan/mocks.hpp>
 
 #include <source_location>
@@ -66,8 +67,8 @@ inline bool read_mocks(std::vector<Mock>& out, TestSettings& settings, const Blo
   mock.applies_to_plan = mock.applies_to_plan || mock.kind != Mock::Kind::resource;
   const bool is_default = type == mock_resource_block.name || type == mock_data_block.name;
   if (is_default) mock.origin = Mock::Origin::defaults;
-  mock.pattern =
-      AddressPattern::literally(is_default ? block.label(0) : text_in(block.get("target")));
+  mock.pattern = AddressPattern::literally(
+      without_wildcard_keys(is_default ? block.label(0) : text_in(block.get("target"))));
   const std::string_view name = mock.kind == Mock::Kind::module ? "outputs" : "values";
   const ValueReader values = block.get(is_default ? "defaults" : name);
   mock.values = values.is_null() ? Value(Object()) : values.to_value();

@@ -3,6 +3,7 @@
 
 #include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/check/rules/backend_settings.hpp>
 #include <tfpp/impl/project/plan/plan_context.hpp>
 #include <tfpp/impl/project/plan/planned_body.hpp>
 
@@ -26,20 +27,10 @@ class PlanBackends {
       const BlockView backend = block.block(grammar::backend_block.name);
       if (!backend) continue;
       const Site site = plan_.root().site(block);
-      const std::string_view type = backend.label(0);
-      backend.for_each_argument([&](std::string_view name, const ValueReader& value) {
-        const DocumentPart part = name_part_of(backend, name);
-        check_name(type, name, EvaluatedMarks::none, site, part);
-        // JSON may spell a nested block as a list.
-        for (const ObjectMember& inner : (value.is_list() ? value[0] : value).members())
-          check_name(joined({type, ".", name}), inner.name, EvaluatedMarks::none, site, part);
-      });
-      for (const BlockView& nested : backend.blocks()) {
-        check_name(type, nested.type(), EvaluatedMarks::none, site, part_of(nested));
-        for (const ArgumentView& inner : nested.arguments())
-          check_name(joined({type, ".", nested.type()}), inner.name, EvaluatedMarks::none, site,
-                     part_of(nested));
-      }
+      for_each_setting(backend,
+                       [&](std::string_view type, std::string_view name, const DocumentPart& part) {
+                         check_name(type, name, EvaluatedMarks::none, site, part);
+                       });
     }
   }
 
@@ -78,16 +69,8 @@ class PlanBackends {
  private:
   void check_name(std::string_view type, std::string_view name, EvaluatedMarks marks,
                   const Site& site, const DocumentPart& part) {
-    std::string_view known = grammar::settings_of_backend(type);
-    if (known.empty() || grammar::has_word(known, name)) return;
-    SimilarNames similar(name);
-    while (!known.empty() && marks == EvaluatedMarks::none)
-      similar.consider(grammar::take_word(known));
-    warn(type,
-         joined({"has no setting ", shown_text(name, marks),
-                 " in the versions that tfpp knows, so Terraform may refuse or ignore it.",
-                 similar.best().empty() ? " Correct or remove it." : similar.suggestion()}),
-         site, part);
+    const std::string doubt = doubt_about_setting(type, name, shown_text(name, marks));
+    if (!doubt.empty()) warn(type, doubt, site, part);
   }
 
   void warn(std::string_view type, std::string_view problem, const Site& site,

@@ -192,7 +192,7 @@ BOOST_AUTO_TEST_CASE(contains_searches_for_null_from_terraform_1_16_on) {
   test_cases({{"contains([null], tostring(null))", argument_error}});
   test_cases({{"contains([null], tostring(null))", "true"},
               {"contains([1], tonumber(null))", "false"},
-              {"contains([null], null)", "unknown(dynamic)"},
+              {"contains([null], null)", "true"},
               {"contains(null, 1)", argument_error}},
              grammar::Target{grammar::Product::terraform, {1, 16}});
 }
