@@ -62,7 +62,8 @@ class Difference {
   [[nodiscard]] std::size_t size() const noexcept { return changes_.size(); }
 
   /// Returns a human-readable report, or `no changes`. Every line ends with a newline, and
-  /// control characters are escaped.
+  /// control characters are escaped. Of a script it shows the changed lines, and of a `jsonencode`
+  /// the changed members.
   ///
   ///     ~ aws_instance.web
   ///         ~ instance_type: "t3.micro" -> "m5.large"
@@ -81,9 +82,7 @@ class Difference {
 
  private:
   static void append_line(std::string& out, std::string_view indentation, const Change& change,
-                          std::string_view subject) {
-    ((out += indentation) += detail::change_line(change, subject)) += '\n';
-  }
+                          std::string_view subject);
 
   std::vector<Change> changes_;
 };

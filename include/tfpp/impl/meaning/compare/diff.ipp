@@ -7,6 +7,7 @@
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/meaning/compare/difference_recorder.hpp>
 #include <tfpp/impl/meaning/compare/document_comparison.hpp>
+#include <tfpp/impl/meaning/compare/inner_changes.hpp>
 #include <tfpp/impl/meaning/compare/secret_changes.hpp>
 
 #include <string>
@@ -17,6 +18,17 @@
 /// Defines the function declared in <tfpp/diff.hpp>.
 namespace tfpp {
 inline namespace v1 {
+
+TFPP_INLINE void Difference::append_line(std::string& out, std::string_view indentation,
+                                         const Change& change, std::string_view subject) {
+  using namespace detail;
+  const std::vector<std::string> inner = InnerChanges::of(change);
+  out += joined(
+      {indentation,
+       inner.empty() ? change_line(change, subject) : joined({"~ ", text::printable(subject), ":"}),
+       "\n"});
+  for (const std::string& line : inner) out += joined({indentation, "    ", line, "\n"});
+}
 
 TFPP_INLINE std::string Difference::text() const {
   if (empty()) return "no changes\n";
