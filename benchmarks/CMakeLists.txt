@@ -67,6 +67,9 @@ target_link_libraries(plan_module PRIVATE tfpp::compiled $<TARGET_NAME_IF_EXISTS
 tfpp_add_benchmark(growth growth/main.cpp)
 target_link_libraries(growth PRIVATE tfpp::compiled)
 
+tfpp_add_benchmark(project_save project_save.cpp)
+target_link_libraries(project_save PRIVATE tfpp::compiled)
+
 if(benchmark_FOUND)
   tfpp_add_benchmark(microbenchmarks microbenchmarks.cpp)
   target_link_libraries(microbenchmarks PRIVATE implementations benchmark::benchmark)

@@ -228,12 +228,14 @@ tfpp_add_test(edit RANDOM
   edit.test.cpp
   edit/corpus.test.cpp
   edit/member.test.cpp
+  impl/document/model/joined_requirements.test.cpp
   impl/document/view/block_address.test.cpp
   impl/document/view/block_finder.test.cpp
   impl/document/view/path.test.cpp
   impl/meaning/compare/body_comparison.test.cpp
   impl/meaning/compare/canonical_form.test.cpp
   impl/meaning/compare/canonical_source.test.cpp
+  impl/meaning/compare/inner_changes.test.cpp
   impl/meaning/compare/secrets.test.cpp
   json.test.cpp
   merge.test.cpp
@@ -306,6 +308,7 @@ tfpp_add_test(check RANDOM
   impl/check/rules/addresses.test.cpp
   impl/check/rules/attribute_paths.test.cpp
   impl/check/rules/attributes.test.cpp
+  impl/check/rules/backend_settings.test.cpp
   impl/check/rules/call_flow.test.cpp
   impl/check/rules/child_modules.test.cpp
   impl/check/rules/computed_keys.test.cpp
@@ -387,6 +390,8 @@ tfpp_add_test(project RANDOM
   impl/project/save/folder_update.test.cpp
   impl/project/save/unmanaged_roots.test.cpp
   impl/project/save/move_recorder.test.cpp
+  impl/project/save/moved_file.test.cpp
+  impl/project/save/missing_moves.test.cpp
   impl/project/save/block_digests.test.cpp
   impl/project/states/root_state.test.cpp
   laws/states.test.cpp
@@ -400,6 +405,7 @@ tfpp_add_test(project RANDOM
   plan.test.cpp
   plan/installed_modules.test.cpp
   plan/mocks.test.cpp
+  plan/newer_versions.test.cpp
   plan/verdicts.test.cpp
   plan/overrides.test.cpp
   plan/output_predicates.test.cpp
@@ -409,6 +415,7 @@ tfpp_add_test(project RANDOM
   impl/check/built_lint.test.cpp
   laws/references.test.cpp
   project.test.cpp
+  project_like_document.test.cpp
   refactor.test.cpp
   scope.test.cpp
   source_map.test.cpp

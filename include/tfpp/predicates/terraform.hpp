@@ -8,6 +8,7 @@
 #include <tfpp/temporary_directory.hpp>
 #include <tfpp/terraform/options.hpp>
 #include <tfpp/terraform/program.hpp>
+#include <tfpp/terraform/project.hpp>
 #include <tfpp/terraform/working_directory.hpp>
 #include <tfpp/testing/verdict.hpp>
 
@@ -74,11 +75,18 @@ struct AcceptOptions {
   /// Of this process's `TF_` variables, only those for downloads and logs are inherited.
   RunOptions run{};
   /// The directory with the local modules and files that the document uses. Terraform sees links to
-  /// them, but not its configuration, variable files and states, nor anything above it.
+  /// them, but not its configuration, variable files and states, nor anything above it. Its lock
+  /// file decides the versions of the providers, and those that `init` has installed there are
+  /// used. For a project, this is the folder that it is saved in.
   std::string directory{};
 };
 
 }  // namespace testing
+
+namespace detail {
+testing::TerraformVerdict validate_roots(const Project& project,
+                                         const testing::AcceptOptions& options);
+}  // namespace detail
 
 namespace testing {
 
@@ -91,6 +99,15 @@ namespace testing {
 /// @throws TerraformError if Terraform cannot be run.
 /// @throws Error if the document cannot be written, or `options.directory` cannot be read.
 TerraformVerdict accepted_by_terraform(const Document& document, const AcceptOptions& options = {});
+
+/// Passes if `terraform validate` accepts each root of a project, in a temporary copy. The message
+/// names the roots. It ignores `options.file`, and throws like the overload above.
+///
+///     BOOST_TEST(accepted_by_terraform(project, {.directory = "out"}));
+template <std::derived_from<Project> P>
+TerraformVerdict accepted_by_terraform(const P& project, const AcceptOptions& options = {}) {
+  return detail::validate_roots(project, options);
+}
 
 /// Passes if `terraform plan` succeeds from an empty local state. The document's backend is
 /// ignored. Reports failures and throws like `accepted_by_terraform`.

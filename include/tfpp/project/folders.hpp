@@ -53,6 +53,7 @@ class FolderBuilder {
 };
 
 void edit_folders(const std::vector<FolderContent*>& folders, ModuleEdit edit);
+void conform_folder(FolderContent& folder, const Schemas& schemas);
 void present_folder(const FolderContent& folder, HeldFiles& files);
 const Memo& stamp_folder(const FolderContent& folder, Stamp& stamp);
 
@@ -155,6 +156,18 @@ class ProjectFolder : public FolderEdits<Derived> {
   [[nodiscard]] Module call(std::string_view name, const LocalModule& module,
                             const std::source_location& where = std::source_location::current());
 
+  /// Returns a copy of the `module` block `typed`, whose `source` leads from this folder to a local
+  /// module. So one generated class serves roots at any depth.
+  ///
+  ///     app.add(app.call(network::Module("vpc", {.cidr = "10.0.0.0/16"}), network_module));
+  template <std::derived_from<Module> Typed>
+  [[nodiscard]] Typed call(Typed typed, const LocalModule& module,
+                           const std::source_location& where = std::source_location::current()) {
+    Module& block = typed;
+    block.source(call(block.label(0), module, where).find_value("source").text(), where);
+    return typed;
+  }
+
   /// Internal. Returns everything that has been added to the folder.
   [[nodiscard]] const detail::FolderContent& content() const noexcept { return builder_.content(); }
   /// Internal. Edits the files of each module; see `detail::Holder`.
@@ -173,11 +186,21 @@ class ProjectFolder : public FolderEdits<Derived> {
 
  private:
   friend class Project;
+  template <class Folder>
+  friend Folder conform(const ProjectFolder<Folder>& folder, const Schemas& schemas);
 
   Derived& self() noexcept TFPP_LIFETIMEBOUND { return static_cast<Derived&>(*this); }
 
   detail::FolderBuilder builder_;
 };
+
+/// Returns a copy of a `Root` or a `LocalModule` that has `schemas`; see `conform` for a project.
+template <class Folder>
+Folder conform(const ProjectFolder<Folder>& folder, const Schemas& schemas) {
+  Folder out = static_cast<const Folder&>(folder);
+  detail::conform_folder(out.own_content(), schemas);
+  return out;
+}
 
 /// A module that is saved once and called by several roots or other modules.
 ///

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/check.hpp>
+#include <tfpp/diff.hpp>
 #include <tfpp/impl/base/opaque.hpp>
 #include <tfpp/plan/offline.hpp>
 #include <tfpp/project/folders.hpp>
@@ -68,6 +69,12 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
   [[nodiscard]] const std::vector<Root>& roots() const noexcept TFPP_LIFETIMEBOUND {
     return roots_;
   }
+  /// Returns the project's copy of the root at `path`.
+  ///
+  ///     has_resource(project.root("prod"), "aws_db_instance", with("multi_az", true))
+  ///
+  /// @throws Error if there is no such root. The message lists the roots.
+  [[nodiscard]] const Root& root(std::string_view path) const TFPP_LIFETIMEBOUND;
   /// Returns the local modules in the order in which they were added.
   [[nodiscard]] const std::vector<LocalModule>& modules() const noexcept TFPP_LIFETIMEBOUND {
     return modules_;
@@ -98,7 +105,8 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
   ///   replaced or removed, if the source of a copy would change, if a link leads out of the
   ///   folder, if a file is in the way of a directory or the reverse, if a module or root is
   ///   missing, if roots form a cycle or have one state, if a backend cannot be read by another
-  ///   root, or if a document cannot be written. Also if a system call fails.
+  ///   root, if a document cannot be written, or if `refuse_losses` finds a loss. Also if a system
+  ///   call fails.
   SaveReport save(const PathText& folder, const ProjectOptions& options = {}) const;
 
   /// Passes if `save` would change nothing. Otherwise the message says how each file differs. With
@@ -137,6 +145,8 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
   const detail::Memo& stamp(detail::Stamp& state) const;
 
  private:
+  friend Project conform(const Project& project, const Schemas& schemas);
+
   void add_folder(const Root& root);
   void add_folder(const LocalModule& module);
   void claim(const detail::FolderContent& folder);
@@ -148,6 +158,12 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
   detail::Opaque origins_{};
   detail::Watched edits_{};
 };
+
+/// Returns a copy of `project` that has `schemas`. Its checks, plans, guards and differences then
+/// use them without an option, and each document is written as `conform` spells it.
+///
+///     const Project project = conform(infrastructure(), schemas);
+[[nodiscard]] Project conform(const Project& project, const Schemas& schemas);
 
 /// Checks all roots and modules. Diagnostics have the file's path in the project and the C++ line.
 /// In addition to the usual rules, `shared-state` finds roots that have one state, and
@@ -189,6 +205,8 @@ class ProjectPlans : public std::map<std::string, Plan> {
 namespace detail {
 
 Diagnostics check_alone(const FolderContent& folder, const CheckOptions& options);
+Difference diff_folders(const FolderContent& before, const FolderContent& after,
+                        const DiffOptions& options);
 Plan plan_alone(const FolderContent& folder, const OfflineOptions& options);
 
 }  // namespace detail
@@ -199,6 +217,20 @@ template <class Derived>
 [[nodiscard]] Diagnostics check(const ProjectFolder<Derived>& folder,
                                 const CheckOptions& options = {}) {
   return detail::check_alone(folder.content(), options);
+}
+
+/// Returns the changes that turn the root or local module `before` into `after`. It compares their
+/// merged configurations, and then their other files, whose changes have addresses such as `file
+/// prod.tfvars`. Of a data file, it says only that it differs. Called modules are not compared.
+///
+///     std::cout << diff(project.root("dev"), project.root("prod"));
+///
+/// @throws Error if a file cannot be written, or does not load.
+template <class Derived>
+[[nodiscard]] Difference diff(const ProjectFolder<Derived>& before,
+                              const ProjectFolder<Derived>& after,
+                              const DiffOptions& options = {}) {
+  return detail::diff_folders(before.content(), after.content(), options);
 }
 
 /// Plans a `Root` or a `LocalModule` by itself, and fails like the overload for a project. The

@@ -35,6 +35,12 @@ struct ProjectOptions {
   /// Compares each root with its saved version, and records what `suggest_moves` finds in the
   /// root's `moved.tf.json`. Moves that were recorded earlier are kept with or without this option.
   std::optional<MoveHistory> moves{};
+  /// Makes `save` throw before it writes, if an object would be destroyed that is not among
+  /// `accepted_losses` or in a `removed` block. It needs `moves`.
+  bool refuse_losses = false;
+  /// The addresses that may be destroyed: `aws_sqs_queue.old` in any root, or
+  /// `dev:aws_sqs_queue.old` in one. An address covers its instances, and all that is in a module.
+  std::vector<std::string> accepted_losses{};
 };
 
 /// What `Project::save` did, or would do. Paths are relative to the project's folder, and sorted.
@@ -58,6 +64,8 @@ struct SaveReport {
   /// objects, the states that stay behind, and the blocks that an edit of a secret may change
   /// unnoticed.
   std::vector<std::string> warnings{};
+  /// For a dry run with `refuse_losses`: a line for each loss that would stop the save.
+  std::vector<std::string> unaccepted{};
 
   /// Returns whether any file is written or removed.
   [[nodiscard]] bool has_changes() const noexcept { return !written.empty() || !removed.empty(); }

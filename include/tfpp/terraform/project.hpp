@@ -56,6 +56,9 @@ Stream& operator<<(Stream& stream, const ProjectApplyResult& result) {
 
 namespace detail {
 
+/// Returns the `directory` of a root, whose diagnostics then name the C++ lines of the project.
+WorkingDirectory with_documents(WorkingDirectory directory, const Project& project,
+                                std::string_view root);
 WorkingDirectory directory_of_root(const Project& project, const TerraformProgram& program,
                                    const std::string& folder, std::string_view root);
 

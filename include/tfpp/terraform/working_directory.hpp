@@ -48,7 +48,8 @@ class WorkingDirectory {
 
   /// Internal: a directory of tfpp's own. It does not inherit the settings of Terraform, and is
   /// removed if this process dies during a command.
-  static WorkingDirectory in_scratch(TerraformProgram program, const TemporaryDirectory& scratch);
+  static WorkingDirectory in_scratch(TerraformProgram program, const TemporaryDirectory& scratch,
+                                     const std::string& below = {});
 
   /// Returns the Terraform or OpenTofu that the commands run.
   [[nodiscard]] const TerraformProgram& program() const noexcept TFPP_LIFETIMEBOUND {

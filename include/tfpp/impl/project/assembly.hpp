@@ -13,6 +13,7 @@
 #include <cstdint>
 #include <list>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -105,9 +106,11 @@ class Assembly {
     return documents_;
   }
 
-  /// Returns `given`, or else the schemas that a document was loaded or conformed with, or null.
+  /// Returns `given`, or else the schemas that a folder or a document was loaded or conformed with,
+  /// or null.
   [[nodiscard]] const Schemas* schemas_for(const Schemas* given) const {
     if (given != nullptr) return given;
+    if (schemas_ != nullptr) return schemas_.get();
     for (const auto& entry : documents_)
       if (const Schemas* const schemas = supplied_schemas(entry.second)) return schemas;
     return nullptr;
@@ -193,6 +196,7 @@ class Assembly {
   }
 
   void add_folder(const FolderContent& folder) {
+    if (schemas_ == nullptr) schemas_ = folder.schemas;
     for (const FolderLink& call : folder.calls) {
       if (modules_.contains(call.path)) continue;
       fail({folder.path, " (", to_text(call.where), ") calls the module ", call.path,
@@ -276,6 +280,7 @@ class Assembly {
 
   std::vector<std::string> order_{};
   std::optional<Target> target_{};
+  std::shared_ptr<const Schemas> schemas_{};
   std::list<FolderContent> completed_{};
   std::vector<RootBackend> backends_{};
   std::map<std::string_view, const RootBackend*> roots_{};

@@ -8,6 +8,7 @@
 
 #include <functional>
 #include <map>
+#include <memory>
 #include <set>
 #include <source_location>
 #include <string>
@@ -52,6 +53,8 @@ struct FolderContent {
   /// The documents that a failed edit created. The program may have references to them, so they
   /// stay, but they are no files while they are empty.
   std::set<std::string, std::less<>> withdrawn{};
+  /// The schemas that `conform` has given to the folder, or null.
+  std::shared_ptr<const Schemas> schemas{};
   /// Each `FolderEdit` in progress.
   Watched edits{};
   /// What the predicates have worked out.

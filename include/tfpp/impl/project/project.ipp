@@ -4,11 +4,13 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/stamp.hpp>
 #include <tfpp/impl/project/combined_plan.hpp>
+#include <tfpp/impl/project/folder_difference.hpp>
 #include <tfpp/impl/project/folder_edit.hpp>
 #include <tfpp/impl/project/lone_folder.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/impl/project/plan/offline_session.hpp>
 #include <tfpp/impl/project/project_check.hpp>
+#include <tfpp/impl/project/save/accepted_losses.hpp>
 #include <tfpp/impl/project/save/folder_update.hpp>
 #include <tfpp/impl/project/save/next_version.hpp>
 #include <tfpp/impl/project/states/apply_check.hpp>
@@ -116,6 +118,7 @@ inline void present_assembly(Assembly assembled, HeldFiles& files) {
     copy = staging;
     return staging->load_folder(files.folders.front());
   };
+  files.schemas = assembly.schemas_for(nullptr);
   files.documents = assembly.documents();
   for (const auto& [path, file] : assembly.files()) files.texts.emplace(path, file.text);
 }
@@ -131,6 +134,7 @@ TFPP_INLINE void present_folder(const FolderContent& folder, HeldFiles& files) {
 TFPP_INLINE const Memo& stamp_folder(const FolderContent& folder, Stamp& stamp) {
   stamp.add(folder.path);
   stamp.add(folder.edits);
+  stamp.add(folder.schemas.get(), 0);
   for (const std::size_t size :
        {folder.calls.size(), folder.reads.size(), folder.requests.size(), folder.withdrawn.size()})
     stamp.add(&folder, size);
@@ -149,11 +153,40 @@ TFPP_INLINE Diagnostics check_alone(const FolderContent& folder, const CheckOpti
   return LoneFolder(folder, {.target = options.target}).checked(options);
 }
 
+TFPP_INLINE void conform_folder(FolderContent& folder, const Schemas& schemas) {
+  folder.schemas = std::make_shared<const Schemas>(schemas);
+  for (auto& [name, document] : folder.documents)
+    if (document.kind() == FileKind::configuration) document = conform(document, schemas);
+}
+
+TFPP_INLINE Difference diff_folders(const FolderContent& before, const FolderContent& after,
+                                    const DiffOptions& options) {
+  return Difference(changes_between(ComparedFolder(before), ComparedFolder(after), options));
+}
+
 TFPP_INLINE Plan plan_alone(const FolderContent& folder, const OfflineOptions& options) {
   return LoneFolder(folder, {.target = options.target}).planned(options);
 }
 
 }  // namespace detail
+
+TFPP_INLINE const Root& Project::root(std::string_view path) const TFPP_LIFETIMEBOUND {
+  std::vector<std::string> paths;
+  for (const Root& each : roots_) {
+    if (each.path() == path) return each;
+    paths.push_back(each.path());
+  }
+  detail::fail(
+      {"the project has no root ", path, paths.empty() ? "" : "; it has ", detail::listed(paths)});
+}
+
+TFPP_INLINE Project conform(const Project& project, const Schemas& schemas) {
+  Project out = project;
+  for (Root& root : out.roots_) root = conform(root, schemas);
+  for (LocalModule& module : out.modules_) module = conform(module, schemas);
+  out.own_ = conform(out.own_, schemas);
+  return out;
+}
 
 TFPP_INLINE void Project::edit_modules(detail::ModuleEdit edit) {
   std::vector<detail::FolderContent*> folders;
@@ -214,27 +247,34 @@ TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOption
   using namespace detail;
   if (folder.empty())
     throw Error("cannot save a project without a folder; write \".\" for the current one");
+  if (options.refuse_losses && !options.moves)
+    throw Error(
+        "refuse_losses needs the comparison of a save with moves; set ProjectOptions::moves too");
   Assembly assembly = assembly_of(*this, options.write.target);
   // The lock creates the folder. One that exists may have hand-written backends.
   if (system::type_of(folder) == system::FileType::missing)
     require_own_states(assembly.backends(), folder);
   FileContents files = assembly.render(options.write, options.source_map);
   const FolderLock lock(folder, options.dry_run);
-  const SavedFolder saved(folder, files);
+  const SavedFolder saved(folder, files, assembly.order(), version_of_new_moves(options));
 
   const NextVersion next = next_version(assembly, std::move(files), saved, options);
   const FolderUpdate update(saved, next.files, options.dry_run,
                             assembly.schemas_for(options.write.schemas.get()));
   SaveReport report = report_of(update, next.findings, saved, options.dry_run);
   report.skipped = skipped_states_of(*this);
+  if (options.refuse_losses) report.unaccepted = unaccepted_losses(next.findings.losses, options);
   if (options.dry_run) return report;
 
   if (!report.edited.empty() && !options.overwrite_edits) {
     fail({"cannot save the project in ", folder, ": someone else wrote or changed ",
           listed(report.edited),
-          "; move any changes into the program and save with ProjectOptions::overwrite_edits, or "
-          "move the files away"});
+          "; move any changes into the program and save with ProjectOptions::overwrite_edits, "
+          "which keeps all moves"});
   }
+  if (!report.unaccepted.empty())
+    throw Error(
+        joined({"cannot save the project in ", folder, ": ", refusal_of(report.unaccepted)}));
   update.commit(history_to_commit(next, saved, report), report);
   return report;
 }

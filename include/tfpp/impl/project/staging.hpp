@@ -25,6 +25,8 @@ class Staging {
     for (const auto& [path, content] : files_) write_project_file(prefix_ + path, content);
   }
 
+  [[nodiscard]] const FileContents& files() const noexcept { return files_; }
+
   [[nodiscard]] LoadedDirectory load_folder(const std::string& path) const {
     const std::string directory = path == "." ? prefix_ : prefix_ + path;
     make_parent_directories(directory + "/.");
@@ -41,7 +43,8 @@ class Staging {
       if (diagnostic.violates(rules::unreadable_module))
         diagnostic.detail +=
             " To use a hand-written module where it is, add LocalModule(PATH).copy(\".\", "
-            "FOLDER/PATH) to the project; saving in FOLDER leaves it alone.";
+            "FOLDER/PATH) to the project; saving in FOLDER leaves it alone. For the right source "
+            "in every root, pass a typed call to root.call(typed, module).";
       for (std::string* text : {&diagnostic.range.file, &diagnostic.detail, &diagnostic.summary})
         shorten(*text);
       if (diagnostic.related) shorten(diagnostic.related->file);

@@ -332,16 +332,16 @@ BOOST_AUTO_TEST_CASE(a_variable_file_counts_after_it_is_renamed_or_removed) {
   BOOST_TEST(says(after("README.md", "").text(), {"terraform_data.x[1]"}));
 }
 
-BOOST_AUTO_TEST_CASE(a_move_that_the_manifest_has_lost_is_named) {
+BOOST_AUTO_TEST_CASE(a_move_that_the_manifest_has_lost_is_kept) {
   const Folder out;
   for (const char* name : {"x", "y"}) save(root_with("a", name), out);
   std::filesystem::remove(out.path() / ".tfpp-manifest.json");
   save(root_with("a", "y"), out);
-  const SaveReport report =
-      Project()
-          .add(root_with("a", "z"))
-          .save(out.path(), {.overwrite_edits = true, .moves = MoveHistory{}});
-  BOOST_TEST(says(report.text(), {"terraform_data.x", "not in the manifest"}));
+  Project()
+      .add(root_with("a", "z"))
+      .save(out.path(), {.overwrite_edits = true, .moves = MoveHistory{}});
+  BOOST_TEST(says(to_json(*load_file(out.path() / "a/moved.tf.json")),
+                  {"terraform_data.x", "terraform_data.y", "terraform_data.z"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_folder_is_not_current_while_a_warning_is_due) {

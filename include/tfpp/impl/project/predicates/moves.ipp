@@ -50,6 +50,10 @@ TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
   for (const std::string& line : losses.lines)
     message.append(message.empty() ? "" : "\n")
         .append(detail::text::printable(detail::without_passwords(line)));
+  if (losses.is_certain && earlier.is_saved() && after.held() != nullptr)
+    message +=
+        "\nThe moves that a save records are only in its folder; to count them, pass that "
+        "directory as the later version.";
   if (!message.empty())
     return losses.is_certain ? Verdict(false, message) : Verdict::cannot_tell(message);
   if (losses.selected == 0)

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/project/paths.hpp>
+#include <tfpp/impl/project/save/accepted_losses.hpp>
 #include <tfpp/predicates/projects.hpp>
 
 #include <string>
@@ -15,6 +16,9 @@ TFPP_INLINE testing::Verdict Project::is_current(const PathText& folder,
                                                  ProjectOptions options) const {
   options.dry_run = true;
   const SaveReport report = save(folder, options);
+  if (!report.unaccepted.empty())
+    return {false,
+            detail::joined({folder, " cannot be saved: ", detail::refusal_of(report.unaccepted)})};
   std::string doubts;
   for (const std::string& warning : report.warnings)
     doubts += detail::joined({"warning: ", warning, "\n"});

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/project/refactor/root_version.hpp>
 #include <tfpp/predicates/terraform.hpp>
@@ -15,15 +16,14 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Saves a document to a temporary working directory and runs Terraform there.
+/// Runs Terraform in a temporary copy of a module.
 class TerraformTrial {
  public:
-  TerraformTrial(const Document& document, const testing::AcceptOptions& options,
-                 const TerraformProgram& program)
-      : run_(options.run), directory_(WorkingDirectory::in_scratch(program, temporary_)) {
+  /// @param original The directory with the module's other files and its lock file, or nothing.
+  TerraformTrial(WorkingDirectory copy, const std::string& original, RunOptions run)
+      : run_(std::move(run)), directory_(std::move(copy)) {
     run_.arguments.clear();  // The extra flags are not meant for `init`.
-    directory_.save(options.file, document, options.save);
-    if (!options.directory.empty()) link_entries_of(options.directory);
+    if (!original.empty()) link_entries_of(original);
   }
 
   [[nodiscard]] WorkingDirectory& directory() noexcept { return directory_; }
@@ -45,7 +45,10 @@ class TerraformTrial {
   testing::TerraformVerdict verdict(const char* command, bool backend, const Execute& execute) {
     auto result = execute();
     if (!result) {
-      const InitResult init = directory_.init({.backend = backend, .run = run_});
+      InitResult init =
+          directory_.init({.backend = backend, .plugin_directories = installed_, .run = run_});
+      // The module may need a provider that is not installed yet.
+      if (!init && !installed_.empty()) init = directory_.init({.backend = backend, .run = run_});
       if (init) {
         result = execute();
       } else {
@@ -68,11 +71,18 @@ class TerraformTrial {
       if (FileName(name).suffixes == nullptr && !belongs_to_tool(name) &&
           !fs::exists(directory_.path() / name) && !error)
         fs::create_symlink(entry.path(), directory_.path() / name, error);
+      // `init` rewrites the lock file, so it gets a copy.
+      if (name == grammar::dependency_lock_file && !error)
+        fs::copy_file(entry.path(), directory_.path() / name, fs::copy_options::skip_existing,
+                      error);
+      if (name == ".terraform" && fs::is_directory(entry.path() / "providers"))
+        installed_ = {entry.path() / "providers"};
     }
     if (error) fail({"cannot use the files of ", folder, ": ", error.message()});
   }
 
-  TemporaryDirectory temporary_{};
+  /// Where `init` has put the providers of the original, if it has run there.
+  std::vector<std::filesystem::path> installed_{};
   RunOptions run_;
   WorkingDirectory directory_;
 };
@@ -91,25 +101,56 @@ inline bool reads_file(const TerraformProgram& program, const std::filesystem::p
          program.version(options).product == grammar::Product::opentofu;
 }
 
+inline testing::TerraformVerdict without_terraform() {
+  return {false,
+          "skipped: found neither terraform nor tofu on PATH; guard the test with "
+          "terraform_is_available()",
+          true};
+}
+
 template <class Try>
 testing::TerraformVerdict try_in_terraform(const Document& document,
                                            const testing::AcceptOptions& options,
                                            const Try& attempt) {
-  std::optional<TerraformProgram> program = options.program;
-  if (!program) program = find_terraform();
-  if (!program) {
-    return {false,
-            "skipped: found neither terraform nor tofu on PATH; guard the test with "
-            "terraform_is_available()",
-            true};
-  }
-  TerraformTrial trial(document, options, *program);
+  const std::optional<TerraformProgram> program =
+      options.program ? options.program : find_terraform();
+  if (!program) return without_terraform();
+  const TemporaryDirectory scratch;
+  WorkingDirectory copy = WorkingDirectory::in_scratch(*program, scratch);
+  copy.save(options.file, document, options.save);
+  TerraformTrial trial(std::move(copy), options.directory, options.run);
   if (!reads_file(*program, options.file, options.run)) {
     return {false, joined({"cannot tell: ", program->path().filename().native(),
                            " does not read a file called ", text::printable(options.file),
                            "; use a name such as main.tf.json"})};
   }
   return attempt(trial);
+}
+
+TFPP_INLINE testing::TerraformVerdict validate_roots(const Project& project,
+                                                     const testing::AcceptOptions& options) {
+  const std::optional<TerraformProgram> program =
+      options.program ? options.program : find_terraform();
+  if (!program) return without_terraform();
+  if (project.roots().empty()) return {false, "cannot tell, because the project has no roots"};
+  const TemporaryDirectory scratch;
+  project.save(scratch.path(), {.write = options.save.write});
+  bool has_passed = true;
+  std::string message;
+  for (const std::string& root : project.in_order()) {
+    std::filesystem::create_directories(scratch.path() / root);
+    // A new root has no folder until the first save.
+    const std::string original = joined({options.directory, "/", root});
+    const bool is_saved = !options.directory.empty() && std::filesystem::exists(original);
+    TerraformTrial trial(
+        with_documents(WorkingDirectory::in_scratch(*program, scratch, root), project, root),
+        is_saved ? original : "", options.run);
+    const testing::TerraformVerdict own = trial.verdict(
+        "validate", false, [&] { return trial.directory().validate({.run = options.run}); });
+    has_passed = has_passed && own;
+    message += joined({message.empty() ? "" : "\n", root, ": ", own.message()});
+  }
+  return {has_passed, std::move(message)};
 }
 
 }  // namespace detail

@@ -20,8 +20,12 @@ namespace detail {
 class EditRecorder {
  public:
   /// The arguments must outlive this object.
-  EditRecorder(ProjectChange& change, const SavedFolder& saved, bool has_moves)
-      : change_(change), saved_(saved), history_(saved.history()), has_moves_(has_moves) {}
+  /// @param moves The recorded moves after this save.
+  EditRecorder(ProjectChange& change, const SavedFolder& saved,
+               const std::vector<RecordedMove>& moves, bool has_moves)
+      : change_(change), saved_(saved), history_(saved.history()), has_moves_(has_moves) {
+    for (const RecordedMove& move : moves) moved_[move.root].insert(block_address_of(move.from));
+  }
 
   /// Returns the next `History::blocks`.
   Recorded<ByRoot<BlockDigests>> run(const StateSuccession& succession) && {
@@ -58,7 +62,7 @@ class EditRecorder {
     // A change that this save makes is reported by comparing its two versions.
     std::optional<RootDigests> found;
     for (const auto& [block, digest] : recorded) {
-      if (now.has(block, digest) || is_accounted_for(block, now)) continue;
+      if (now.has(block, digest) || is_accounted_for(root, block, now)) continue;
       if (!found) found = change_.before().digests_of(former);
       if (!found->has(block, digest)) report(root, block, digest, now);
     }
@@ -81,9 +85,11 @@ class EditRecorder {
   }
 
   /// Returns whether a block is gone, and a `moved` or `removed` block says what becomes of it.
-  static bool is_accounted_for(const std::string& block, const RootDigests& now) {
-    return !now.blocks.contains(block) && (now.blocks.contains("moved." + outermost(block)) ||
-                                           now.blocks.contains("removed." + outermost(block)));
+  bool is_accounted_for(const std::string& root, const std::string& block, const RootDigests& now) {
+    const std::string first = outermost(block);
+    return !now.blocks.contains(block) &&
+           (now.blocks.contains("moved." + first) || now.blocks.contains("removed." + first) ||
+            moved_[root].contains(first) || moved_[root].contains(block));
   }
 
   /// Makes `is_current` fail. Whoever works in a hand-written root need not save after deleting a
@@ -124,6 +130,9 @@ class EditRecorder {
     } else {
       require_save(root, block);
     }
+    const bool is_statement = block.starts_with("moved.") || block.starts_with("removed.");
+    if (is_generated(root) && !is_statement && !now.blocks.contains(block))
+      out_.findings.losses[root].push_back({block, "it was deleted outside a save with moves"});
     if (is_generated(root)) return out_.findings.moves[root].unknown.push_back({block, reason});
     out_.findings.warnings.push_back(
         joined({"the hand-written root ", root, " may lose ", block, ": ", reason}));
@@ -161,6 +170,8 @@ class EditRecorder {
   const SavedFolder& saved_;
   const History& history_;
   bool has_moves_;
+  /// The blocks from which a recorded move starts. A merge brings those of another branch.
+  ByRoot<std::set<std::string>> moved_{};
   Recorded<ByRoot<BlockDigests>> out_{};
 };
 

@@ -18,6 +18,8 @@ namespace detail {
 struct RecordedMove : SuggestedMove {
   std::string root{};
   unsigned version = 0;
+  /// Whether only `moved.tf.json` has the move, and not yet the manifest.
+  bool is_merged = false;
 
   [[nodiscard]] std::string key() const { return joined({root, "\n", from, "\n", to}); }
 };
@@ -79,6 +81,8 @@ T entry_of(const ByRoot<T>& entries, const std::string& root) {
 /// What a manifest remembers besides the files.
 struct History {
   std::vector<RecordedMove> moves{};
+  /// The objects that seem to have been renamed without a move, each with the move that it lacks.
+  std::vector<RecordedMove> missing_moves{};
   ByRoot<Deletions> deleted{};
   /// Whether any save had moves. Only then are `blocks` and `states` recorded.
   bool follows_edits = false;
@@ -99,12 +103,16 @@ struct SaveFindings {
   std::vector<std::string> warnings{};
   /// The changes by hand that keep the folder from being current until a save records them.
   std::set<std::string> unrecorded{};
+  /// The objects that `refuse_losses` protects, whether or not the program accepts their loss.
+  ByRoot<std::vector<MoveWarning>> losses{};
 
   /// @param later Has only `unknown` objects among its `moves`.
   void add(SaveFindings later) {
     for (const auto& [root, found] : later.moves)
       for (const MoveWarning& object : found.unknown) moves[root].unknown.push_back(object);
     warnings.insert(warnings.end(), later.warnings.begin(), later.warnings.end());
+    for (const auto& [root, objects] : later.losses)
+      losses[root].insert(losses[root].end(), objects.begin(), objects.end());
     unrecorded.merge(later.unrecorded);
   }
 };

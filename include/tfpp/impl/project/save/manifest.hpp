@@ -5,6 +5,7 @@
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/impl/project/save/history.hpp>
 #include <tfpp/impl/project/save/manifest_version_1.hpp>
+#include <tfpp/impl/project/save/moved_file.hpp>
 #include <tfpp/load/json_value.hpp>
 #include <tfpp/refactor/suggestions.hpp>
 
@@ -50,13 +51,19 @@ struct Manifest {
     const JsonValue json = parse_json_object(*text, path, problems);
     const auto reject = [&](std::string_view reason) {
       fail({"cannot read the manifest ", path, ": ", reason,
-            " Restore it, because it has the recorded moves. After a merge, keep the moves of both "
-            "sides."});
+            " Restore it, because it has the recorded moves."});
     };
-    if (!json)
-      reject(text->find("<<<<<<<") == std::string::npos
-                 ? problems[0].detail
-                 : "It has the markers of a merge conflict.");
+    if (!json && has_conflict(*text)) {
+      const std::string shown = text::printable(path);
+      throw Error(
+          joined({"cannot read the manifest ", shown,
+                  ": it has a merge conflict. These steps keep the moves of both branches:\n",
+                  "  git checkout --ours -- \"", shown, "\"\n",
+                  "  save once with ProjectOptions::overwrite_edits, which resolves the other "
+                  "generated files\n",
+                  "  git add -- \"", shown.substr(0, shown.rfind('/')), "\""}));
+    }
+    if (!json) reject(problems[0].detail);
     const auto version = count_in(json, "version");
     if ((version != 1 && version != 2) || !json["files"].is_object())
       reject("Its format is unknown; a later release may have written it.");
@@ -73,12 +80,8 @@ struct Manifest {
     } catch (const Error& error) {
       reject(joined({"An entry is not valid: ", error.what(), "."}));
     }
-    for (const ValueReader move : json["moves"]) {
-      manifest.history.moves.push_back(
-          {{string_in(move, "from"), string_in(move, "to"), string_in(move, "reason")},
-           string_in(move, "root"),
-           static_cast<unsigned>(count_in(move, "version"))});
-    }
+    manifest.history.moves = moves_in(json["moves"]);
+    manifest.history.missing_moves = moves_in(json["missing_moves"]);
     manifest.is_pending = is_true_in(json, "pending");
     return manifest;
   }
@@ -108,15 +111,8 @@ struct Manifest {
                 {"version", history.follows_edits || !history.hand_written.empty() ? 2 : 1}};
     if (is_pending) json.set("pending", true);
     json.set("files", files);
-    List<> list;
-    for (const RecordedMove& move : history.moves) {
-      list.add({{"root", move.root},
-                {"from", move.from},
-                {"to", move.to},
-                {"reason", move.reason},
-                {"version", move.version}});
-    }
-    if (!history.moves.empty()) json.set("moves", list);
+    if (!history.moves.empty()) json.set("moves", json_of(history.moves));
+    if (!history.missing_moves.empty()) json.set("missing_moves", json_of(history.missing_moves));
     if (!history.deleted.empty()) json.set("deleted", history.deleted);
     if (history.follows_edits) add_blocks_to(json);
     if (!history.states.empty()) json.set("states", json_of(history.states));
@@ -130,6 +126,28 @@ struct Manifest {
   template <class T>
   static ByRoot<T> table_in(const JsonValue& json, std::string_view name) {
     return json[name] ? json[name].as<ByRoot<T>>() : ByRoot<T>();
+  }
+
+  static std::vector<RecordedMove> moves_in(const ValueReader& list) {
+    std::vector<RecordedMove> out;
+    for (const ValueReader move : list) {
+      out.push_back({{string_in(move, "from"), string_in(move, "to"), string_in(move, "reason")},
+                     string_in(move, "root"),
+                     static_cast<unsigned>(count_in(move, "version"))});
+    }
+    return out;
+  }
+
+  static List<> json_of(const std::vector<RecordedMove>& moves) {
+    List<> list;
+    for (const RecordedMove& move : moves) {
+      list.add({{"root", move.root},
+                {"from", move.from},
+                {"to", move.to},
+                {"reason", move.reason},
+                {"version", move.version}});
+    }
+    return list;
   }
 
   static History digests_of_version_1(const JsonValue& json) {

@@ -4,6 +4,8 @@
 #include <tfpp/impl/project/refactor/earlier_moves.hpp>
 #include <tfpp/impl/project/refactor/move_finder.hpp>
 #include <tfpp/impl/project/refactor/skipped_versions.hpp>
+#include <tfpp/impl/project/save/accepted_losses.hpp>
+#include <tfpp/impl/project/save/missing_moves.hpp>
 #include <tfpp/impl/project/save/state_succession.hpp>
 
 #include <algorithm>
@@ -22,6 +24,7 @@ namespace detail {
 /// The moves and deletions after a save.
 struct MoveRecord {
   std::vector<RecordedMove> moves{};
+  std::vector<RecordedMove> missing_moves{};
   ByRoot<Deletions> deleted{};
 };
 
@@ -64,8 +67,9 @@ class MoveRecorder {
       for (RecordedMove& move : moves) move.root = root;
       unused.erase(root);
       unused.erase(former);
-      if (options_.moves || !moves.empty()) report(root, update(root, former, moves));
-      report_unrecorded(root, recorded[former], moves);
+      if (options_.moves || !moves.empty() || !lost_.missing_moves.empty())
+        report(root, update(root, former, moves));
+      keep_hand_written(root, moves);
       all.insert(all.end(), moves.begin(), moves.end());
     }
     // The state of a root outlives its files, and the root may come back.
@@ -80,7 +84,8 @@ class MoveRecorder {
     }
     if (!options_.moves) report_discarded(all);
     if (options_.moves && !manifest_.history.follows_edits) report_edited_files();
-    return {{std::move(all), std::move(deleted_)}, {.moves = std::move(found_)}};
+    return {{std::move(all), std::move(lost_.missing_moves), std::move(deleted_)},
+            {.moves = std::move(found_), .losses = std::move(lost_.by_root)}};
   }
 
  private:
@@ -100,28 +105,19 @@ class MoveRecorder {
            });
   }
 
-  /// A merge or a lost manifest can leave moves in the file that the next save would drop.
-  void report_unrecorded(const std::string& root, const std::vector<RecordedMove>& earlier,
-                         const std::vector<RecordedMove>& moves) {
+  /// A root's first recorded move replaces a hand-written `moved.tf.json`, so its moves are
+  /// recorded too.
+  void keep_hand_written(const std::string& root, std::vector<RecordedMove>& moves) {
     const std::string path = path_in(root, moved_file);
     if (manifest_.is_pending || (moves.empty() && !manifest_.files.contains(path))) return;
-    std::set<std::pair<std::string, std::string>> known;
-    for (const std::vector<RecordedMove>* all : {&earlier, &moves})
-      for (const RecordedMove& move : *all) known.emplace(move.from, move.to);
     std::optional<std::string> text = read_existing(saved_.path_of(path));
     if (!text || manifest_.restore_generated(path, *text)) return;
-    const Loaded file = load(*std::move(text), {.name = path});
-    if (!file)
+    const MovedFile file(root, *text, new_version());
+    if (file.has_errors)
       found_[root].unknown.push_back(
-          {path, "it has errors, so saving drops any move that only it has; read the plan"});
-    for (const BlockView& block : file->blocks(grammar::moved_block.name)) {
-      const std::string from(text_in(block.get("from")));
-      const std::string to(text_in(block.get("to")));
-      if (from.empty() || to.empty() || known.contains({from, to})) continue;
-      found_[root].unknown.push_back(
-          {from, joined({"its move to ", to, " is in ", path,
-                         " but not in the manifest, so saving drops it; add it to the program"})});
-    }
+          {path, "it has errors, so a move that only it has cannot be kept; read the plan"});
+    if (!manifest_.files.contains(path))
+      moves.insert(moves.begin(), file.moves.begin(), file.moves.end());
   }
 
   void report_discarded(const std::vector<RecordedMove>& kept) {
@@ -199,6 +195,7 @@ class MoveRecorder {
             {"the root " + root,
              "it has errors, so this save records no moves; if blocks have moved, restore the "
              "folder, repair the errors and save again, or add moved blocks"});
+      lost_.by_root[root] = failed.unknown;
       return failed;
     }
     const LoadedDirectory& previous = *last.directory;
@@ -216,11 +213,18 @@ class MoveRecorder {
       news.diagnostics = before_.files().located(errors_of(previous));
 
     const std::vector<MoveStatement> written = without(before.declarations().moves, known);
+    std::vector<RecordedMove> merged = moves;
+    std::erase_if(merged, [](const RecordedMove& move) { return !move.is_merged; });
+    std::erase_if(moves, [](const RecordedMove& move) { return move.is_merged; });
     const std::vector<MoveStatement> earlier = statements_of(moves);
     const EarlierMoves carried(earlier, written, before, after, finder);
     news.refused.insert(news.refused.end(), carried.refused().begin(), carried.refused().end());
     moves = records_of(root, moves, carried, news.moves);
-    if (!options_.moves || !old) return news;
+    if (!merged.empty()) add_merged(merged, after, moves, news);
+    if (!options_.moves || !old) {
+      lost_.update(root, former, after, all_statements(after, moves), {}, news);
+      return news;
+    }
     const PossibleLosses losses(last, next, statements_of(moves));
     losses.add_to(news);
 
@@ -242,7 +246,45 @@ class MoveRecorder {
     report_removed_forgets(before.declarations(), after.declarations(), added, dropped, news);
     report_reused_addresses(deleted_in(root, former), added, news);
     record_deletions(root, losses, after, news);
+    for (const PossibleLosses::Entry* entry : losses.missing_from({.lost = news.lost}))
+      if (entry->risk == PossibleLosses::Risk::gone)
+        lost_.by_root[root].push_back({entry->item.address, entry->reason()});
+    lost_.update(root, former, after, all_statements(after, moves),
+                 likely_renames(finder.outcome()), news);
     return news;
+  }
+
+  /// Returns the statements of a root itself, followed by the recorded ones.
+  static std::vector<MoveStatement> all_statements(const Inventory& after,
+                                                   const std::vector<RecordedMove>& moves) {
+    std::vector<MoveStatement> all = after.declarations().moves;
+    for (MoveStatement& one : statements_of(moves)) all.push_back(std::move(one));
+    return all;
+  }
+
+  /// Adds the moves of another branch to `moves`, which ends with this save's `news`. The folder
+  /// may still have the files of our branch, so the comparison may have seen the same renames
+  /// again.
+  static void add_merged(const std::vector<RecordedMove>& merged, const Inventory& after,
+                         std::vector<RecordedMove>& moves, MoveSuggestions& news) {
+    const AddressFates theirs(after, all_statements(after, merged));
+    const auto is_moved = [&](const std::string& from) {
+      return theirs.destination_of(from) != from;
+    };
+    const auto is_repeated = [&](const SuggestedMove& move) {
+      return theirs.destination_of(move.from) == move.to;
+    };
+    const auto first_new = static_cast<std::ptrdiff_t>(moves.size() - news.moves.size());
+    moves.erase(std::remove_if(moves.begin() + first_new, moves.end(), is_repeated), moves.end());
+    std::erase_if(news.moves, is_repeated);
+    std::erase_if(news.lost, [&](const MoveWarning& one) {
+      return is_moved(one.address) && theirs.is_kept(one.address);
+    });
+    moves.insert(moves.begin() + first_new, merged.begin(), merged.end());
+    // Two branches may have given one object different names.
+    for (MoveWarning& move :
+         MoveOutcome::rejected_in({after.declarations(), all_statements(after, moves)}))
+      news.unknown.push_back(std::move(move));
   }
 
   Deletions& deleted_in(const std::string& root, const std::string& former) {
@@ -275,11 +317,7 @@ class MoveRecorder {
     std::erase_if(deleted_, [](const auto& entry) { return entry.second.empty(); });
   }
 
-  /// Returns the version for a new move. Below `drop_before`, the next save would drop the move
-  /// before any state has applied it.
-  [[nodiscard]] unsigned new_version() const {
-    return (std::max)(options_.moves->version, options_.moves->drop_before);
-  }
+  [[nodiscard]] unsigned new_version() const { return version_of_new_moves(options_); }
 
   [[nodiscard]] std::vector<RecordedMove> records_of(const std::string& root,
                                                      const std::vector<RecordedMove>& earlier,
@@ -306,6 +344,7 @@ class MoveRecorder {
   const Manifest& manifest_;
   const ProjectOptions& options_;
   ByRoot<Deletions> deleted_ = manifest_.history.deleted;
+  LossRecord lost_{options_, manifest_.history.missing_moves};
   ProjectChange& change_;
   ProjectVersion& before_;
   ProjectVersion& after_;

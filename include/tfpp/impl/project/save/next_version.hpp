@@ -32,9 +32,7 @@ inline FileContents rendered_with_moves(Assembly& assembly, const std::vector<Re
   ByRoot<Document> documents;
   for (const RecordedMove& move : moves) {
     if (std::ranges::count(assembly.order(), move.root) == 0) continue;
-    documents[move.root].add(
-        Moved(move.from, move.to, no_location)
-            .comment(joined({"Version ", std::to_string(move.version), ": ", move.reason, "."})));
+    documents[move.root].add(block_of(move));
   }
   for (auto& [root, document] : documents)
     assembly.add_document(path_in(root, moved_file), std::move(document));
@@ -48,6 +46,8 @@ inline NextVersion with_history(NextVersion next, Assembly& assembly, ProjectCha
   Recorded<MoveRecord> moves =
       MoveRecorder(assembly, next.files, saved, change, succession, options).run();
   next.history.moves = std::move(moves.record.moves);
+  next.history.missing_moves = std::move(moves.record.missing_moves);
+  next.findings.losses = std::move(moves.findings.losses);
   next.history.deleted = std::move(moves.record.deleted);
   next.findings.moves = std::move(moves.findings.moves);
   if (options.moves) {
@@ -60,7 +60,8 @@ inline NextVersion with_history(NextVersion next, Assembly& assembly, ProjectCha
     next.history.states = record_states_without_moves(change.after(), saved.history().states);
   }
   if (next.history.follows_edits) {
-    Recorded blocks = EditRecorder(change, saved, options.moves.has_value()).run(succession);
+    Recorded blocks =
+        EditRecorder(change, saved, next.history.moves, options.moves.has_value()).run(succession);
     next.history.blocks = std::move(blocks.record);
     next.findings.add(std::move(blocks.findings));
   }

@@ -34,7 +34,11 @@ class SavedFolder {
  public:
   /// @param next What the save would write. It says which files are the source of a `copy`.
   /// @throws Error if the manifest or the journal is damaged, or `next` would change such a source.
-  SavedFolder(std::string folder, const FileContents& next) : folder_(std::move(folder)) {
+  /// @param roots The paths of the generated roots.
+  /// @param version For the moves that someone has added to a `moved.tf.json` by hand.
+  SavedFolder(std::string folder, const FileContents& next, const std::vector<std::string>& roots,
+              unsigned version)
+      : folder_(std::move(folder)) {
     FolderBoundary boundary(folder_);
     for (const std::string_view name : {manifest_file, journal_file})
       boundary.claim(std::string(name));
@@ -45,6 +49,8 @@ class SavedFolder {
     } else {
       committed_.files = manifest_.files;
     }
+    for (const std::string& root : roots)
+      if (!is_mixed() && !next.contains(path_in(root, moved_file))) adopt_moves(root, version);
     spare_sources(next);
   }
 
@@ -93,9 +99,13 @@ class SavedFolder {
   [[nodiscard]] FileContents files(const FileContents& next = {}) const {
     FileContents out;
     for (const auto& [path, fingerprints] : manifest_.files) {
-      const auto former = former_.find(path);
-      if (auto text = former != former_.end() ? former->second : read_existing(path_of(path))) {
-        out[path].text = *std::move(text);
+      if (std::optional<std::string> text = committed_text(path)) {
+        // A conflict is no version that anyone has applied. Each branch has recorded its own moves.
+        if (!has_conflict(*text) || !FileName(path).is_configuration()) {
+          out[path].text = *std::move(text);
+        } else if (next.contains(path)) {
+          out[path].text = next.at(path).text;
+        }
       } else if (const auto same = next.find(path);
                  same != next.end() && committed_.accepts(path, fingerprint(same->second.text))) {
         out[path].text = same->second.text;
@@ -182,6 +192,29 @@ class SavedFolder {
   }
 
  private:
+  /// Returns a file as it was before any interrupted save.
+  [[nodiscard]] std::optional<std::string> committed_text(const std::string& path) const {
+    const auto former = former_.find(path);
+    return former != former_.end() ? former->second : read_existing(path_of(path));
+  }
+
+  /// Takes the moves that only a root's `moved.tf.json` has into the history. If a save on another
+  /// branch wrote them, the file does not count as edited.
+  void adopt_moves(const std::string& root, unsigned version) {
+    const std::string path = path_in(root, moved_file);
+    std::optional<std::string> text = committed_text(path);
+    if (!text || committed_.restore_generated(path, *text)) return;
+    MovedFile file(root, *text, version);
+    const bool is_generated = !file.has_errors && !file.has_own_blocks;
+    if (!is_generated && !manifest_.files.contains(path)) return;
+    std::vector<RecordedMove>& moves = manifest_.history.moves;
+    std::set<std::string> known;
+    for (const RecordedMove& move : moves) known.insert(move.key());
+    std::erase_if(file.moves, [&](const RecordedMove& move) { return known.contains(move.key()); });
+    moves.insert(moves.end(), file.moves.begin(), file.moves.end());
+    if (is_generated && !file.moves.empty()) manifest_.files[path].push_back(fingerprint(*text));
+  }
+
   /// Goes back to the history in the journal, if there is one.
   void undo_interrupted_save() {
     if (const auto journal = read_existing(path_of(journal_file))) read_journal(*journal);

@@ -69,13 +69,14 @@ class StateSuccession {
   /// another.
   [[nodiscard]] ByRoot<MoveSuggestions> doubts() const {
     ByRoot<MoveSuggestions> found;
-    std::map<std::string, std::string> in_use;
+    // By state: where the roots that use it keep their other workspaces.
+    std::map<std::string, std::set<std::string>> in_use;
     std::map<std::string, const StatePlaces*> heirs;
     for (const auto& [root, state] : after_) {
       const std::string& former = former_.at(root);
       if (former == root || !after_.contains(former)) heirs.emplace(former, &state.places);
       for (const auto& [file, place] : state.places)
-        in_use.emplace(name_of(place, root), place.workspaces);
+        in_use[name_of(place, root)].insert(place.workspaces);
       for (const std::string& other : earlier_users_of(state.places)) {
         if (other == former) continue;
         found[root].unknown.push_back(
@@ -99,7 +100,7 @@ class StateSuccession {
         const bool is_swapped = !file.empty() && next != nullptr && next->key != place.key;
         const bool is_kept = user != in_use.end() && !is_swapped;
         if (is_kept &&
-            (user->second == place.workspaces ||
+            (user->second.contains(place.workspaces) ||
              (place.workspaces == earlier.unused_workspaces && !may_use_workspaces(root))))
           continue;
         found[root].unknown.push_back(left_behind(root, file, is_kept));
@@ -186,20 +187,33 @@ class StateSuccession {
   void index(const std::string& root, const Earlier& earlier) {
     by_settings_[settings_of(earlier.places)].insert(root);
     for (const auto& [file, place] : earlier.places) {
-      if (place.is_exact) by_place_.emplace(place.key, root);
+      if (place.is_exact) by_place_[place.key].emplace(place.workspaces, root);
       by_workspace_.add(place.workspaces, root);
     }
   }
 
-  /// Returns the earlier roots that certainly had one of some states.
+  /// Returns the earlier roots that certainly had one of some states. Roots that differ only in
+  /// `workspace_key_prefix` share the default state, so their other workspaces tell them apart.
   [[nodiscard]] std::set<std::string> earlier_users_of(const StatePlaces& places) const {
     std::set<std::string> out;
     for (const auto& [file, place] : places) {
-      if (!place.is_exact) continue;
-      for (auto [at, end] = by_place_.equal_range(place.key); at != end; ++at)
-        out.insert(at->second);
+      const auto users = by_place_.find(place.key);
+      if (!place.is_exact || users == by_place_.end()) continue;
+      const bool has_same = users->second.contains(place.workspaces);
+      for (const auto& [workspaces, root] : users->second)
+        if (has_same ? workspaces == place.workspaces : !keeps(root, place.key, workspaces))
+          out.insert(root);
     }
     return out;
+  }
+
+  /// Returns whether a root still has a state, with the same place for its other workspaces.
+  [[nodiscard]] bool keeps(const std::string& root, const std::string& key,
+                           const std::string& workspaces) const {
+    const auto now = after_.find(root);
+    return now != after_.end() && std::ranges::any_of(now->second.places, [&](const auto& one) {
+             return one.second.key == key && one.second.workspaces == workspaces;
+           });
   }
 
   [[nodiscard]] std::string choose_former(const std::string& root,
@@ -261,7 +275,7 @@ class StateSuccession {
   StatePlaces by_location_{};
   StatePlaces by_workspaces_{};
   /// The generated roots of the earlier version: by state, by backend settings and by workspace.
-  std::multimap<std::string, std::string> by_place_{};
+  std::map<std::string, std::multimap<std::string, std::string>> by_place_{};
   std::map<std::string, std::set<std::string>> by_settings_{};
   WorkspaceIndex<std::string> by_workspace_{};
   std::map<std::string, std::string> former_{};

@@ -82,8 +82,18 @@ class SharedStates {
         unknown |= location.parts()[i].is_known ? 0U : 1U << i;
       groups[location.backend().type()][unknown].push_back(&location);
       if (!location.is_comparable()) continue;
-      const auto [other, is_new] = seen.try_emplace(location.key(), &location);
+      // Teams give their roots one key and different prefixes, and never use the default workspace.
+      const std::string prefix =
+          location.backend().type() == grammar::s3_workspaces.backend ? location.workspaces() : "";
+      const auto [other, is_new] = seen.try_emplace(location.key() + prefix, &location);
       if (!is_new) add(other->second, &location, true);
+    }
+    for (const StateLocation& location : locations_) {
+      if (!location.is_comparable()) continue;
+      if (const StateLocation* first = seen.try_emplace(location.key(), &location).first->second;
+          first != &location)
+        add(first, &location, false,
+            "in the workspace default; select another workspace before each plan or apply");
     }
     for (const auto& [type, by_unknown] : groups)
       for (const auto& [mine, group] : by_unknown)

@@ -71,19 +71,21 @@ inline ApplySetup apply_setup(const std::string& folder, const ProjectApplyOptio
   return setup;
 }
 
-TFPP_INLINE WorkingDirectory directory_of_root(const Project& project,
-                                               const TerraformProgram& program,
-                                               const std::string& folder, std::string_view root) {
-  if (std::none_of(project.roots().begin(), project.roots().end(),
-                   [&](const Root& each) { return each.path() == root; }))
-    fail({"the project has no root ", root});
-  WorkingDirectory directory(program, joined({folder, "/", root}));
+TFPP_INLINE WorkingDirectory with_documents(WorkingDirectory directory, const Project& project,
+                                            std::string_view root) {
   for (auto& [path, document] : project.documents()) {
     std::string file = relative_path(root, path);
     if (file.starts_with("./")) file.erase(0, 2);
     directory.track(file, std::move(document));
   }
   return directory;
+}
+
+TFPP_INLINE WorkingDirectory directory_of_root(const Project& project,
+                                               const TerraformProgram& program,
+                                               const std::string& folder, std::string_view root) {
+  return with_documents(WorkingDirectory(program, joined({folder, "/", project.root(root).path()})),
+                        project, root);
 }
 
 TFPP_INLINE ProjectApplyResult apply_roots(const Project& project, const TerraformProgram& program,

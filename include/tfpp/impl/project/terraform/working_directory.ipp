@@ -29,8 +29,10 @@ TFPP_INLINE WorkingDirectory::WorkingDirectory(TerraformProgram program,
     : program_(std::move(program)), path_(std::filesystem::absolute(path)) {}
 
 TFPP_INLINE WorkingDirectory WorkingDirectory::in_scratch(TerraformProgram program,
-                                                          const TemporaryDirectory& scratch) {
-  WorkingDirectory directory(std::move(program), scratch.path());
+                                                          const TemporaryDirectory& scratch,
+                                                          const std::string& below) {
+  WorkingDirectory directory(std::move(program),
+                             below.empty() ? scratch.path() : scratch.path() / below);
   directory.is_scratch_ = true;
   return directory;
 }

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/diff.hpp>
+#include <tfpp/impl/meaning/compare/secret_changes.hpp>
+#include <tfpp/impl/project/assembly.hpp>
+#include <tfpp/impl/project/staging.hpp>
+#include <tfpp/schema.hpp>
+
+#include <map>
+#include <string>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// One side of a `diff` of two roots or local modules.
+struct ComparedFolder {
+  /// @throws Error if the folder does not load.
+  explicit ComparedFolder(const FolderContent& folder) : assembly(folder) {
+    Staging staging(assembly, {});
+    const LoadedDirectory loaded = staging.load_folder(folder.path);
+    if (!loaded)
+      throw Error(joined({"cannot compare ", folder.path, ", which has errors:\n",
+                          staging.located(loaded.diagnostics()).text()}));
+    configuration = *loaded;
+    for (const auto& [path, file] : staging.files())
+      others[path.substr(path_in(folder.path, "").size())] = file.text;
+    for (const std::string& name : configuration_names(folder, {})) others.erase(name);
+  }
+
+  Assembly assembly;
+  Document configuration{};
+  /// The texts of the files that are no part of `configuration`, by name.
+  std::map<std::string, std::string> others{};
+};
+
+/// Returns the changes between two folders. What either configuration calls sensitive is hidden in
+/// the variable files too.
+inline std::vector<Change> changes_between(const ComparedFolder& before,
+                                           const ComparedFolder& after, DiffOptions options) {
+  options.schemas = before.assembly.schemas_for(after.assembly.schemas_for(options.schemas.get()));
+  Secrets secrets;
+  const auto compare = [&](const Document& a, const Document& b, bool with_comments) {
+    return screened_changes(a, b, with_comments, secrets, {secrets.add(a), secrets.add(b)});
+  };
+  std::vector<Change> changes =
+      with_conformed(before.configuration, after.configuration, options, compare);
+  for (const auto& [name, text] : before.others) {
+    const std::string address = "file " + name;
+    const auto next = after.others.find(name);
+    if (next == after.others.end()) changes.push_back({ChangeKind::removed, address});
+    if (next == after.others.end() || next->second == text) continue;
+    const Loaded a = load(text, {.name = name});
+    const Loaded b = load(next->second, {.name = name});
+    if (FileName(name).suffixes == nullptr || !a || !b) {
+      changes.push_back({ChangeKind::changed, address, {}, "(contents)", "(other contents)"});
+      continue;
+    }
+    for (const Change& one : compare(*a, *b, options.comments)) {
+      const char* const dot = one.address.empty() || one.path.empty() ? "" : ".";
+      changes.push_back(
+          {one.kind, address, joined({one.address, dot, one.path}), one.before, one.after});
+    }
+  }
+  for (const auto& [name, text] : after.others)
+    if (!before.others.contains(name)) changes.push_back({ChangeKind::added, "file " + name});
+  return changes;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/printable.hpp>
+#include <tfpp/impl/language/diagnostic/secrets.hpp>
+#include <tfpp/impl/project/save/history.hpp>
+#include <tfpp/project/report.hpp>
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// Applies `ProjectOptions::refuse_losses`.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Returns whether `address` is `whole`, one of its instances, or inside that module.
+inline bool is_part_of(std::string_view address, std::string_view whole) noexcept {
+  return address.starts_with(whole) && whole.find('.') != std::string_view::npos &&
+         (address.size() == whole.size() || address[whole.size()] == '[' ||
+          address[whole.size()] == '.');
+}
+
+/// Returns whether `ProjectOptions::accepted_losses` covers an object of a root.
+inline bool accepts_loss(const ProjectOptions& options, const std::string& root,
+                         const std::string& address) {
+  return std::ranges::any_of(options.accepted_losses, [&](std::string_view entry) {
+    if (entry.starts_with(root + ':')) entry.remove_prefix(root.size() + 1);
+    return is_part_of(address, entry);
+  });
+}
+
+/// Returns `SaveReport::unaccepted`.
+inline std::vector<std::string> unaccepted_losses(const ByRoot<std::vector<MoveWarning>>& losses,
+                                                  const ProjectOptions& options) {
+  std::vector<std::string> lines;
+  for (const auto& [root, objects] : losses) {
+    for (const MoveWarning& object : objects)
+      if (!accepts_loss(options, root, object.address))
+        lines.push_back(text::printable(
+            without_passwords(joined({root, ":", object.address, ": ", object.reason}))));
+  }
+  return lines;
+}
+
+/// Returns the part of a message that lists such lines, with the remedy.
+inline std::string refusal_of(const std::vector<std::string>& unaccepted) {
+  std::string out = "Terraform would destroy\n";
+  for (const std::string& line : unaccepted) out += joined({"  ", line, "\n"});
+  return out +
+         "Add a move for each object that you want to keep, and put the other addresses into "
+         "ProjectOptions::accepted_losses.";
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
