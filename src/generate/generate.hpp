@@ -15,6 +15,9 @@
 /// @see docs/architecture/document.md
 namespace tfpp_generate {
 
+/// Returns `terraform`, or `tofu` if only that is on PATH.
+[[nodiscard]] std::string default_program();
+
 struct Options {
   /// The namespace of the classes, and the subdirectory of `output` that holds their headers.
   std::string name{};
@@ -38,7 +41,7 @@ struct Options {
   /// A file to receive a Make rule that lists the inputs.
   std::string depfile{};
   /// The program that installs providers and modules.
-  std::string program = "terraform";
+  std::string program = default_program();
   /// Whether to generate tfpp's own include/tfpp/built_in, with the backends from `schemas`.
   bool is_built_in = false;
   /// Called before each class is generated, with its address and the number of classes.

@@ -63,6 +63,11 @@ std::string escaped_for_make(std::string_view path) {
 
 }  // namespace
 
+std::string default_program() {
+  using tfpp::detail::find_on_path;
+  return find_on_path("terraform").empty() && !find_on_path("tofu").empty() ? "tofu" : "terraform";
+}
+
 tfpp::Schemas installed_providers(const std::string& program,
                                   const std::vector<WantedProvider>& providers) {
   const tfpp::TemporaryDirectory scratch;

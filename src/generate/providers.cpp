@@ -135,9 +135,8 @@ void add_requirements(Library& library, const std::vector<Selection>& selections
        "where = std::source_location::current()) {"});
   code.open({"tfpp::require_used_providers(documents, {"});
   for (const Selection& each : selections)
-    code.line({"{", string_literal(each.provider.name()), ", ",
-               string_literal(each.provider.source()), ", ", string_literal(each.constraint),
-               "},"});
+    code.line({"{", string_literal(each.provider.name()), ", ", string_literal(each.source), ", ",
+               string_literal(each.constraint), "},"});
   code.close("}, where);");
   code.close("}");
   code.blank();
@@ -179,12 +178,16 @@ Selection offered_by(const ProviderSchema& provider, const Package& package) {
 std::vector<Selection> select(const tfpp::Schemas& schemas, const Package& root,
                               const Options& options) {
   std::vector<Selection> out;
-  std::map<std::string_view, std::string> required;
+  std::map<std::string_view, WantedProvider> required;
   for (const WantedProvider& wanted : wanted_providers(options.require))
-    required[provider_in(schemas, wanted).source()] = wanted.version;
+    required[provider_in(schemas, wanted).source()] = wanted;
   for (const ProviderSchema& provider : schemas.providers()) {
     out.push_back(offered_by(provider, root / provider_package(provider)));
-    const std::string& given = required[provider.source()];
+    const auto& [source, given] =
+        required.try_emplace(provider.source(), WantedProvider{options.provider}).first->second;
+    // To OpenTofu, a source with the host of Terraform's registry is another provider than one
+    // without.
+    out.back().source = std::ranges::count(source, '/') == 2 ? source : provider.source();
     out.back().constraint = constraint_for(provider, given.empty() ? options.version : given);
   }
   for (const std::string& pattern : options.include) check_pattern(pattern, out);

@@ -29,8 +29,9 @@ struct Selection {
   tfpp::ProviderSchema provider;
   Package package{};
   std::vector<Entry> entries{};
-  /// For `required_providers`.
+  /// For `required_providers`. The source has a host if the user wrote one.
   std::string constraint{};
+  std::string source{};
 };
 
 /// Names everything that a provider offers. The names do not depend on what is later selected.

@@ -43,8 +43,9 @@ BOOST_AUTO_TEST_CASE(a_project_gets_the_providers_of_a_file_of_schemas) {
 
 BOOST_AUTO_TEST_CASE(a_mistake_creates_nothing) {
   for (const char* options :
-       {"--schemas none.json", "--schemas new.json --provider hashicorp/aws",
-        "--provider hashicorp/aws@6", "--provider hashicorp/aws --program ./none"}) {
+       {"--env a --env A", "--env ../a", "--env a,b", "--schemas none.json",
+        "--schemas new.json --provider hashicorp/aws", "--provider hashicorp/aws@6",
+        "--provider hashicorp/aws --program ./none"}) {
     const auto result = run(std::string("tfpp init p ") + options + "; echo $?; ls");
     BOOST_TEST(result.out == "2\nnew.json\nold.json\n",
                options << ": " << result.out << result.err);
@@ -55,6 +56,28 @@ BOOST_AUTO_TEST_CASE(an_argument_that_became_optional_is_listed_as_breaking_type
   BOOST_TEST(run("tfpp schema diff --breaking old.json new.json; echo $?").out ==
              "~ random_pet.prefix: changed from required to optional; typed classes take it in a "
              "setter, not in braces\n1\n");
+}
+
+BOOST_AUTO_TEST_CASE(an_existing_readme_stays_and_states_are_ignored) {
+  const std::string out =
+      run("mkdir p; echo mine >p/README.md; tfpp init p >&2; cat p/README.md p/.gitignore").out;
+  BOOST_TEST((out.starts_with("mine\n/build/") && has(out, "*.tfstate*")), out);
+}
+
+BOOST_AUTO_TEST_CASE(the_command_finds_the_schemas_from_a_root_of_the_project) {
+  const std::string out = run("tfpp init p --env dev --schemas new.json && mkdir -p "
+                              "p/terraform/dev && cd p/terraform/dev && "
+                              "echo 'resource random_pet a { prefx = 1 }' >a.tf; tfpp check 2>&1")
+                              .out;
+  BOOST_TEST(has(out, "Did you mean \"prefix\"?"), out);
+}
+
+BOOST_AUTO_TEST_CASE(the_host_and_the_program_that_the_user_wrote_are_kept) {
+  const std::string source = "registry.terraform.io/hashicorp/random";
+  const std::string out = run("tfpp init p --schemas new.json --program tofu --provider " + source +
+                              " && cat p/CMakeLists.txt p/validate.cpp")
+                              .out;
+  BOOST_TEST((has(out, source) && has(out, "TerraformProgram(\"tofu\")")), out);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -122,6 +122,8 @@ try 'tfpp::functions' functions/run.sh "$work/command"
 try 'the Debian package' packs_for_debian
 try 'docs/start.md with that package' ./start.sh "$work/root/usr"
 try 'a new project with two providers' ./providers.sh "$work/command"
+try "a team's first month with Terraform" ./first_month.sh "$work/command" terraform
+try "a team's first month with OpenTofu" ./first_month.sh "$work/command" tofu
 try 'install of the headers alone' installs_headers_only
 wait $! || failed=1
 exit "$failed"

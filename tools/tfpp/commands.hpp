@@ -24,16 +24,17 @@ struct SchemaSources {
   std::vector<std::string> paths{};
   /// `SOURCE` or `SOURCE=CONSTRAINT`. They are selected from `paths`, or else installed.
   std::vector<std::string> providers{};
-  std::string program = "terraform";
+  std::string program = tfpp_generate::default_program();
 
   [[nodiscard]] bool empty() const noexcept { return paths.empty() && providers.empty(); }
   /// @throws CommandError or tfpp::Error if they cannot be read or installed.
   [[nodiscard]] tfpp::Schemas read() const;
 };
 
-/// Creates a new project in `directory`.
+/// Creates a new project in `directory`: one document, or a root for each of the `environments`.
 /// @throws CommandError before writing anything, if one of its files already exists.
-[[nodiscard]] Exit init(const std::string& directory, const SchemaSources& sources);
+[[nodiscard]] Exit init(const std::string& directory, const SchemaSources& sources,
+                        const std::vector<std::string>& environments);
 
 struct CheckArguments {
   std::vector<std::string> paths{"."};
@@ -134,6 +135,7 @@ struct SchemaDiffArguments {
 struct SchemaPackArguments {
   SchemaSources sources{};
   std::string output{tfpp::packed_schemas_suffix};
+  std::string roots{};
   /// `SOURCE=VERSION`
   std::vector<std::string> versions{};
 };
@@ -145,7 +147,8 @@ struct SchemaPackArguments {
 /// @throws CommandError after printing the diagnostics, if there are any.
 [[nodiscard]] tfpp::Schemas read_schemas(const std::vector<std::string>& paths);
 
-/// Loads the packed file that an earlier run left in `directory`, if there is one.
+/// Loads the packed file that an earlier run left in `directory`, or else that of the project from
+/// `tfpp init` around it.
 [[nodiscard]] std::optional<tfpp::Schemas> kept_schemas(const std::string& directory);
 
 /// Parses `terraform:1.9`, `opentofu:1.8`, or a product name alone, which means its latest version.

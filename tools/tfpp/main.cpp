@@ -35,6 +35,7 @@ struct CommandLine {
   SchemaPackArguments schema_pack_arguments{};
   std::string project{};
   SchemaSources project_schemas{};
+  std::vector<std::string> environments{};
   std::string explained = ".";
   std::string shell{};
   CLI::App* init = nullptr;
@@ -60,6 +61,10 @@ struct CommandLine {
     app.get_formatter()->column_width(34);
     init = app.add_subcommand("init", "Create a C++ project that generates a configuration");
     init->add_option("path", project, "Directory to create it in")->required();
+    init->add_option(
+            "--env", environments,
+            "Environment that gets a root and a state of its own, such as dev (repeatable)")
+        ->allow_extra_args(false);
     add_schemas_option(*init, project_schemas.paths);
     add_provider_options(*init, project_schemas);
     add_check();
@@ -107,8 +112,8 @@ struct CommandLine {
     CLI::App* schema = app.add_subcommand("schema", "Show, compare and pack provider schemas");
     schema->require_subcommand(1);
 
-    schema_show =
-        schema->add_subcommand("show", "Print a schema from --schemas or ./.tfpp-schemas");
+    schema_show = schema->add_subcommand(
+        "show", "Print a schema from --schemas or from those of the project");
     schema_show
         ->add_option("type", schema_show_arguments.address,
                      "aws_instance, data.aws_ami.filter, provider.aws, function.arn_parse, or a "
@@ -141,6 +146,9 @@ struct CommandLine {
                      "Record a version: hashicorp/aws=6.47.0 (repeatable)")
         ->allow_extra_args(false);
     add_provider_options(*schema_pack, schema_pack_arguments.sources);
+    schema_pack->add_option("--roots", schema_pack_arguments.roots,
+                            "Folder of roots whose lock files decide the versions to install "
+                            "(default: only the current directory)");
   }
 
   void add_generator_options(CLI::App& command) {
@@ -197,7 +205,7 @@ struct CommandLine {
     CLI::Option* schemas = add_schemas_option(*check, check_arguments.schemas);
     check
         ->add_flag("--no-schemas", check_arguments.without_schemas,
-                   "Ignore the module's .tfpp-schemas, which is used by default")
+                   "Ignore the module's .tfpp-schemas and the project's providers.tfpp-schemas")
         ->excludes(schemas);
     check->add_flag("--lint", check_arguments.lint, "Also warn about likely mistakes");
     check->add_option("--disable", check_arguments.disabled, "Disable a rule (repeatable)")
@@ -280,7 +288,7 @@ struct CommandLine {
 };
 
 Exit run(CommandLine& line) {
-  if (line.init->parsed()) return init(line.project, line.project_schemas);
+  if (line.init->parsed()) return init(line.project, line.project_schemas, line.environments);
   if (line.check->parsed()) return check(line.check_arguments);
   if (line.explain->parsed()) return explain(line.explained);
   if (line.fmt->parsed()) return format(line.format_arguments);

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
-// The files that `tfpp init` writes. A line that starts with `?` is only for a project with
-// providers, and `@name@` stands for a part that depends on them.
+// The files that `tfpp init` writes. `@name@` stands for a part that depends on its options. A line
+// that starts with one of these marks is only for some projects:
+//
+//     ?  with providers     ^  with one document
+//     +  with environments  !  with providers or environments
 #pragma once
 
 #include <string_view>
@@ -10,11 +13,14 @@ namespace tfpp_command {
 struct TemplateFile {
   const char* name;
   std::string_view text;
+  /// Whether a file that exists is left alone. Any other that exists is an error.
+  bool is_optional = false;
 };
 
 inline constexpr const char* project_schemas_file = "providers.tfpp-schemas";
 
-inline constexpr TemplateFile project_files[] = {
+/// The files that both kinds of project have.
+inline constexpr TemplateFile common_files[] = {
     {"CMakeLists.txt", R"file(cmake_minimum_required(VERSION 3.24)
 project(infra LANGUAGES CXX)
 
@@ -27,12 +33,13 @@ if(TARGET tfpp::functions)
   target_link_libraries(configuration INTERFACE tfpp::functions)
 endif()
 ?
-?# To add or upgrade a provider, change this list, build the target refresh_schemas, and commit the schemas.
+?# To add a provider, change this list, build the target refresh_schemas, and commit the schemas.
+?# That target keeps the versions that Terraform has locked; README.md says how to upgrade.
 ?set(providers@providers@)
 ?list(TRANSFORM providers PREPEND --provider= OUTPUT_VARIABLE provider_options)
 ?find_program(TFPP_COMMAND tfpp HINTS ${tfpp_DIR}/../../../bin)
 ?add_custom_target(refresh_schemas
-?  COMMAND ${TFPP_COMMAND} schema pack --output @schemas@ ${provider_options}@program@
+?  COMMAND ${TFPP_COMMAND} schema pack --output @schemas@ ${provider_options}@program@@roots@
 ?  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} VERBATIM)
 ?
 ?# A typed class for each resource type: <infra/PROVIDER/TYPE.hpp>.
@@ -50,15 +57,71 @@ target_precompile_headers(tests PRIVATE <tfpp/all.hpp> <boost/test/unit_test.hpp
 set_source_files_properties(test_main.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
 enable_testing()
 add_test(NAME tests COMMAND tests)
-?
-?if(TARGET tfpp::terraform AND NOT WIN32)
-?  add_executable(validate validate.cpp)
-?  target_link_libraries(validate PRIVATE configuration tfpp::terraform)
-?  add_test(NAME validate COMMAND validate)
-?  set_tests_properties(validate PROPERTIES SKIP_RETURN_CODE 77)
-?endif()
+!
+!if(TARGET tfpp::terraform AND NOT WIN32)
+!  add_executable(validate validate.cpp)
+!  target_link_libraries(validate PRIVATE configuration tfpp::terraform)
+!  add_test(NAME validate COMMAND validate)
+!  set_tests_properties(validate PROPERTIES SKIP_RETURN_CODE 77)
+!endif()
 )file"},
 
+    {"test_main.cpp", R"file(#define BOOST_TEST_MODULE infra
+#include <boost/test/unit_test.hpp>
+)file"},
+
+    {"validate.cpp",
+     R"file(!// Runs the real `terraform validate`. Only the providers know which values they allow.
+!#include "configuration.hpp"
+!
+!#include <tfpp/terraform.hpp>
+!
+!#include <iostream>
+!
+!int main() try {
+!  // The lock files in that directory decide the versions of the providers.
+!  const auto verdict = tfpp::testing::accepted_by_terraform(
+!      configuration(settings()),
+!      {.program = tfpp::TerraformProgram(@program_literal@), .directory = @output@});
+!  std::cout << verdict << '\n';
+!  return verdict ? 0 : 1;
+!} catch (const tfpp::TerraformError& error) {
+!  std::cout << error.what() << '\n';
+!  return error.failure() == tfpp::TerraformFailure::not_found ? 77 : 1;
+!}
+)file"},
+
+    {".gitignore", R"file(/build/
+.terraform/
+# States and plans hold secrets. Do commit .terraform.lock.hcl.
+*.tfstate*
+*tfplan*
+.tfpp-journal
+)file",
+     true},
+
+    {"README.md", R"file(# Infrastructure
+
+^`configuration.hpp` generates `main.tf.json` with tfpp. Commit both.
++`configuration.hpp` generates a root in `terraform/` for each environment in `settings.json`, with tfpp.
++Commit that folder too: it records the moves of renamed resources.
+
+    cmake -S . -B build && cmake --build build
+    build/generate
+    ctest --test-dir build --output-on-failure
+^    @command@ init && @command@ apply
++    cd terraform/@first@ && @command@ init && @command@ apply
+
+The state is a local file until you add a backend.
++After a merge conflict in `terraform/`, run `build/generate`, which prints the steps.
+?To upgrade a provider, run `@command@ init -upgrade`@in_each_root@, and then
+?`cmake --build build --target refresh_schemas`. Commit the lock files and the schemas.
+)file",
+     true},
+};
+
+/// The other files of a project with one document.
+inline constexpr TemplateFile document_files[] = {
     {"configuration.hpp", R"file(#pragma once
 
 #include <tfpp/all.hpp>
@@ -125,10 +188,6 @@ int main(int argc, char** argv) {
 }
 )file"},
 
-    {"test_main.cpp", R"file(#define BOOST_TEST_MODULE infra
-#include <boost/test/unit_test.hpp>
-)file"},
-
     {"configuration.test.cpp", R"file(#include "configuration.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -157,23 +216,6 @@ BOOST_AUTO_TEST_CASE(no_service_uses_a_privileged_port) {
   // Try each guard on something that it must find.
   BOOST_TEST(has(plan({{"ssh", 22}}), creates("terraform_data"), privileged));
 }
-)file"},
-
-    {"validate.cpp",
-     R"file(?// Runs the real `terraform validate`. Only the providers know which values they allow.
-?#include "configuration.hpp"
-?
-?#include <tfpp/terraform.hpp>
-?
-?#include <iostream>
-?
-?int main() {
-?  const auto verdict = tfpp::testing::accepted_by_terraform(configuration(settings()),
-?                                                            {.directory = PROJECT_DIRECTORY});
-?  std::cout << verdict << '\n';
-?  if (verdict.skipped()) return 77;
-?  return verdict ? 0 : 1;
-?}
 )file"},
 };
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
 #include "generate/inputs.hpp"
+#include "lock_files.hpp"
+#include "project_template.hpp"
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/base/text/encoding.hpp>
@@ -134,8 +136,14 @@ tfpp::Schemas read_schemas(const std::vector<std::string>& paths) {
 }
 
 std::optional<tfpp::Schemas> kept_schemas(const std::string& directory) {
-  const std::filesystem::path file = std::filesystem::path(directory) / tfpp::packed_schemas_suffix;
+  std::filesystem::path file = std::filesystem::path(directory) / tfpp::packed_schemas_suffix;
   std::error_code error;
+  // The roots of a project are below its schemas, and in the same repository.
+  for (auto at = std::filesystem::canonical(directory.empty() ? "." : directory, error);
+       at.has_relative_path() && !std::filesystem::exists(file, error); at = at.parent_path()) {
+    file = at / project_schemas_file;
+    if (std::filesystem::exists(at / ".git", error)) break;
+  }
   if (!std::filesystem::exists(file, error)) return std::nullopt;
   if (std::filesystem::is_other(file, error))
     throw CommandError("cannot read " + file.string() + ": it is not a regular file; remove it");
@@ -198,7 +206,14 @@ tfpp::Schemas SchemaSources::read() const {
 }
 
 Exit pack_schemas(const SchemaPackArguments& arguments) {
-  tfpp::Schemas schemas = arguments.sources.read();
+  SchemaSources sources = arguments.sources;
+  if (sources.paths.empty()) {
+    sources.providers.clear();
+    const std::set<std::string> locks = lock_files_of(arguments.roots);
+    for (const auto& wanted : tfpp_generate::wanted_providers(arguments.sources.providers))
+      sources.providers.push_back(pinned(wanted, locks));
+  }
+  tfpp::Schemas schemas = sources.read();
   for (const std::string& entry : arguments.versions) {
     const std::size_t sign = entry.find('=');
     if (sign == std::string::npos)

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: BSL-1.0
+// The files that `tfpp init --env` writes besides `common_files`.
+#pragma once
+
+#include "project_template.hpp"
+
+namespace tfpp_command {
+
+inline constexpr TemplateFile environment_files[] = {
+    {"settings.json", R"file({
+@settings@
+}
+)file"},
+
+    {"service.hpp", R"file(#pragma once
+
+#include <tfpp/all.hpp>
+
+#include <string>
+
+/// A component that all environments share: the blocks of one service.
+inline tfpp::Document service(const std::string& name, int port) {
+  using namespace tfpp;
+  return Document().add(
+      Resource("terraform_data", name).set("input", {{"prefix", local("prefix")}, {"port", port}}));
+}
+)file"},
+
+    {"configuration.hpp", R"file(#pragma once
+
+#include "service.hpp"
+
+#include <tfpp/all.hpp>
+?
+?@includes@#include <infra/providers.hpp>
+
+#include <map>
+#include <string>
+
+struct Environment {
+  /// The port of each service.
+  std::map<std::string, int> services;
+};
+
+/// The environments by name. To add one, add it to settings.json.
+using Settings = std::map<std::string, Environment>;
+
+inline Settings settings() {
+  return tfpp::load_value(PROJECT_DIRECTORY "/settings.json").as<Settings>();
+}
+
+inline constexpr const char* output_folder = PROJECT_DIRECTORY "/terraform";
+
+?/// The schemas of the providers, as the target refresh_schemas has saved them.
+?inline const tfpp::Schemas& schemas() {
+?  static const tfpp::LoadedSchemas loaded = tfpp::load_schemas(PROJECT_DIRECTORY "/@schemas@");
+?  if (!loaded) throw tfpp::Error(loaded.diagnostics().text());
+?  return *loaded;
+?}
+?
+/// Lint finds mistakes that Terraform accepts, such as "${var.env}" in a C++ string.
+inline tfpp::CheckOptions check_options() {
+  return {.lint = true, .disabled = {"unused-data", "unused-local", "unused-variable"}};
+}
+
+/// A renamed resource gets a moved block. Any other change that would destroy a resource stops the
+/// save, until you add a move or accept the loss, as in {"dev:terraform_data.web"}.
+inline tfpp::ProjectOptions save_options() {
+  return {.write = {.line_width = 100},
+          .moves = tfpp::MoveHistory{.version = 1},
+          .refuse_losses = true,
+          .accepted_losses = {}};
+}
+
+/// Builds the root of one environment. For a shared state, add root.backend("s3", {...}).
+inline tfpp::Root root_of(const std::string& env, const Environment& given) {
+  using namespace tfpp;
+  Root root(env);
+  root.document().comment("Generated from configuration.hpp; edit that instead.");
+  root.add(Locals({{"prefix", "acme-" + env}}));
+  for (const auto& [name, port] : given.services) root.add(service(name, port));
+?  // Required arguments go in braces, and optional ones to setters. To find a class, run
+?  // tfpp gen --name infra --schemas @schemas@ --list
+@examples@  return root;
+}
+
+inline tfpp::Project configuration(const Settings& environments) {
+  tfpp::Project project;
+  for (const auto& [env, given] : environments) project.add(root_of(env, given));
+?  infra::require_used_providers(project);
+?  project = conform(project, schemas());
+  return project;
+}
+)file"},
+
+    {"main.cpp", R"file(#include "configuration.hpp"
+
+#include <iostream>
+#include <string_view>
+
+int main(int argc, char** argv) {
+  tfpp::ProjectOptions options = save_options();
+  options.overwrite_edits = argc == 2 && std::string_view(argv[1]) == "--overwrite-edits";
+  if (argc > 1 && !options.overwrite_edits) {
+    std::cerr << "usage: generate [--overwrite-edits]\n";
+    return 2;
+  }
+  try {
+    const tfpp::Project project = configuration(settings());
+    const tfpp::Diagnostics found = check(project, check_options());
+    std::cerr << found;
+    if (found.has_errors()) return 1;
+    std::cout << project.save(output_folder, options);
+  } catch (const tfpp::Error& error) {
+    const std::string_view message = error.what();
+    std::cerr << message << '\n';
+    if (message.find("overwrite_edits") != std::string_view::npos)
+      std::cerr << "To save with that option, run " << argv[0] << " --overwrite-edits\n";
+    return 1;
+  }
+}
+)file"},
+
+    {"configuration.test.cpp", R"file(#include "configuration.hpp"
+
+#include <boost/test/unit_test.hpp>
+
+using namespace tfpp::testing;
+
+static tfpp::Plan plan(const Settings& given) { return plan_offline(configuration(given)); }
+
+BOOST_AUTO_TEST_CASE(the_configuration_is_valid) {
+  BOOST_TEST(checks_clean(configuration(settings()), check_options()));
+}
+
+// If this fails, run build/generate, and commit what it writes.
+BOOST_AUTO_TEST_CASE(the_generated_files_are_current) {
+  BOOST_TEST(configuration(settings()).is_current(output_folder, save_options()));
+}
+
+BOOST_AUTO_TEST_CASE(a_service_gets_the_prefix_of_its_environment) {
+  BOOST_TEST(creates(plan({{"test", {.services = {{"api", 8080}}}}}), "terraform_data.api",
+                     with("input.prefix", "acme-test"), with("input.port", 8080)));
+}
+
+BOOST_AUTO_TEST_CASE(no_service_uses_a_privileged_port) {
+  const auto privileged = with("input.port", less_than(1024));
+  BOOST_TEST(none(plan(settings()), creates("terraform_data"), privileged));
+  // Try each guard on something that it must find.
+  BOOST_TEST(has(plan({{"test", {.services = {{"ssh", 22}}}}}), creates("terraform_data"), privileged));
+}
+)file"},
+};
+
+}  // namespace tfpp_command

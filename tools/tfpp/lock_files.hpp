@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: BSL-1.0
+// Reads the versions of providers from Terraform's lock files.
+#pragma once
+
+#include "commands.hpp"
+#include "generate/inputs.hpp"
+#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/impl/base/text/ascii_case.hpp>
+#include <tfpp/impl/language/syntax/version_matching.hpp>
+
+#include <filesystem>
+#include <iomanip>
+#include <iostream>
+#include <set>
+#include <sstream>
+#include <string>
+
+namespace tfpp_command {
+
+/// Returns the lock files at any depth below `roots`, or that of the current directory if `roots`
+/// is empty.
+inline std::set<std::string> lock_files_of(const std::string& roots) {
+  namespace fs = std::filesystem;
+  const std::string name(tfpp::grammar::dependency_lock_file);
+  std::set<std::string> files;
+  if (roots.empty() && fs::is_regular_file(name)) files.insert(name);
+  if (!fs::is_directory(roots)) return files;
+  for (fs::recursive_directory_iterator at(roots), end; at != end; ++at) {
+    // Installed modules bring lock files that Terraform does not use.
+    if (at->path().filename().string().starts_with('.')) at.disable_recursion_pending();
+    if (at->path().filename() == name && at->is_regular_file()) files.insert(at->path().string());
+  }
+  return files;
+}
+
+/// Returns the version that a lock file has for `source`, or nothing.
+/// @throws CommandError if the file has two, as it does after a merge conflict.
+inline std::string locked_version(const std::string& file, const std::string& source) {
+  std::istringstream lines(read_text(file));
+  std::string provider;
+  std::string version;
+  for (std::string line; std::getline(lines, line);) {
+    std::istringstream words(line);
+    std::string word;
+    words >> word;
+    if (word == "provider") words >> std::quoted(provider);
+    if (word != "version" || !('/' + provider).ends_with('/' + tfpp::detail::in_lowercase(source)))
+      continue;
+    std::string found;
+    words >> word >> std::quoted(found);
+    if (found.empty() || (!version.empty() && version != found))
+      throw CommandError(tfpp::detail::joined({file, " has no single version of ", source,
+                                               "; restore that file, or run init -upgrade"}));
+    version = found;
+  }
+  return version;
+}
+
+/// Returns `wanted` as `SOURCE=VERSION` if the lock files have a version that its constraint
+/// allows, and otherwise as it was given.
+/// @throws CommandError if they have different such versions.
+inline std::string pinned(const tfpp_generate::WantedProvider& wanted,
+                          const std::set<std::string>& files) {
+  using tfpp::detail::joined;
+  std::string chosen = wanted.version;
+  std::string chosen_by;
+  for (const std::string& file : files) {
+    const std::string version = locked_version(file, wanted.source);
+    if (version.empty()) continue;
+    const std::string fact = joined({file, " has ", wanted.source, " ", version});
+    if (!wanted.version.empty() && !tfpp::detail::satisfies(version, wanted.version)) {
+      print_line(std::cerr, joined({"note: ", fact, ", which is not ", wanted.version,
+                                    "; generate again, and run init -upgrade there"}));
+    } else if (chosen_by.empty() || chosen == version) {
+      chosen = version;
+      chosen_by = file;
+    } else {
+      throw CommandError(
+          joined({fact, ", but ", chosen_by, " has ", chosen,
+                  "; run init -upgrade in both roots, or copy one lock file to the other"}));
+    }
+  }
+  return chosen.empty() ? wanted.source : joined({wanted.source, "=", chosen});
+}
+
+}  // namespace tfpp_command
