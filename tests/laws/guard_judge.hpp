@@ -99,6 +99,7 @@ class Judge {
                    (test.kind == Kind::absent));
     if (is_unknown(value)) return Truth::unknown;
     if (test.is_step()) return step(test, value, shape);
+    if (shape == nullptr && confuses_list_and_element(test, value)) return either_way(test, value);
     if (test.kind == Kind::equal) return equal(test.value, value, shape);
     if (test.kind == Kind::not_) return negated(of(test.part(), value, shape));
     if (test.kind == Kind::all_of) return every(test.parts, value, shape);
@@ -119,6 +120,24 @@ class Judge {
 
   static const Shape* element_of(const Shape* shape) {
     return shape != nullptr ? &shape->element() : nullptr;
+  }
+
+  static bool confuses_list_and_element(const Test& test, const json::value& value) {
+    if (!value.is_array()) return test.kind == Kind::contains && !value.is_null();
+    return test.kind == Kind::superset || test.is_about_text() ||
+           (test.kind == Kind::equal && test.value.is_string());
+  }
+
+  /// A policy may have one action or statement, or a list. A test for the other form is decided
+  /// only if it fails for each of them. On a string, `contains` may also mean a substring.
+  static Truth either_way(const Test& test, const json::value& value) {
+    if (!value.is_array()) {
+      const Test& part = test.part();
+      const bool is_text = part.kind == Kind::equal && part.value.is_string();
+      return std::min(Truth::unknown, is_text ? search(part, value) : of(part, value, nullptr));
+    }
+    const auto fails = [&](const json::value& one) { return of(test, one, nullptr) == Truth::no; };
+    return std::ranges::all_of(value.get_array(), fails) ? Truth::no : Truth::unknown;
   }
 
   static Truth every(const std::vector<Test>& tests, const json::value& value, const Shape* shape) {
