@@ -63,8 +63,9 @@ inline tfpp::CheckOptions check_options() {
   return {.lint = true, .disabled = {"unused-data", "unused-local", "unused-variable"}};
 }
 
-/// A renamed resource gets a moved block. Any other change that would destroy a resource stops the
-/// save, until you add a move or accept the loss, as in {"dev:terraform_data.web"}.
+/// A renamed resource gets a moved block. Any other address that disappears stops the save, until
+/// you add a move or accept the loss, as in {"ROOT:terraform_data.web"}. A changed argument can
+/// still replace a resource, so read the plan.
 inline tfpp::ProjectOptions save_options() {
   return {.write = {.line_width = 100},
           .moves = tfpp::MoveHistory{.version = 1},

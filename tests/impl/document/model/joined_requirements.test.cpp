@@ -44,7 +44,7 @@ BOOST_AUTO_TEST_CASE(a_scope_updates_the_blocks_around_a_joined_one) {
 BOOST_AUTO_TEST_CASE(a_failed_edit_takes_joined_entries_back) {
   const Document before = requiring("a").add(Variable("v"));
   Document doc = before;
-  const auto add_twice = [&](const Variable& variable) { doc.add(requiring("b"), variable); };
+  const auto add_twice = [&](Variable& variable) { doc.add(requiring("b"), variable); };
   BOOST_TEST(tfpp_test::rejects(
       [&] {
         doc.edit<Variable>("var.v", add_twice);
