@@ -142,6 +142,10 @@ inline constexpr std::string_view flat_role_settings =
     "assume_role_duration_seconds assume_role_policy assume_role_policy_arns assume_role_tags "
     "assume_role_transitive_tag_keys external_id role_arn session_name";
 
+/// The credentials in the `connection` block of a provisioner.
+inline constexpr std::string_view connection_credentials =
+    "password private_key bastion_password bastion_private_key proxy_user_password";
+
 /// Internal. The backends that exist only before `removed_backends_since`.
 inline constexpr std::string_view removed_backends =
     "artifactory atlas azure etcd etcdv3 manta swift";
