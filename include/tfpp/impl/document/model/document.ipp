@@ -38,7 +38,7 @@ TFPP_INLINE Document& Document::comment_value(const LiteralView& value) TFPP_LIF
 TFPP_INLINE void Document::add_block(const detail::BodyStore& block) {
   using namespace detail;
   const grammar::BlockType& row = top_level_row(kind_, block);
-  if (row.content == grammar::Content::closed && join_requirements(block)) [[unlikely]]
+  if (row == grammar::terraform_block && join_requirements(block)) [[unlikely]]
     return;
   const std::size_t at = tape_.size();
   try {
@@ -57,7 +57,6 @@ TFPP_INLINE void Document::add_block(const detail::BodyStore& block) {
 
 TFPP_NOINLINE TFPP_INLINE bool Document::join_requirements(const detail::BodyStore& block) {
   using namespace detail;
-  if (block.node().type() != grammar::terraform_block.name) return false;
   const std::uint32_t entry = entry_to_join(*this, block.node());
   if (entry == BlockTree::none) return false;
   const BlockRef added = block.items().block(grammar::required_providers_block.name);

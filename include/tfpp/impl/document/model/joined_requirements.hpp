@@ -40,15 +40,15 @@ inline std::uint32_t entry_to_join(const Document& document, BlockRef block) {
 
 /// Returns the block `earlier` with the entries and comments of `added` that it lacks.
 inline BodyStore with_requirements(BlockRef earlier, BlockRef added) {
-  BodyStore out = BodyStore::copy_of(earlier);
-  out.edit_block(added.type(), added.where(), [&](BodyStore& present) {
-    Tape items;
-    items.append(present.items());
-    for (const ItemRef item : added.items())
-      if (!item.as_argument() || !present.items().argument(item.name())) items.append(item);
-    present.replace_items(items.items());
-  });
-  return out;
+  const BlockRef present = earlier.items().block(added.type());
+  Tape entries;
+  entries.append(present.items());
+  for (const ItemRef item : added.items())
+    if (!item.as_argument() || !present.items().argument(item.name())) entries.append(item);
+  const BodyStore both = BodyStore::copy_of(present).with_items(entries.items());
+  Tape items;
+  for (const ItemRef item : earlier.items()) items.append(item == present ? both.node() : item);
+  return BodyStore::copy_of(earlier).with_items(items.items());
 }
 
 }  // namespace detail
