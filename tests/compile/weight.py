@@ -68,7 +68,8 @@ def key_functions():
     for header in sorted(Path("include").rglob("*.[hi]pp")):
         code = re.sub(r'"[^"\n]*"|//.*', "", header.read_text("utf-8"))
         declarations = [re.split("[{}]", text)[-1] for text in code.split(";")]
-        if any(re.search(r"\bvirtual |\) [\w ]*(override|final)$", text) and not re.search(r"TFPP_INLINE|= (0|default)$", text)
+        if any(re.search(r"\bvirtual |\) [\w ]*(override|final)$", text)
+               and not re.search(r"TFPP_INLINE|= (0|default)$", text)
                for text in declarations if "(" in text and not text.lstrip().startswith("#")):
             found.append(header)
     return found

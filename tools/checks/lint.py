@@ -20,10 +20,10 @@ from pathlib import Path
 RELEASE_0_2 = "e2fb989"
 # Copies of what a release shipped, and what was generated from one. They must stay as they were.
 FROZEN = re.compile(r"tests/compat/(0\.1|[\d.]+/generated|[\d.]+/record)/")
-CXX_FLAGS = ["-std=c++20", "-Iinclude", "-Itests", "-Ibuild/tidy/tests/tfpp_generated",
+CXX_FLAGS = ["-std=c++20", "-Iinclude", "-Isrc", "-Itests", "-Ibuild/tidy/tests/tfpp_generated",
              *(f"-I{folder}" for folder in sorted(Path("tests/compat").glob("*/generated"))),
              "-DBOOST_TEST_DYN_LINK", "-DTFPP_SEPARATE_COMPILATION", "-DTFPP_TEST_HAS_FUNCTIONS=1",
-             '-DTFPP_TEST_CASES=""', '-DTFPP_DOCS=""', '-DTFPP_COMMAND=""']
+             '-DTFPP_TEST_CASES=""', '-DTFPP_DOCS=""', '-DTFPP_COMMAND=""', '-DGUARD_SCHEMAS=""']
 LIBRARY_FOLDERS = ("core", "files", "functions", "project")
 
 INCLUDE = re.compile(r'^#include "(.*)"', re.MULTILINE)

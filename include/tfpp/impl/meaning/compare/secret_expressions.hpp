@@ -125,7 +125,7 @@ class SecretExpressions {
     SecretGraph::Path path;
     for (; at != end; ++at) {
       const SyntaxNode step = *at;
-      if (step.kind() == SyntaxKind::attribute) path.push_back(std::string(step.text()));
+      if (step.kind() == SyntaxKind::attribute) path.emplace_back(step.text());
       if (step.kind() == SyntaxKind::index && (*step.begin()).kind() != SyntaxKind::number)
         path.push_back(key_of(*step.begin()));
     }
@@ -194,7 +194,7 @@ class SecretExpressions {
     const Part collection = add(*at, context);
     const std::size_t outer = context.names.size();
     for (SyntaxNode::Iterator name = node.begin(); name != at; ++name)
-      context.names.push_back({(*name).text(), graph_.add()});
+      context.names.emplace_back((*name).text(), graph_.add());
     graph_.link(context.names.back().second, Role::source, collection, {SecretGraph::any_key});
     const bool has_keys = node.kind() == SyntaxKind::for_object;
     if (has_keys) ++at;

@@ -39,11 +39,11 @@ class SecretGraph {
     return parts_.size() - 1;
   }
 
-  void link(Part value, Role role, Part part, Path path = {}) {
-    const Link& added = parts_[value].links.emplace_back(Link{role, part, std::move(path)});
-    for (const Path& secret : parts_[value].secret_paths) follow(added, secret);
-    parts_[part].users.push_back(value);
-    if (parts_[part].has_login) note_login(value);
+  void link(Part user, Role role, Part used, Path path = {}) {
+    const Link& added = parts_[user].links.emplace_back(Link{role, used, std::move(path)});
+    for (const Path& secret : parts_[user].secret_paths) follow(added, secret);
+    parts_[used].users.push_back(user);
+    if (parts_[used].has_login) note_login(user);
     spread();
   }
 

@@ -170,7 +170,7 @@ class Secrets {
     if (block.row() == grammar::variable_block || block.row() == grammar::output_block)
       return add_declaration(block);
     const Part self = graph_.add();
-    context_.names.push_back({"self", self});
+    context_.names.emplace_back("self", self);
     const Part body = add_body(block, "each");
     graph_.link(self, Role::source,
                 block.row() == grammar::module_block ? expressions_.outputs() : body);
@@ -216,7 +216,7 @@ class Secrets {
   void bind(std::string_view iterator, const ValueReader& for_each) {
     const Part element =
         expressions_.wrap(Role::source, add_value({}, for_each), {SecretGraph::any_key});
-    context_.names.push_back({iterator, expressions_.wrap(Role::member, element, {"value"})});
+    context_.names.emplace_back(iterator, expressions_.wrap(Role::member, element, {"value"}));
   }
 
   Part add_body(const BlockView& body, std::string_view iterator) {

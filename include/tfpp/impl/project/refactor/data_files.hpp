@@ -161,7 +161,7 @@ class DataFiles {
             (path == "*" && file.ends_with("README.md")) ||
             !matches_glob(path.substr(fixed), is_anywhere ? "./" + file : file))
           continue;
-        out += file + (is_data ? digest_of_file(folder + file, pending) : "");
+        out.append(file).append(is_data ? digest_of_file(folder + file, pending) : "");
       }
     };
     add(start, files_below(start));
