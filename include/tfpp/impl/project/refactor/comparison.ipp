@@ -88,9 +88,16 @@ TFPP_INLINE Losses find_losses(const ComparedVersion& before, const ComparedVers
   const bool is_counted = out.selected != 0;
   for (const auto& [address, entry] : possible.entries()) {
     if (!is_counted && is_selected_by(filter, entry.item)) ++out.selected;
-    if (entry.item.place.is_module() && !filter.selects_calls)
-      out.lines.push_back(
-          joined({"cannot tell what ", address, " holds: ", MoveOutcome::unread_reason}));
+  }
+  for (const auto& [address, entry] : possible.entries()) {
+    if (!entry.item.place.is_module() || filter.selects_calls) continue;
+    if (entry.item.is_pinned && entry.risk == PossibleLosses::Risk::none && out.selected != 0) {
+      out.assumptions += joined({"\n  not read, but pinned and unchanged: ", address});
+    } else {
+      out.lines.push_back(joined(
+          {"cannot tell what ", address, " holds: ", MoveOutcome::unread_reason,
+           "; a remote module is passed over if its call is unchanged and pins one version"}));
+    }
   }
   for (const auto* entry : possible.missing_from(said)) {
     if (is_selected_by(filter, entry->item))

@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/check/instances/addresses.hpp>
 #include <tfpp/impl/check/instances/declared_addresses.hpp>
+#include <tfpp/impl/project/refactor/pinned_call.hpp>
 #include <tfpp/impl/project/refactor/symbolic_contents.hpp>
 #include <tfpp/impl/project/refactor/variable_files.hpp>
 
@@ -38,6 +39,8 @@ struct InventoryItem {
   std::vector<std::string> unknowns{};
   /// The `triggers_replace` of a `terraform_data` if it is known; in a deployment, what decides it.
   std::optional<std::string> trigger{};
+  /// Whether it is a module call that always gets the same code.
+  bool is_pinned = false;
 
   [[nodiscard]] bool is_object() const { return has_state && !has_key(place, absent_key); }
 };
@@ -197,6 +200,8 @@ class Inventory final : private SymbolicContents {
         is_open() ? "" : content_of(block, scope),
         block.row() != grammar::data_block,
         unknowns};
+    item.is_pinned =
+        is_call && is_pinned_call(text_in(block.get("source")), text_in(block.get("version")));
     if (is_call)
       item.unknowns.push_back(joined(
           {text_in(block.get("version")), is_open() ? item.kind + content_of(block, scope) : ""}));
