@@ -148,6 +148,17 @@ class EvaluatedValue {
   /// Internal. Sets that number, unless the value is known.
   void set_origin(std::uint32_t origin) noexcept { origin_ = is_known() ? 0 : origin; }
 
+  /// Internal. Returns what an unknown string is the JSON text of, or null.
+  [[nodiscard]] const EvaluatedValue* json_content() const noexcept TFPP_LIFETIMEBOUND;
+  /// Internal. Returns a copy of an unknown string with that content, unless it is very large.
+  [[nodiscard]] EvaluatedValue with_json_content(const EvaluatedValue& content) const;
+
+  /// Internal. Returns true for an unknown attribute that its resource does not set, and for
+  /// unchanged copies of it.
+  [[nodiscard]] bool is_left_to_provider() const noexcept { return is_left_to_provider_; }
+  /// Internal. Marks such an attribute.
+  void leave_to_provider() noexcept { is_left_to_provider_ = !is_known(); }
+
   /// Internal: the name in release 0.1.
   TFPP_DEPRECATED("as_bool") bool as_boolean() const { return as_bool(); }
   /// Returns the content of a bool.
@@ -197,9 +208,11 @@ class EvaluatedValue {
  private:
   enum class State : std::uint8_t { unknown, null, known };
   struct Items;
+  struct JsonText;
   static constexpr std::uint16_t no_bound = 0xFFFF;
-  using Data = std::variant<std::monostate, bool, EvaluatedNumber,
-                            std::shared_ptr<const std::string>, std::shared_ptr<const Items>>;
+  using Data =
+      std::variant<std::monostate, bool, EvaluatedNumber, std::shared_ptr<const std::string>,
+                   std::shared_ptr<const Items>, std::shared_ptr<const JsonText>>;
 
   EvaluatedValue(EvaluatedType type, State state, Data data)
       : type_(std::move(type)), state_(state), data_(std::move(data)) {}
@@ -213,6 +226,7 @@ class EvaluatedValue {
   State state_ = State::unknown;
   EvaluatedMarks marks_ = EvaluatedMarks::none;
   bool has_open_kind_ = false;
+  bool is_left_to_provider_ = false;
   // What Terraform knows about an unknown value. The prefix of a string is in `data_`.
   bool is_never_null_ = false;
   std::uint16_t low_ = no_bound;
@@ -238,6 +252,12 @@ struct EvaluatedValue::Items {
   bool has_known_order = true;
   std::size_t weight = 1;
   std::size_t depth = 1;
+};
+
+/// Internal. What is known about the JSON text of a value with unknown parts.
+struct EvaluatedValue::JsonText {
+  std::string prefix{};
+  EvaluatedValue content{};
 };
 
 /// Evaluates `a == b` as Terraform does. Any two nulls are equal; other values of different types

@@ -158,13 +158,17 @@ inline CallResult jsonencode(const FunctionCall& call) {
   return coding::paid_string(call, *json);
 }
 
-/// Terraform knows the first character of a value that cannot be null.
+/// Terraform knows the first character of a value that cannot be null. Only guards see the other
+/// known parts.
 inline CallResult json_start(const FunctionCall& call) {
   const EvaluatedValue& given = call[0];
-  if (!given.is_never_null() || !given.has_known_kind()) return {};
+  if (!given.is_never_null()) return {};
+  if (!given.has_known_kind())
+    return known(EvaluatedValue::starting_with("").with_json_content(given));
   if (given.kind() == EvaluatedKind::string) return known(EvaluatedValue::starting_with("\""));
   if (given.type().is_primitive()) return {};
-  return known(EvaluatedValue::starting_with(given.type().is_sequence() ? "[" : "{"));
+  return known(EvaluatedValue::starting_with(given.type().is_sequence() ? "[" : "{")
+                   .with_json_content(given));
 }
 
 inline constexpr NamedBehavior json_family[] = {
