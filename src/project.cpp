@@ -4,6 +4,7 @@
 // The definitions:
 #include <tfpp/impl/files/places/source_map.ipp>
 #include <tfpp/impl/project/folders.ipp>
+#include <tfpp/impl/project/plan/aws_iam.ipp>
 #include <tfpp/impl/project/plan/loading.ipp>
 #include <tfpp/impl/project/plan/mocks.ipp>
 #include <tfpp/impl/project/plan/offline.ipp>

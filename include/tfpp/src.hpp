@@ -189,6 +189,7 @@
 #include <tfpp/impl/files/schema/schemas.ipp>
 #include <tfpp/impl/language/syntax/version_matching.ipp>
 #include <tfpp/impl/project/folders.ipp>
+#include <tfpp/impl/project/plan/aws_iam.ipp>
 #include <tfpp/impl/project/plan/loading.ipp>
 #include <tfpp/impl/project/plan/mocks.ipp>
 #include <tfpp/impl/project/plan/offline.ipp>

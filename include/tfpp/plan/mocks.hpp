@@ -2,15 +2,33 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/load/json_value.hpp>
 
+#include <concepts>
 #include <cstdint>
+#include <functional>
 #include <source_location>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace tfpp {
 inline namespace v1 {
+
+class EvaluatedValue;
+
+/// What a mock that computes is told about one instance of a resource or a data source.
+struct MockedInstance {
+  /// `module.site.aws_s3_bucket.logs["eu"]`
+  std::string address{};
+  /// `aws_s3_bucket`
+  std::string type{};
+  /// The evaluated arguments and nested blocks. It omits those that are unknown or not set.
+  JsonValue arguments{};
+  /// Has the shape of `arguments`, with `true` for each unknown part.
+  JsonValue unknown{};
+};
 
 namespace detail {
 
@@ -33,6 +51,11 @@ struct Mock {
   bool applies_to_plan = true;
   /// Whether it has an `override_during`.
   bool is_timed = false;
+  /// Computes the values for each instance, in place of `values`.
+  std::function<Object(const MockedInstance&)> callable{};
+  /// Does that for a mock that tfpp ships. It may match nothing, and it also gets the reads that
+  /// wait for the apply, for which it must return only unknown values.
+  EvaluatedValue (*shipped)(const EvaluatedValue& arguments, bool waits) = nullptr;
 };
 
 /// The other things that test files and their runs set, in order.
@@ -104,6 +127,31 @@ class Mocks {
   Mocks& resource(std::string_view pattern, const Object& attributes,
                   std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND;
 
+  /// Computes the attributes of each data source that is read during the plan. If `compute` throws,
+  /// the plan fails and names this line. It may be called more than once for an instance.
+  ///
+  ///     .data("aws_iam_role", [](const MockedInstance& role) {
+  ///       return Object{{"arn", "role/" + role.arguments["name"].as<std::string>()}};
+  ///     })
+  template <std::invocable<const MockedInstance&> F>
+  Mocks& data(std::string_view pattern, F compute,
+              std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND {
+    return add_mock({.kind = detail::Mock::Kind::data,
+                     .pattern = std::string(pattern),
+                     .where = where,
+                     .callable = std::move(compute)});
+  }
+
+  /// Computes the attributes of each resource, as `data` does.
+  ///
+  ///     .resource("aws_*", [](const MockedInstance& it) { return Object{{"id", it.address}}; })
+  template <std::invocable<const MockedInstance&> F>
+  Mocks& resource(std::string_view pattern, F compute,
+                  std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND {
+    return add_mock(
+        {.pattern = std::string(pattern), .where = where, .callable = std::move(compute)});
+  }
+
   /// Replaces module calls with outputs. Nothing in such a module is planned, so it needs no
   /// source. Its other outputs are unknown.
   ///
@@ -152,6 +200,8 @@ class Mocks {
   /// @throws Error for any other kind of document, or one that was loaded with errors.
   Mocks& add(const Document& file) TFPP_LIFETIMEBOUND;
 
+  /// Internal: adds a mock that computes.
+  Mocks& add_mock(detail::Mock mock) TFPP_LIFETIMEBOUND;
   /// Internal: returns the mocks in the order in which they were added.
   [[nodiscard]] const std::vector<detail::Mock>& all() const noexcept TFPP_LIFETIMEBOUND {
     return all_;

@@ -5,6 +5,7 @@
 #include <tfpp/expr/operators.hpp>
 #include <tfpp/impl/base/memo.hpp>
 #include <tfpp/impl/base/printable.hpp>
+#include <tfpp/impl/base/shared.hpp>
 #include <tfpp/load/json_value.hpp>
 #include <tfpp/schema/schemas.hpp>
 
@@ -26,6 +27,8 @@
 /// @see https://developer.hashicorp.com/terraform/internals/json-format
 namespace tfpp {
 inline namespace v1 {
+
+class EvaluatedValue;
 
 /// The planned action for a resource, data source or output.
 enum class ChangeAction : std::uint8_t {
@@ -126,6 +129,8 @@ struct ResourceChange {
   bool forgets_old = false;
   /// In the plan of a whole project, the path of the root. Otherwise empty.
   std::string root{};
+  /// Internal: in an offline plan, the object if it has JSON text that is partly known.
+  detail::Shared<EvaluatedValue> evaluated{};
 };
 
 namespace detail {
@@ -151,6 +156,8 @@ struct OutputChange {
   JsonValue after_unknown{};
   /// In the plan of a whole project, the path of the root. Otherwise empty.
   std::string root{};
+  /// Internal: like that of a `ResourceChange`.
+  detail::Shared<EvaluatedValue> evaluated{};
 };
 
 /// Prints, for example, `output.ip: update`.
@@ -279,6 +286,8 @@ struct Plan {  // Write ::Plan for a type of your own.
   detail::Memo memo{};
   /// Internal: the sensitive outputs of other roots that can reach this one, for messages to hide.
   std::map<std::string, JsonValue> read_secrets{};
+  /// Internal: the data sources of an offline plan, which are not among its `changes`.
+  std::vector<ResourceChange> reads{};
 
   /// Returns `ok`.
   explicit operator bool() const noexcept { return ok; }

@@ -32,6 +32,7 @@ class Shared {
     if (owner_ != nullptr && TFPP_ATOMIC_TAKE(owner_->count, 1) == 1) owner_->destroy();
   }
 
+  [[nodiscard]] const auto& operator*() const noexcept { return *value_; }
   [[nodiscard]] const T* operator->() const noexcept { return value_; }
   [[nodiscard]] bool operator==(std::nullptr_t) const noexcept { return value_ == nullptr; }
 

@@ -31,6 +31,7 @@ inline Plan combined_plan(const std::map<std::string, Plan>& plans) {
     all.is_complete = all.is_complete && plan.is_complete;
     for (const ResourceChange& change : plan.changes) all.changes.emplace_back(change).root = root;
     for (const OutputChange& output : plan.outputs) all.outputs.emplace_back(output).root = root;
+    for (const ResourceChange& read : plan.reads) all.reads.emplace_back(read).root = root;
     append(all.checks, plan.checks);
     append(all.invocations, plan.invocations);
     append(all.left_out, plan.left_out);

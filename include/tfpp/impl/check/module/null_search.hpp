@@ -57,6 +57,13 @@ class NullSearch {
     return plain.search(value, block, module);
   }
 
+  /// Returns a search that passes over each `null` that the configuration spells out.
+  static NullSearch without_literals() {
+    NullSearch out;
+    out.counts_literals_ = false;
+    return out;
+  }
+
   /// Returns the names of the arguments and members in `block`, at any depth, that it `finds`, and
   /// the types of its dynamic blocks, which may generate none. Later calls reuse its answers.
   /// @param known The arguments of `block` itself that need no search.
@@ -123,7 +130,7 @@ class NullSearch {
 
   bool in_new_value(const ValueReader& value, Site site, const Sought& sought) {
     if (++site.depth > deepest) return !only_plain_;
-    if (value.is_null()) return !sought;
+    if (value.is_null()) return !sought && counts_literals_;
     if (value.is_expr()) {
       const ParsedSyntax parsed = parse_stored(value);
       return parsed.ok() ? in_node(parsed.tree().root(), site, sought) : !only_plain_;
@@ -168,7 +175,7 @@ class NullSearch {
     };
     switch (node.kind()) {
       case SyntaxKind::null:
-        return !sought;
+        return !sought && counts_literals_;
       case SyntaxKind::conditional:
         // `x != null ? x : y` is written to rule it out.
         if (const std::size_t safe = sought ? 0 : guarded_branch(parts))
@@ -358,6 +365,7 @@ class NullSearch {
   }
 
   bool only_plain_ = false;
+  bool counts_literals_ = true;
   Seen seen_{};
 
   // The current search.

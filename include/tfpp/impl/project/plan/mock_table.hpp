@@ -12,6 +12,7 @@
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
 #include <tfpp/impl/language/syntax/address/provider_name.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
+#include <tfpp/impl/project/plan/computed_mock.hpp>
 #include <tfpp/impl/project/plan/mock_values.hpp>
 #include <tfpp/plan/mocks.hpp>
 
@@ -20,6 +21,7 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -53,6 +55,8 @@ class MockTable {
     bool has_schema = false;
     /// False for a block that is only declared.
     bool is_instance = false;
+    /// Null until the arguments of the instance have been evaluated.
+    const MockInput* input = nullptr;
   };
   using Misfit = FunctionRef<MockMisfit(const Mock&, std::string_view, const EvaluatedValue&)>;
 
@@ -74,6 +78,7 @@ class MockTable {
         ++counts[word];
     for (Entry& entry : entries_) {
       kinds_.insert(entry.mock.kind);
+      if (computes_values(entry.mock)) computed_kinds_.insert(entry.mock.kind);
       const bool has_key = entry.mock.pattern.find('[') != std::string::npos;
       has_keys_ = has_keys_ || has_key;
       if (has_key && !entry.is_block())
@@ -119,6 +124,13 @@ class MockTable {
            });
   }
 
+  [[nodiscard]] bool computes(Mock::Kind kind) const { return computed_kinds_.contains(kind); }
+  /// Returns whether a mock applies that needs the arguments.
+  bool computes(const Subject& subject, EvaluationBudget& budget) {
+    return std::ranges::any_of(entries_for(subject, budget),
+                               [](const Entry* entry) { return computes_values(entry->mock); });
+  }
+
   /// Returns whether a block of a test applies.
   bool is_overridden(const Subject& subject, EvaluationBudget& budget) {
     return std::ranges::any_of(entries_for(subject, budget), &Entry::is_block);
@@ -161,10 +173,11 @@ class MockTable {
     }
     for (Entry* entry : found) {
       entry->note_match(subject);
-      if (!entry->problem.empty() || !budget.spend(entry->values.weight())) continue;
-      for (std::size_t i = 0; i < entry->values.size(); ++i) {
-        const EvaluatedValue::Member member{entry->values.key(i), entry->values.elements()[i]};
-        if (!entry->note(i, misfit_of(entry->mock, member.name, member.value)) ||
+      const EvaluatedValue given = entry->values_for(subject);
+      if (!entry->problem.empty() || !budget.spend(given.weight())) continue;
+      for (std::size_t i = 0; i < given.size(); ++i) {
+        const EvaluatedValue::Member member{given.key(i), given.elements()[i]};
+        if (!entry->note(member.name, misfit_of(entry->mock, member.name, member.value)) ||
             (entry->is_block() && entry != strongest))
           continue;
         // A value for the apply still hides those of weaker mocks.
@@ -212,7 +225,8 @@ class MockTable {
           !budget.spend(entry.values.weight()))
         continue;
       for (std::size_t i = 0; i < entry.values.size(); ++i)
-        entry.note(i, misfit_of(entry.mock, entry.values.key(i), entry.values.elements()[i]));
+        entry.note(entry.values.key(i),
+                   misfit_of(entry.mock, entry.values.key(i), entry.values.elements()[i]));
     }
     remember(subject.kind, subject.address);
     if (!subject.type.empty()) remember(subject.kind, subject.type);
@@ -263,7 +277,8 @@ class MockTable {
     Diagnostics out;
     for (const Entry& entry : entries_) {
       if (!entry.problem.empty()) out.add(error(entry.mock, "is invalid. " + entry.problem));
-      if (!has_seen_all) continue;
+      if (!entry.failure.empty()) out.add(error(entry.mock, entry.failure));
+      if (!has_seen_all || entry.mock.shipped != nullptr) continue;
       // Terraform goes on after these, and the user may not own the file.
       const bool is_loaded = entry.is_block() && entry.mock.where.line() == 0;
       // One test file serves runs with different instances.
@@ -281,7 +296,7 @@ class MockTable {
         out.add(error(entry.mock,
                       "does not apply in Terraform unless the root module requires its provider.",
                       true));
-      for (const Entry::Use& use : entry.uses) {
+      for (const auto& [name, use] : entry.uses) {
         const bool is_ignored = entry.is_block() && !entry.is_strict && use.problem.is_ignored;
         if (!use.fits && !use.problem.text.empty())
           out.add(error(
@@ -309,8 +324,7 @@ class MockTable {
                    pattern.last_step(given.kind == Mock::Kind::module),
                pattern.literal_size(), order),
           values(evaluated(given.values)),
-          arguments(evaluated(given.arguments)),
-          uses(values.size()) {
+          arguments(evaluated(given.arguments)) {
       const bool is_object = values.has_content() && grammar::has_keys(values.kind());
       if (problem.empty() && given.kind != Mock::Kind::function && !is_object)
         problem = "Its values must be an object.";
@@ -335,17 +349,19 @@ class MockTable {
     }
 
     EvaluatedValue evaluated(const Value& value) {
-      struct Constants final : EvaluationScope {
-        ReferencedValue value_of(const SyntaxNode& /*reference*/) override {
-          has_reference = true;
-          return {};
-        }
-        bool has_reference = false;
-      } scope;
-      EvaluatedArgument result = evaluate_value(ValueReader(value.node(), {}), scope);
-      if (!result.ok()) problem = result.problems.front().detail;
-      if (scope.has_reference) problem = "Its values must not contain references.";
-      return std::move(result.value);
+      MockOutput result = evaluated_mock(value);
+      if (!result.problem.empty()) problem = result.problem;
+      return std::move(result.values);
+    }
+
+    EvaluatedValue values_for(const Subject& subject) {
+      if (subject.input == nullptr) return values;
+      // Fixed values do not apply to a read that waits.
+      if (!computes_values(mock)) return subject.input->waits ? EvaluatedValue() : values;
+      MockOutput result = run_mock(mock, *subject.input);
+      if (!result.problem.empty() && failure.empty())
+        failure = joined({"failed for ", subject.address, ". ", result.problem});
+      return std::move(result.values);
     }
 
     [[nodiscard]] bool is_block() const noexcept { return mock.origin != Mock::Origin::call; }
@@ -409,7 +425,7 @@ class MockTable {
     }
 
     /// Returns whether the attribute fits.
-    bool note(std::size_t attribute, MockMisfit found) {
+    bool note(const std::string& attribute, MockMisfit found) {
       Use& use = uses[attribute];
       const bool fits = found.text.empty();
       use.fits = use.fits || fits;
@@ -424,7 +440,9 @@ class MockTable {
     bool has_call = calls_function(ValueReader(mock.values.node(), {}));
     EvaluatedValue values;
     EvaluatedValue arguments;
-    std::vector<Use> uses;
+    std::map<std::string, Use> uses{};
+    /// What went wrong when it first failed to compute its values.
+    std::string failure{};
     bool is_matched = false;
     /// Whether it matches an instance, or may match a call of its function.
     bool is_applied = false;
@@ -630,6 +648,7 @@ class MockTable {
   Hiding hiding_;
   std::deque<Entry> entries_{};
   std::set<Mock::Kind> kinds_{};
+  std::set<Mock::Kind> computed_kinds_{};
   bool has_keys_ = false;
   /// Each mock is filed under the rarest of its words, and those of functions under `::`.
   std::unordered_map<std::string, std::vector<Entry*>> by_word_{};

@@ -98,6 +98,11 @@ TFPP_INLINE Mocks& Mocks::resource(std::string_view pattern, const Object& attri
   return *this;
 }
 
+TFPP_INLINE Mocks& Mocks::add_mock(detail::Mock mock) TFPP_LIFETIMEBOUND {
+  all_.emplace_back(std::move(mock)).values = Object();
+  return *this;
+}
+
 TFPP_INLINE Mocks& Mocks::module(std::string_view pattern, const Object& outputs,
                                  std::source_location where) TFPP_LIFETIMEBOUND {
   all_.push_back({detail::Mock::Kind::module, std::string(pattern), outputs, nullptr, where});

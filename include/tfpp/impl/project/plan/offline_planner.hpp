@@ -59,7 +59,9 @@ class OfflinePlanner {
     writer_.checks = conditions_.results();
     writer_.is_complete = left_out_.empty() && unread_files_.empty();
     writer_.has_errors = diagnostics.has_errors();
-    plan = plan_from(JsonValue(writer_));
+    plan = writer_.written();
+    plan.reads = data_writer_.written().changes;
+    plan.reads.insert(plan.reads.end(), uncounted_reads_.begin(), uncounted_reads_.end());
     plan.diagnostics = std::move(diagnostics);
     plan.left_out = std::move(left_out_);
     plan.mocked_modules = std::move(mocked_modules_);
@@ -106,6 +108,7 @@ class OfflinePlanner {
       plan_.inputs.mocks.note_instances(block.site().address());
     }
     if (block.is_data()) {
+      if (!is_known) note_uncounted_read(block);
       if (!is_known && !block.causes.has(Causes::error | Causes::offline))
         warn(block, "Terraform may not know its instances: " + block.causes.text() + ".",
              Cause::late_reads);
@@ -190,7 +193,7 @@ class OfflinePlanner {
     const Site site = block.site();
     const bool is_resource = block.block.row() == grammar::resource_block;
     if (!block.is_call() && !plan_.planned(block).objects.empty()) {
-      if (is_resource) writer_.resources.push_back(&block);
+      (is_resource ? writer_ : data_writer_).resources.push_back(&block);
       warn_of_missing_schema(block);
     }
     if (block.schema && (!block.list.has_any() || block.is_data())) {
@@ -207,7 +210,7 @@ class OfflinePlanner {
       conditions_.check(block, i);
       PlanObject(plan_, block, i).ensure();
       if (block.is_data()) PlanBackends(plan_).check_reader(block.site(i), object);
-      if (!is_resource) continue;
+
       if (object.origin == PlannedOrigin::imported) PlanMocks(plan_).check_import(block.site(i));
       plan_.spend((2 * block.module.prefix.size() + 2 * block.list.all[i].key.size()) / 16, site);
       for (const PlannedAttribute& attribute : object.attributes)
@@ -288,6 +291,15 @@ class OfflinePlanner {
         unread_files_.add(diagnostic);
   }
 
+  void note_uncounted_read(const BlockInstances& block) {
+    uncounted_reads_.push_back({.address = block.site().address(),
+                                .is_data = true,
+                                .type = std::string(block.block.label(0)),
+                                .name = std::string(block.block.label(1)),
+                                .action = ChangeAction::other,
+                                .reason = block.causes.text()});
+  }
+
   void leave_out(const BlockInstances& block, std::string_view reason, Cause cause) {
     constexpr std::size_t steps = 32;
     const Site site = block.site();
@@ -313,6 +325,9 @@ class OfflinePlanner {
   bool is_for_terraform_;
   PlanConditions conditions_{plan_};
   PlanWriter writer_{plan_};
+  PlanWriter data_writer_{plan_};
+  /// The data sources whose instances are unknown.
+  std::vector<ResourceChange> uncounted_reads_{};
   std::set<const CheckedModule*> visited_{};
   AddressTree unplanned_{};
   AddressTree mocked_{};

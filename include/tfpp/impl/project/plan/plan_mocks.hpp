@@ -89,7 +89,8 @@ class PlanMocks {
   explicit PlanMocks(PlanContext& plan) : plan_(plan), table_(plan.inputs.mocks) {}
 
   /// Returns an object with the mocked attributes or outputs of an instance, or an unknown value.
-  EvaluatedValue of(BlockInstances& block, std::size_t index) {
+  /// @param input for the mocks that compute, which give nothing without it
+  EvaluatedValue of(BlockInstances& block, std::size_t index, const MockInput* input = nullptr) {
     if (!table_.has(kind_of(block.block))) return {};
     enter(block.module);
     const Misfit misfit_of{plan_, block.schema, block.called, ObjectShape(block),
@@ -98,8 +99,16 @@ class PlanMocks {
     MockTable::Subject own = subject(site);
     own.called = block.called;
     own.is_instance = true;
+    own.input = input;
     own.has_schema = static_cast<bool>(block.schema);
     return table_.values(own, misfit_of, plan_.findings.budget());
+  }
+
+  /// Returns whether a mock computes values for an instance.
+  bool computes(const Site& site) {
+    if (!table_.computes(kind_of(site.block))) return false;
+    enter(*site.module);
+    return table_.computes(subject(site), plan_.findings.budget());
   }
 
   /// Notes what a test does with the values of an object that no mock gives.

@@ -48,6 +48,8 @@ class PlanObject {
       result.value = shape().unset(item);
     }
     if (result.value.is_wholly_known()) return result;
+    if (given == nullptr && (item.is_computed() || !block_.block.get(name)))
+      result.value.leave_to_provider();
     if (result.causes.flags == 0 || (!item && given != nullptr && given->shown.is_known()))
       result.causes.add(cause(name));
     if (given != nullptr && (!item || item.is_block() || item.is_nested_attribute()))
@@ -117,12 +119,16 @@ class PlanObject {
     const ObjectShape own = shape();
     PlannedBody body(scope, own);
     body.make_up_values(object_.is_made_up);
+    const bool is_computed = PlanMocks(plan_).computes(site());
+    if (is_computed)
+      compute_mock(PlannedBody(scope, own).attributes(block_.block, block_.schema, {}));
     PlannedBody::Attributes given = body.attributes(block_.block, block_.schema, object_.mock);
     object_.waits = block_.is_data() ? reason_to_wait(given) : 0;
     if (object_.waits != 0) {
       body.make_up_values(false);
       if (object_.mock.is_known() || object_.is_made_up)
-        given = body.attributes(block_.block, block_.schema, {});
+        given = body.attributes(block_.block, block_.schema,
+                                is_computed ? object_.mock : EvaluatedValue());
     } else if (is_imported()) {
       // The provider's values stay wherever the configuration does not replace them whole.
       const bool ignores = block_.block.block("lifecycle").get("ignore_changes").exists();
@@ -138,8 +144,32 @@ class PlanObject {
       if (block_.is_data() && object_.is_made_up) warn_of_null_outputs(given);
     }
     if (block_.is_data() && object_.waits == 0 && object_.mock.is_known()) warn_of_imports();
+    if (is_computed) explain_json_texts(given);
     object_.attributes = std::move(given);
     object_.nested_defaults = body.nested_defaults();
+  }
+
+  void compute_mock(const PlannedBody::Attributes& arguments) const {
+    std::vector<EvaluatedValue::Member> members;
+    members.reserve(arguments.size());
+    for (const PlannedAttribute& one : arguments)
+      members.push_back({std::string(one.name), one.shown});
+    const MockInput input{site().address(), block_.block.label(0),
+                          EvaluatedValue::object(std::move(members)),
+                          block_.is_data() && reason_to_wait(arguments) != 0};
+    if (plan_.spend(input.arguments.weight(), site()))
+      object_.mock = PlanMocks(plan_).of(block_, index_, &input);
+  }
+
+  /// The unknown parts of the JSON text that a mock has computed come from the arguments.
+  void explain_json_texts(PlannedBody::Attributes& given) const {
+    Causes arguments;
+    for (const PlannedAttribute& one : given) arguments.add(one.causes);
+    for (PlannedAttribute& one : given) {
+      if (one.shown.json_content() == nullptr || one.causes.flags != 0) continue;
+      one.causes = cause(one.name);
+      if (!arguments.notes.empty()) one.causes.notes = arguments.notes;
+    }
   }
 
   void warn_of_null_outputs(const PlannedBody::Attributes& given) const {
@@ -265,8 +295,13 @@ class PlanObject {
     if (object_.waits != 0) return why_it_waits(name.empty() ? Causes::other : object_.waits, what);
     if (block_.is_data()) {
       const bool is_partial = evaluated_member(object_.mock, name) != nullptr;
+      const char* const remedy =
+          name.ends_with("json")
+              ? "a fixed mock would replace the text under test; test the arguments with "
+                "data_sources, or compute it as docs/policies.md shows"
+              : "use Mocks::data";
       return notes.unmocked_data(
-          joined({is_partial ? "part of " : "", what, " is not mocked (use Mocks::data)"}));
+          joined({is_partial ? "part of " : "", what, " is not mocked (", remedy, ")"}));
     }
     if (is_imported())
       return notes.offline(joined({what, " comes from the imported object",

@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/check/module/null_search.hpp>
+#include <tfpp/impl/project/plan/nullable_arguments.hpp>
 #include <tfpp/impl/project/plan/object_shape.hpp>
 #include <tfpp/impl/project/plan/plan_context.hpp>
 #include <tfpp/impl/project/plan/planned_json.hpp>
+#include <tfpp/impl/project/plan/reader.hpp>
 #include <tfpp/plan/values.hpp>
 
 #include <algorithm>
 #include <cstddef>
 #include <deque>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -29,10 +31,21 @@ struct PlanWriter {
   std::vector<CheckResult> checks{};
   bool is_complete = true;
   bool has_errors = false;
-  mutable std::map<const ModuleInstance*, TestedModule> tested{};
-  /// The modules that are mocked or left out.
-  mutable std::map<const CheckedModule*, TestedModule> unplanned{};
-  mutable NullSearch nulls{};
+  mutable NullableArguments nullable{plan};
+  /// The objects that have partly known JSON text, by address.
+  mutable std::map<std::string, EvaluatedValue> with_json{};
+
+  [[nodiscard]] Plan written() const {
+    Plan out = plan_from(JsonValue(*this));
+    for (ResourceChange& change : out.changes) {
+      const auto found = with_json.find(change.address);
+      if (found != with_json.end()) change.evaluated = kept(found->second);
+    }
+    for (std::size_t i = 0; i < outputs.size(); ++i)
+      if (has_json_text(outputs[i].second.value))
+        out.outputs[i].evaluated = kept(outputs[i].second.value);
+    return out;
+  }
 
   friend void emit_value(ValueSink& sink, const PlanWriter& writer) {
     sink.begin_object();
@@ -57,6 +70,17 @@ struct PlanWriter {
   }
 
  private:
+  static bool has_json_text(const EvaluatedValue& value) {
+    if (value.is_wholly_known()) return false;
+    return value.json_content() != nullptr || std::ranges::any_of(value.elements(), has_json_text);
+  }
+
+  /// The secrets of another root have lost their marks, so any text may hold one.
+  [[nodiscard]] std::shared_ptr<const EvaluatedValue> kept(const EvaluatedValue& value) const {
+    return std::make_shared<const EvaluatedValue>(
+        plan.inputs.reads_secrets ? value.with_marks(EvaluatedMarks::sensitive) : value);
+  }
+
   static void text(ValueSink& sink, std::string_view key, std::string_view value) {
     sink.key(key);
     sink.text(value, false);
@@ -80,14 +104,14 @@ struct PlanWriter {
   void emit_changes(ValueSink& sink, BlockInstances& block) const {
     const std::string_view prefix = block.module.prefix;
     const ObjectShape shape(block);
-    std::optional<std::vector<std::string_view>> nullable;
+
     for (std::size_t i = 0; i < block.list.all.size(); ++i) {
       const Instance& instance = block.list.all[i];
       const Site site = block.site(i);
       sink.begin_object();
       text(sink, "address", site.address());
       if (!prefix.empty()) text(sink, "module_address", prefix.substr(0, prefix.size() - 1));
-      text(sink, "mode", "managed");
+      text(sink, "mode", block.is_data() ? "data" : "managed");
       text(sink, "type", block.block.label(0));
       text(sink, "name", block.block.label(1));
       if (!instance.key.empty()) part(sink, "index", {instance.index});
@@ -95,15 +119,17 @@ struct PlanWriter {
       const PlannedObject& object = plan.planned(block).objects[i];
       if (object.origin == PlannedOrigin::created) {
         std::vector<std::string_view> defaults = object.nested_defaults;
-        begin_change(sink, shape.shown(block.schema, object.attributes, defaults), "create");
+        const EvaluatedValue shown = shape.shown(block.schema, object.attributes, defaults);
+        if (has_json_text(shown)) with_json.emplace(site.address(), shown);
+        begin_change(sink, shown, block.is_data() ? "read" : "create");
         if (!defaults.empty()) texts(sink, defaults_member, defaults);
         const EvaluatedValue unset = ObjectShape::unset_mask(block.schema, object.attributes, true);
         if (!unset.is_wholly_known()) part(sink, unset_member, {unset, PlannedJson::Part::unknown});
-        emit_causes(sink, object.attributes, object.is_made_up ? block.schema : SchemaItem());
-        if (std::ranges::any_of(object.attributes, has_unknown_part)) {
-          if (!nullable) nullable = nullable_arguments(block);
-          if (!nullable->empty()) texts(sink, nullable_member, *nullable);
-        }
+        const bool is_known_to_terraform =
+            object.is_made_up || (block.is_data() && object.waits != Causes::late);
+        emit_causes(sink, object.attributes, is_known_to_terraform ? block.schema : SchemaItem());
+        if (const auto names = nullable.of(block, object, shown); !names.empty())
+          texts(sink, nullable_member, names);
       } else {
         begin_change(sink, {}, "import");
         texts(sink, not_computed_member, {"*"});
@@ -129,51 +155,6 @@ struct PlanWriter {
     part(sink, "after_sensitive", {after, sensitive});
   }
 
-  static bool has_unknown_part(const PlannedAttribute& given) {
-    return !given.shown.is_wholly_known();
-  }
-
-  /// Asks the search that guards on documents use, so that a plan gives the same answer.
-  std::vector<std::string_view> nullable_arguments(BlockInstances& block) const {
-    const std::size_t first = tested.size();
-    for (std::size_t i = first; i < plan.modules().size(); ++i) {
-      const ModuleInstance& module = plan.modules()[i];
-      TestedModule& own = tested[&module] = {&module.facts.module.merged()};
-      if (module.call != nullptr) tested[&module.call->module].add_call(module.call->block, own);
-    }
-    for (std::size_t i = first; i < plan.modules().size(); ++i)
-      add_unplanned_calls(plan.modules()[i].facts.module, tested[&plan.modules()[i]]);
-    const std::vector<PlannedObject>& objects = plan.planned(block).objects;
-    std::set<std::string_view> known;
-    for (const PlannedAttribute& one : objects.front().attributes) known.insert(one.name);
-    for (const PlannedObject& object : objects)
-      for (const PlannedAttribute& one : object.attributes)
-        if (has_unknown_part(one)) known.erase(one.name);
-    std::vector<std::string_view> names =
-        nulls.nullable_names(block.block, tested[&block.module], known);
-    if (block.block.label(0) == grammar::data_resource_type &&
-        std::ranges::count(names, grammar::data_resource_input) != 0)
-      names.push_back(grammar::data_resource_output);
-    return names;
-  }
-
-  void add_unplanned_calls(const CheckedModule& start, TestedModule& planned) const {
-    std::vector<std::pair<const CheckedModule*, TestedModule*>> pending{{&start, &planned}};
-    while (!pending.empty()) {
-      const auto [module, caller] = pending.back();
-      pending.pop_back();
-      for (const BlockView& call : module->merged().modules()) {
-        const CheckedModule* const called = caller->called.contains(call.label(0))
-                                                ? nullptr
-                                                : plan.folders().child_of(*module, call);
-        if (called == nullptr) continue;
-        const auto [entry, is_new] = unplanned.emplace(called, TestedModule{&called->merged()});
-        caller->add_call(call, entry->second);
-        if (is_new) pending.emplace_back(called, &entry->second);
-      }
-    }
-  }
-
   /// Returns whether `value` holds a whole object with an argument that may have a default.
   [[nodiscard]] bool has_unset_argument(const EvaluatedValue& value) const {
     for (std::size_t i = 0; i < value.size() && !value.is_wholly_known(); ++i) {
@@ -186,7 +167,7 @@ struct PlanWriter {
     return false;
   }
 
-  /// @param made_up The schema of an object whose computed values a test makes up.
+  /// @param made_up The schema of an object whose computed values Terraform reads or makes up.
   void emit_causes(ValueSink& sink, const std::vector<PlannedAttribute>& attributes,
                    SchemaItem made_up = {}) const {
     std::vector<std::string_view> not_computed;

@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/meaning/evaluate/functions/json_text.hpp>
+#include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
+#include <tfpp/impl/project/plan/aws_iam_statement.hpp>
+#include <tfpp/plan/aws_iam.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <numeric>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+/// Computes the text of an `aws_iam_policy_document`.
+namespace tfpp {
+inline namespace v1 {
+namespace detail::aws_iam {
+
+/// Merges documents. A statement replaces an earlier one with the same `Sid`.
+class MergedPolicy {
+ public:
+  /// Adds the documents in an argument.
+  /// @param sids if not null, the `Sid`s that they must not repeat; it receives their own
+  void add_texts(const EvaluatedValue& texts, std::set<std::string>* sids) {
+    for (const EvaluatedValue& text : one_or_many(texts)) {
+      if (is_text(text, "")) continue;
+      const EvaluatedValue document = decoded(string_or(text));
+      marks_ = marks_ | document.deep_marks();
+      add_head(member(document, "Version"), member(document, "Id"));
+      add_statements(member(document, "Statement"), rewritten_statement, sids);
+    }
+  }
+
+  void add_own(const EvaluatedValue& arguments) {
+    marks_ = marks_ | arguments.deep_marks();
+    add_head(string_or(member(arguments, "version"), "2012-10-17"), member(arguments, "policy_id"));
+    std::set<std::string> sids;
+    add_statements(member(arguments, "statement"), statement_of, &sids);
+  }
+
+  [[nodiscard]] EvaluatedValue content() const {
+    // A statement with an unknown `Sid` may replace any of another document.
+    const bool is_known = has_all_ && (has_all_sids_ || documents_ == 1);
+    return object_of(
+               {{"Version", version_},
+                {"Id", id_},
+                {"Statement", is_known ? EvaluatedValue::tuple(statements_) : unknown_or_absent()}})
+        .with_marks(marks_);
+  }
+
+ private:
+  static EvaluatedValue decoded(const EvaluatedValue& text) {
+    if (const EvaluatedValue* const content = text.json_content()) return *content;
+    if (!text.is_known()) return {};
+    Diagnostics problems;
+    const JsonValue json = parse_json_object(text.as_string(), {}, problems);
+    if (!json) throw Error("a source or override document is not a JSON object");
+    EvaluationScope constants;
+    return evaluate_value(json, constants).value;
+  }
+
+  /// The highest version and the last id win.
+  void add_head(const EvaluatedValue& version, const EvaluatedValue& id) {
+    const EvaluatedValue next = string_or(version);
+    if (!next.is_known() || (version_.is_known() && next.as_string() > version_.as_string()))
+      version_ = next;
+    if (!is_text(string_or(id), "")) id_ = id.is_known() ? string_or(id) : unknown_or_absent();
+  }
+
+  void add_statements(const EvaluatedValue& all, EvaluatedValue (*build)(const EvaluatedValue&),
+                      std::set<std::string>* sids) {
+    has_all_ = has_all_ && all.has_known_size();
+    if (all.size() != 0) ++documents_;
+    for (const EvaluatedValue& given : one_or_many(all)) {
+      const EvaluatedValue statement = build(given);
+      const EvaluatedValue sid = string_or(member(statement, "Sid"));
+      has_all_sids_ = has_all_sids_ && sid.is_known();
+      std::size_t position = statements_.size();
+      if (sid.is_known() && !sid.as_string().empty()) {
+        if (sids != nullptr && !sids->insert(sid.as_string()).second)
+          fail({"two statements have the sid ", shown_text(sid.as_string(), marks_),
+                "; give each its own"});
+        position = positions_.try_emplace(sid.as_string(), position).first->second;
+      }
+      (position == statements_.size() ? statements_.emplace_back() : statements_[position]) =
+          statement;
+    }
+  }
+
+  EvaluatedValue version_ = EvaluatedValue::string("");
+  EvaluatedValue id_ = EvaluatedValue::null();
+  Values statements_{};
+  std::map<std::string, std::size_t> positions_{};
+  /// The number of documents that have statements.
+  std::size_t documents_ = 0;
+  bool has_all_ = true;
+  bool has_all_sids_ = true;
+  EvaluatedMarks marks_ = EvaluatedMarks::none;
+};
+
+/// Returns the indexes of the parts of a value in the order in which the provider writes them.
+inline std::vector<std::size_t> written_order(const EvaluatedValue& value) {
+  constexpr std::string_view names[] = {"Version",     "Id",        "Statement",    "Sid",
+                                        "Effect",      "Action",    "NotAction",    "Resource",
+                                        "NotResource", "Principal", "NotPrincipal", "Condition"};
+  std::vector<std::size_t> order(value.size());
+  std::iota(order.begin(), order.end(), 0);
+  const auto rank = [&](std::size_t i) {
+    return std::pair(std::ranges::find(names, value.key(i)), i);
+  };
+  if (!value.type().is_sequence()) std::ranges::sort(order, {}, rank);
+  return order;
+}
+
+/// @param line a line break with the current indentation, or nothing for minified text
+inline void append_policy(std::string& out, const EvaluatedValue& value, const std::string& line) {
+  if (value.size() == 0) {
+    functions::json_writing::append_value(out, value);
+    return;
+  }
+  const bool is_list = value.type().is_sequence();
+  const std::string inner = line.empty() ? "" : line + "  ";
+  char separator = is_list ? '[' : '{';
+  for (const std::size_t i : written_order(value)) {
+    (out += std::exchange(separator, ',')) += inner;
+    if (!is_list) {
+      functions::json_writing::append_string(out, value.key(i));
+      out += line.empty() ? ":" : ": ";
+    }
+    append_policy(out, value.elements()[i], inner);
+  }
+  (out += line) += is_list ? ']' : '}';
+}
+
+inline EvaluatedValue policy_document(const EvaluatedValue& arguments, bool waits) {
+  MergedPolicy policy;
+  std::set<std::string> source_sids;
+  policy.add_texts(member(arguments, "source_json"), &source_sids);
+  policy.add_texts(member(arguments, "source_policy_documents"), &source_sids);
+  policy.add_own(arguments);
+  policy.add_texts(member(arguments, "override_policy_documents"), nullptr);
+  policy.add_texts(member(arguments, "override_json"), nullptr);
+  const EvaluatedValue content = policy.content();
+  const auto text = [&](const std::string& line) {
+    if (waits || !content.is_wholly_known() || !arguments.is_wholly_known())
+      return EvaluatedValue::unknown(EvaluatedType::string()).with_json_content(content);
+    std::string out;
+    append_policy(out, content, line);
+    return EvaluatedValue::string(out);
+  };
+  return EvaluatedValue::object({{"json", text("\n")}, {"minified_json", text("")}});
+}
+
+}  // namespace detail::aws_iam
+
+TFPP_INLINE Mocks with_iam_policy_documents(Mocks mocks, std::source_location where) {
+  mocks.add_mock({.kind = detail::Mock::Kind::data,
+                  .pattern = "aws_iam_policy_document",
+                  .where = where,
+                  .shipped = detail::aws_iam::policy_document});
+  return mocks;
+}
+
+}  // namespace v1
+}  // namespace tfpp
