@@ -405,6 +405,12 @@ tfpp_add_test(project RANDOM
   plan.test.cpp
   plan/installed_modules.test.cpp
   plan/mocks.test.cpp
+  laws/policies.test.cpp
+  plan/advice.test.cpp
+  plan/aws_iam.test.cpp
+  plan/selectors.test.cpp
+  plan/computed_mocks.test.cpp
+  plan/partial_json.test.cpp
   plan/newer_versions.test.cpp
   plan/verdicts.test.cpp
   plan/overrides.test.cpp

@@ -5,6 +5,7 @@
 #include <tfpp/plan/values.hpp>
 #include <tfpp/testing/expectation.hpp>
 #include <tfpp/testing/reported.hpp>
+#include <tfpp/testing/selector.hpp>
 
 #include <concepts>
 #include <cstddef>
@@ -32,6 +33,21 @@ struct ChangeSelector {
   std::string pattern = "*";
   /// Whether it selects the outputs whose names match `pattern`, whatever their action.
   bool selects_outputs = false;
+  /// The argument of `having`, or empty.
+  std::string attribute{};
+
+  /// Returns a selector for only those types whose schemas have this attribute or nested block.
+  ///
+  ///     all(plan, creates("aws_*").having("tags"), with("tags.Owner"))
+  [[nodiscard]] ChangeSelector having(std::string_view name) const;
+};
+
+/// How a partner names its owner in `each_has`: `{"bucket"}`, or `{"resource_arn", "arn"}`.
+struct ChangeLink {
+  /// The path in the partner. It leads to one value, or to a list of them.
+  std::string argument{};
+  /// The path in the owner. No two owners in a root may have the same value there.
+  std::string attribute = "id";
 };
 
 }  // namespace testing
@@ -76,6 +92,13 @@ inline std::string in_any_module(std::string_view type, std::string_view name) {
 testing::Verdict judge_changes(const TestedPlans& plans, const testing::ChangeSelector& selector,
                                Quantifier quantifier, std::size_t count,
                                std::initializer_list<testing::Expectation> expected);
+testing::Verdict judge_reads(const TestedPlans& plans, const testing::Selector& selector,
+                             Quantifier quantifier, std::size_t count,
+                             std::initializer_list<testing::Expectation> expected);
+testing::Verdict judge_links(const TestedPlans& plans, const testing::ChangeSelector& owners,
+                             const testing::ChangeSelector& partners,
+                             const testing::ChangeLink& link,
+                             std::initializer_list<testing::Expectation> expected);
 
 }  // namespace detail
 
@@ -231,6 +254,54 @@ template <std::same_as<Expectation>... Expectations>
 Verdict count_is(const detail::TestedPlans& plan, const ChangeSelector& selector, std::size_t count,
                  const Expectations&... expected) {
   return detail::judge_changes(plan, selector, detail::Quantifier::exactly, count, {expected...});
+}
+
+/// @name Predicates about data sources
+/// They take `data_sources(...)`, and test the evaluated arguments of each instance in any module.
+///
+///     none(plan, data_sources("aws_ami"), without("owners"))
+///
+/// @{
+
+/// Passes if at least one selected data source matches all of `expected`.
+template <std::same_as<Expectation>... Expectations>
+Verdict has(const detail::TestedPlans& plan, const Selector& selector,
+            const Expectations&... expected) {
+  return detail::judge_reads(plan, selector, detail::Quantifier::some, 0, {expected...});
+}
+
+/// Passes if no selected data source matches all of `expected`.
+template <std::same_as<Expectation>... Expectations>
+Verdict none(const detail::TestedPlans& plan, const Selector& selector,
+             const Expectations&... expected) {
+  return detail::judge_reads(plan, selector, detail::Quantifier::none, 0, {expected...});
+}
+
+/// Passes if each selected data source matches all of `expected`, and there is one.
+template <std::same_as<Expectation>... Expectations>
+Verdict all(const detail::TestedPlans& plan, const Selector& selector,
+            const Expectations&... expected) {
+  return detail::judge_reads(plan, selector, detail::Quantifier::all, 0, {expected...});
+}
+
+/// Passes if exactly `count` selected data sources match all of `expected`.
+template <std::same_as<Expectation>... Expectations>
+Verdict count_is(const detail::TestedPlans& plan, const Selector& selector, std::size_t count,
+                 const Expectations&... expected) {
+  return detail::judge_reads(plan, selector, detail::Quantifier::exactly, count, {expected...});
+}
+
+/// @}
+
+/// Passes if there are `owners`, and each is named by one of `partners` that matches `expected`.
+/// The failure lists each owner without one. An offline plan needs a mock that computes their ids.
+///
+///     each_has(plan, creates("aws_vpc"), creates("aws_flow_log"), {"vpc_id"})
+template <std::same_as<Expectation>... Expectations>
+Verdict each_has(const detail::TestedPlans& plan, const ChangeSelector& owners,
+                 const ChangeSelector& partners, const ChangeLink& link,
+                 const Expectations&... expected) {
+  return detail::judge_links(plan, owners, partners, link, {expected...});
 }
 
 /// Passes if `plan` has a diagnostic of `rule` at `address`, whether it failed or not.

@@ -33,6 +33,15 @@ class Selector {
   Selector(std::string_view type, std::string_view root, std::string_view noun,
            std::string_view name);
 
+  /// Returns a selector for only those types whose schemas have this attribute or nested block.
+  ///
+  ///     all(doc, resources("aws_*").having("tags"), with("tags.Owner"))
+  [[nodiscard]] Selector having(std::string_view attribute) const;
+  /// Internal: returns the argument of `having`, or an empty string.
+  [[nodiscard]] const std::string& attribute() const noexcept TFPP_LIFETIMEBOUND {
+    return attribute_;
+  }
+
   /// Describes the selection for messages: `resource "aws_subnet"`.
   [[nodiscard]] std::string description() const;
 
@@ -61,6 +70,7 @@ class Selector {
   std::string noun_;
   std::string name_;
   std::vector<std::string> parts_{};
+  std::string attribute_{};
 };
 
 /// @name Selectors for each block type. See `Selector` for the syntax of `name`.

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // Verdicts in GoogleTest.
+#include <tfpp/plan.hpp>
 #include <tfpp/testing.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -27,6 +28,14 @@ TEST(Verdicts, ArePrintedAsTheirMessages) {
                           "Actual: false (there is no output \"name\"; found output.ip");
   EXPECT_FATAL_FAILURE(ASSERT_TRUE(none(doc(), outputs())),
                        "expected no matching output, found output.ip");
+}
+
+TEST(Verdicts, ShowTheirWarningsWhenTheyPass) {
+  const Plan plan = plan_offline(Document().add(Resource("terraform_data", "a")));
+  ::testing::internal::CaptureStderr();
+  EXPECT_TRUE(none(plan, destroys()));
+  EXPECT_NE(::testing::internal::GetCapturedStderr().find("warning: an offline plan"),
+            std::string::npos);
 }
 
 }  // namespace

@@ -102,6 +102,7 @@ class BlockSearch {
   std::string left_out_{};
   std::function<bool(std::string_view)> is_secret_{};
   mutable Rereading reading_{};
+  mutable bool forbids_match_ = false;
 };
 
 }  // namespace detail

@@ -32,6 +32,8 @@ TFPP_INLINE testing::Verdict BlockSearch::judge(Quantifier quantifier, std::size
     if (!expectation.error().empty()) return testing::Verdict::cannot_tell(expectation.error());
   if (std::string problem = check.misfit(expected_, candidates_); !problem.empty())
     return testing::Verdict::cannot_tell(std::move(problem));
+  forbids_match_ =
+      quantifier == Quantifier::none || (quantifier == Quantifier::exactly && count == 0);
   if (quantifier == Quantifier::some) return some();
   const bool is_all = quantifier == Quantifier::all;
   const bool is_count = quantifier == Quantifier::exactly;
@@ -132,6 +134,7 @@ TFPP_INLINE MatchRecord BlockSearch::compared(const Candidate& candidate,
                                               bool corrects_slips) const {
   reading_.start(corrects_slips);
   MatchRecord record(reading_);
+  record.is_forbidden = forbids_match_;
   for (const testing::Expectation& expectation : expected_)
     expectation.match(candidate.place, record);
   return record;

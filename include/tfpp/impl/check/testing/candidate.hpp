@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -24,6 +25,22 @@ struct Candidate {
   /// The name of its schema, if it can have one.
   std::string_view type{};
 };
+
+/// Keeps the candidates whose types have `attribute`, or all if that is empty.
+inline void keep_types_with(std::string_view attribute, std::vector<Candidate>& candidates) {
+  if (attribute.empty()) return;
+  const auto has_schema = [](const Candidate& one) {
+    return one.place.type().kind() != SchemaType::Kind::any;
+  };
+  std::erase_if(candidates, [&](const Candidate& one) {
+    return has_schema(one) && !one.place.type()[attribute];
+  });
+  for (Candidate& one : candidates) {
+    if (!has_schema(one) && one.place.member(attribute).form() == Found::unset)
+      one.doubt =
+          joined({"only a schema says whether its type has ", attribute, "; supply the schemas"});
+  }
+}
 
 }  // namespace detail
 }  // namespace v1

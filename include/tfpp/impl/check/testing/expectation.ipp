@@ -35,6 +35,7 @@ TFPP_INLINE Expectation::Expectation(std::string_view path, Matcher matcher)
 TFPP_INLINE void Expectation::match(const detail::TestedValue& block,
                                     detail::MatchRecord& record) const {
   detail::MatchRecord own(record.reading(), path_);
+  own.is_forbidden = record.is_forbidden;
   follow(block, 0, own);
   record.take(std::move(own));
 }

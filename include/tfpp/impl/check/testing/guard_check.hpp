@@ -40,10 +40,18 @@ struct GuardCheck {
   const Schemas* schemas = nullptr;
   /// What each selected object allows, whatever its schema.
   Shape body{};
+  /// What `having` requires of their types, or an empty string.
+  std::string attribute{};
 
   /// Returns why an expectation fits none of the types that can be selected, or an empty string.
   [[nodiscard]] std::string misfit(const std::vector<testing::Expectation>& expected,
                                    const std::vector<Candidate>& candidates) const {
+    if (candidates.empty() && !attribute.empty()) {
+      const std::optional<Unfit> lack = misfit(testing::with(attribute), selectable());
+      if (lack && *lack) return "cannot tell, because having selects no type: " + lack->text();
+      if (!text::is_identifier(attribute))
+        return "cannot tell, because having takes the name of an attribute, not a path";
+    }
     if (expected.empty()) return {};
     if (std::string problem = contradiction(expected); !problem.empty()) return problem;
     Types selected;
@@ -110,7 +118,7 @@ struct GuardCheck {
       return {};
     if (kind == SchemaKind::resource && schemas != nullptr &&
         schemas->find(SchemaKind::data_source, type))
-      return doubt(type, "that is a data source; in a configuration, use data_sources", {});
+      return doubt(type, "that is a data source; use data_sources", {}, false);
     // A block's name can look like a type, as `random_suffix` does.
     const std::string provider = type.substr(0, type.find('_')) + '_';
     const bool may_be_name = presumes_object && !type.starts_with('*') && name == "*" &&
@@ -151,6 +159,12 @@ struct GuardCheck {
   [[nodiscard]] std::string warning_about_type() const {
     if (!kind || schemas == nullptr || !type.starts_with('*') || !selectable().empty()) return {};
     return warning({joined({"no known type matches \"", type, "\""})});
+  }
+
+  /// Returns the warning for a guard on resources whose subject has the type only as a data source.
+  [[nodiscard]] std::string warning_about_data_source() const {
+    if (kind != SchemaKind::resource || !selectable().empty()) return {};
+    return warning({joined({type, " is only a data source here; use data_sources to test it"})});
   }
 
  private:

@@ -3,6 +3,7 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/impl/check/testing/match_record.hpp>
+#include <tfpp/impl/check/testing/partial_json.hpp>
 #include <tfpp/impl/files/load/parse_value.hpp>
 #include <tfpp/impl/language/syntax/printer.hpp>
 #include <tfpp/load.hpp>
@@ -74,6 +75,8 @@ class JsonRule final : public MatcherRule {
   void match(const TestedValue& place, MatchRecord& record) const override {
     if (place.form() == Found::text)
       return match_text(place.primitive().as_string(), false, record);
+    if (const EvaluatedValue* const known = place.json_content())
+      return content_.match(PartialJson(*known).place(), record);
     if (place.is_in_plan() || !place.is_expression()) return record.reject(description(), place);
     try {
       match_expression(place, record);

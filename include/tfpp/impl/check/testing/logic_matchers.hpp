@@ -55,7 +55,10 @@ class NotRule final : public MatcherRule {
 
   [[nodiscard]] Wanted wanted() const override { return Wanted::anything; }
   void match(const TestedValue& place, MatchRecord& record) const override {
-    MatchRecord attempt = attempted(matcher_, place, record);
+    MatchRecord attempt = record.attempt();
+    // Advice about an unset argument applies to its whole matcher, which includes this one.
+    if (place.form() != Found::unset) attempt.is_forbidden = !record.is_forbidden;
+    matcher_.match(place, attempt);
     if (attempt.matches()) return record.fail(description(), place.text());
     if (attempt.differs()) return;
     if (place.form() == Found::list && is_for_one_element())

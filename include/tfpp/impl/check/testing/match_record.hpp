@@ -49,6 +49,7 @@ class MatchRecord {
   [[nodiscard]] MatchRecord attempt() const {
     MatchRecord out(*reading_, path_);
     out.allows_more = allows_more;
+    out.is_forbidden = is_forbidden;
     return out;
   }
   void take(MatchRecord attempt) {
@@ -83,9 +84,7 @@ class MatchRecord {
   void reject(std::string expected, const TestedValue& place) {
     if (!place.doubt().empty()) {
       doubt(std::move(expected), place, place.doubt());
-      if (place.form() == Found::unset)
-        mismatches_.back().found +=
-            "; set it explicitly, or add with(path) so that `none` skips such objects";
+      if (place.form() == Found::unset) mismatches_.back().found += advice_for_unset();
       return;
     }
     mismatches_.push_back(
@@ -124,8 +123,16 @@ class MatchRecord {
 
   /// Whether objects may have extra members.
   bool allows_more = false;  // NOLINT(misc-non-private-member-variables-in-classes)
+  /// Whether a match here counts against the guard, as in `none`.
+  bool is_forbidden = false;  // NOLINT(misc-non-private-member-variables-in-classes)
 
  private:
+  /// Advises only the form that fails, because the provider's value may violate the guard.
+  [[nodiscard]] std::string advice_for_unset() const {
+    return joined({"; set it explicitly, or reject it while it is unset: put its matcher into ",
+                   is_forbidden ? "one_of(absent(), ...)" : "all_of(anything(), ...)"});
+  }
+
   Rereading* reading_;
   std::string path_;
   std::vector<Mismatch> mismatches_{};

@@ -26,6 +26,12 @@ TFPP_INLINE Selector::Selector(std::string_view type, std::string_view root, std
   if (parts_.size() > 1 && parts_.front() == root) parts_.erase(parts_.begin());
 }
 
+TFPP_INLINE Selector Selector::having(std::string_view attribute) const {
+  Selector out = *this;
+  out.attribute_ = attribute;
+  return out;
+}
+
 TFPP_INLINE std::string Selector::description() const {
   return name_ == "*" ? noun_ : detail::joined({noun_, " \"", name_, "\""});
 }

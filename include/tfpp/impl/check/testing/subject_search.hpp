@@ -10,6 +10,7 @@
 #include <tfpp/testing/selector.hpp>
 #include <tfpp/testing/subject.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <initializer_list>
 #include <memory>
@@ -55,6 +56,9 @@ class SubjectSearch {
           !doubt.empty())
         return testing::Verdict::cannot_tell(std::move(doubt));
       verdict = {true, verdict.message() + check_.warning_about_type()};
+      if (expected.size() != 0 && has_type(grammar::data_block) &&
+          !has_type(grammar::resource_block))
+        verdict = {true, verdict.message() + check_.warning_about_data_source()};
     }
     if (!called_.empty() && !called_.contains(nullptr))
       verdict = GuardCheck::with_inputs_checked(std::move(verdict), expected, called_);
@@ -63,6 +67,12 @@ class SubjectSearch {
   }
 
  private:
+  [[nodiscard]] bool has_type(const grammar::BlockType& row) const {
+    const std::string start = joined({row.name, ".", check_.type});
+    return std::ranges::any_of(
+        indexes_, [&](const auto& index) { return !index->starting_with(start).empty(); });
+  }
+
   [[nodiscard]] std::string unsearched_modules() const {
     const bool is_one_file = subject_.held() == nullptr && subject_.directory() == nullptr;
     std::string uncalled = subject_.held() == nullptr ? "" : subject_.held()->uncalled_modules();
@@ -73,6 +83,7 @@ class SubjectSearch {
   }
 
   void choose_schemas() {
+    check_.attribute = selector_.attribute();
     check_.body.row = find_top_level(selector_.block_type());
     if (check_.body.row != nullptr) check_.kind = schema_kind_of(*check_.body.row);
     const std::vector<std::string>& parts = selector_.parts();
@@ -104,6 +115,7 @@ class SubjectSearch {
       scope_.document = &subject_.document();
       select_in(scope_);
     }
+    keep_types_with(selector_.attribute(), found_);
     return std::move(found_);
   }
 

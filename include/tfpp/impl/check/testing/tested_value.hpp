@@ -9,6 +9,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -48,6 +49,10 @@ struct PlanMarks {
   std::vector<ValueRef> not_computed{};
   /// The names of the unset arguments and blocks, at any depth, that may get a default.
   std::vector<std::string_view> defaults{};
+  /// The lists in JSON text whose order depends on an unknown value.
+  std::vector<ValueRef> unordered{};
+  /// The unknown strings that are JSON text, each with what it encodes.
+  std::map<ValueRef, EvaluatedValue> json_texts{};
 };
 
 /// The target of a path, as the matchers see it in every subject. Valid until the document changes.
@@ -105,6 +110,8 @@ class TestedValue {
   }
   /// Returns true if it may be unknown only because the plan is offline.
   [[nodiscard]] bool is_not_computed() const noexcept { return is_not_computed_; }
+  /// Returns the partly known content of unknown JSON text in a plan, or null.
+  [[nodiscard]] const EvaluatedValue* json_content() const;
   /// Returns true if the order matters even though Terraform reads a set.
   [[nodiscard]] bool is_ordered() const noexcept { return is_ordered_; }
   /// Returns false if Terraform may have the elements at other indexes.

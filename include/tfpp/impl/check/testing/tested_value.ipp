@@ -240,8 +240,14 @@ inline bool has_expression(ValueRef value) {
   return false;
 }
 
+TFPP_INLINE const EvaluatedValue* TestedValue::json_content() const {
+  if (!is_in_plan()) return nullptr;
+  const auto found = marks_->json_texts.find(value_);
+  return found == marks_->json_texts.end() ? nullptr : &found->second;
+}
+
 TFPP_INLINE bool TestedValue::has_known_order() const {
-  if (follows_generator_) return false;
+  if (follows_generator_ || is_marked(&PlanMarks::unordered)) return false;
   if (type_.kind() != SchemaType::Kind::set || !value_ || !is_in_plan() || !marks_->is_offline)
     return true;
   const NodeRange<ValueRef> all = value_.elements();

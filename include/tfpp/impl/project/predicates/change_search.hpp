@@ -6,7 +6,7 @@
 #include <tfpp/impl/check/testing/guard_check.hpp>
 #include <tfpp/impl/project/predicates/change_index.hpp>
 #include <tfpp/impl/project/predicates/changed_object.hpp>
-#include <tfpp/impl/project/predicates/plan_gaps.hpp>
+#include <tfpp/impl/project/predicates/tested_plans.hpp>
 #include <tfpp/predicates/plans.hpp>
 #include <tfpp/schema/built_in.hpp>
 
@@ -30,22 +30,17 @@ namespace detail {
 class ChangeSearch {
  public:
   ChangeSearch(const TestedPlans& plans, const testing::ChangeSelector& selector)
-      : plans_(plans.all()), selector_(selector), pattern_(selector.pattern) {}
+      : tested_(plans), plans_(plans.all()), selector_(selector), pattern_(selector.pattern) {}
 
   testing::Verdict judge(Quantifier quantifier, std::size_t count,
                          std::initializer_list<testing::Expectation> expected) {
     if (std::string problem = failure(); !problem.empty())
       return testing::Verdict::cannot_tell(std::move(problem));
     tests_values_ = expected.size() != 0;
-    std::vector<Candidate> candidates;
-    for (const auto& [root, plan] : plans_)
-      selector_.selects_outputs ? select_outputs(*plan, root, candidates)
-                                : select(*plan, root, candidates);
-    BlockSearch search(description(), expected, std::move(candidates),
-                       [this] { return nothing_selected(); });
+    BlockSearch search(description(), expected, selected(), [this] { return nothing_selected(); });
     search.leave_out(left_out());
     search.beware_of(std::move(others_));
-    search.hide([this](std::string_view text) { return is_secret(text); });
+    search.hide([this](std::string_view text) { return secrets_.appear_in(text); });
     const GuardCheck check = guard_check();
     testing::Verdict verdict = search.judge(quantifier, count, check);
     if (verdict.undecided())
@@ -58,16 +53,19 @@ class ChangeSearch {
       if (doubt.empty() && verdict) doubt = doubt_about_names(check, expected.size() != 0);
       if (!doubt.empty()) return testing::Verdict::cannot_tell(std::move(doubt));
       if (verdict && !is_in_plan_) verdict = {true, verdict.message() + check.warning_about_type()};
+      if (verdict && !is_in_plan_ && tests_values_ && has_data_source(check.type))
+        verdict = {true, verdict.message() + check.warning_about_data_source()};
     }
     if (verdict && quantifier == Quantifier::some) return verdict;
-    return {static_cast<bool>(verdict), verdict.message() + remark_on_state() + remark_on_mocks()};
+    return {static_cast<bool>(verdict),
+            verdict.message() + remark_on_state() + remark_on_mocks(tested_)};
   }
 
  private:
+  friend class LinkSearch;
+
   [[nodiscard]] std::string failure() const {
-    if (plans_.empty()) return "the plan failed, because the project has no roots";
-    for (const auto& [root, plan] : plans_)
-      if (std::string failure = failure_of(*plan); !failure.empty()) return failure;
+    if (std::string failure = failure_of_any(tested_); !failure.empty()) return failure;
     const std::vector<AddressPattern::Part> object = pattern_.object();
     const bool is_of_data =
         object.size() == 3 && object[0].name == grammar::data_block.name &&
@@ -76,7 +74,8 @@ class ChangeSearch {
     if (selector_.selects_outputs || !(is_too_long || pattern_.is_malformed())) return {};
     return joined({"cannot tell, because \"", selector_.pattern,
                    "\" is not a type, or the address of a managed resource or a module",
-                   is_too_long ? "" : "; write a key as [0] or [\"a\"]"});
+                   is_too_long ? "; for a data source, use data_sources"
+                               : "; write a key as [0] or [\"a\"]"});
   }
 
   [[nodiscard]] std::string description() const {
@@ -88,6 +87,15 @@ class ChangeSearch {
   }
 
   // Selecting.
+
+  std::vector<Candidate> selected() {
+    std::vector<Candidate> out;
+    for (const auto& [root, plan] : plans_)
+      selector_.selects_outputs ? select_outputs(*plan, root, out) : select(*plan, root, out);
+    keep_types_with(selector_.attribute, out);
+    keep_types_with(selector_.attribute, others_);
+    return out;
+  }
 
   [[nodiscard]] bool has_action(const ResourceChange& change) const {
     const ChangeAction action = selector_.action;
@@ -107,11 +115,11 @@ class ChangeSearch {
       const ResourceChange& change = plan.changes[position];
       const auto present = [&](std::string doubt, bool shows_old = false) -> Candidate {
         const SchemaKind kind = change.is_data ? SchemaKind::data_source : SchemaKind::resource;
-        const SchemaItem schema = plan.schemas.find(kind, change.type);
-        const ChangedObject& object = objects_.emplace_back(
-            change, schema ? schema : built_in_schema().find(kind, change.type), index.sources(),
-            shows_old || change.action == ChangeAction::destroy ||
-                change.action == ChangeAction::forget);
+
+        const ChangedObject& object =
+            objects_.emplace_back(change, schema_in(plan, kind, change.type), index.sources(),
+                                  shows_old || change.action == ChangeAction::destroy ||
+                                      change.action == ChangeAction::forget);
         return {object_name(change.address, change.deposed),
                 in_root(root.empty() ? change.root : root),
                 object.place(),
@@ -125,7 +133,7 @@ class ChangeSearch {
           others_.push_back(present("it has moved from a selected address; select the new one"));
         continue;
       }
-      is_in_plan_ = true;
+      is_in_plan_ = is_in_plan_ || !change.is_data || has_action(change) || !tests_values_;
       if (may_have_action(change))
         out.push_back(present(has_action(change) ? "" : "its action is not known"));
       if (change.action != ChangeAction::replace || change.forgets_old || !tests_values_) continue;
@@ -174,13 +182,6 @@ class ChangeSearch {
            "plan, or use keeps_addresses";
   }
 
-  [[nodiscard]] std::string remark_on_mocks() const {
-    std::vector<std::string> mocked;
-    for (const auto& [root, plan] : plans_)
-      mocked.insert(mocked.end(), plan->mocked_modules.begin(), plan->mocked_modules.end());
-    return mocked.empty() ? "" : "\n  not planned, because of mocks: " + first_few(mocked);
-  }
-
   /// An address starts at the root module, unlike the name of a block in a directory.
   [[nodiscard]] std::string doubt_about_modules() const {
     if (is_in_plan_ && !pattern_.has_wildcards()) return {};
@@ -204,7 +205,7 @@ class ChangeSearch {
   // Mistakes in the guard.
 
   [[nodiscard]] GuardCheck guard_check() const {
-    GuardCheck check{.body = {.is_in_plan = true}};
+    GuardCheck check{.body = {.is_in_plan = true}, .attribute = selector_.attribute};
     if (selector_.selects_outputs) {
       check.body.row = &grammar::output_block;
       return check;
@@ -216,9 +217,17 @@ class ChangeSearch {
     if (object.size() == 2) check.name = object[1].name;
     // A wildcard may also stand for the dots of an address.
     if (object.size() == 1 && check.type.starts_with('*') && !objects_.empty()) check.type = "*";
-    for (const auto& [root, plan] : plans_)
-      if (!plan->schemas.providers().empty()) check.schemas = &plan->schemas;
+    check.schemas = schemas_in(tested_);
     return check;
+  }
+
+  [[nodiscard]] bool has_data_source(std::string_view type) const {
+    const auto is_one = [&](const auto& object) { return object.is_data && object.type == type; };
+    return std::ranges::any_of(plans_, [&](const auto& one) {
+      const Plan& plan = *one.second;
+      return std::ranges::any_of(plan.reads, is_one) || std::ranges::any_of(plan.changes, is_one) ||
+             std::ranges::any_of(plan.prior_state.resources, is_one);
+    });
   }
 
   [[nodiscard]] std::vector<const NameIndex*> present_names() const {
@@ -301,13 +310,7 @@ class ChangeSearch {
                    others.empty() ? std::string(nothing) : first_few(others)});
   }
 
-  bool is_secret(std::string_view text) {
-    for (std::size_t i = secrets_.size(); i < plans_.size(); ++i)
-      secrets_.emplace_back(*plans_[i].second);
-    return std::ranges::any_of(secrets_,
-                               [&](const PlanSecrets& one) { return one.appear_in(text); });
-  }
-
+  const TestedPlans& tested_;
   const std::vector<std::pair<std::string_view, const Plan*>>& plans_;
   const testing::ChangeSelector& selector_;
   AddressPattern pattern_;
@@ -316,7 +319,7 @@ class ChangeSearch {
   /// The values that the candidates refer to.
   std::deque<ChangedObject> objects_{};
   std::vector<Candidate> others_{};
-  std::vector<PlanSecrets> secrets_{};
+  SecretsOfPlans secrets_{tested_};
   bool tests_values_ = false;
   /// Whether the pattern selects a change, whatever its action.
   bool is_in_plan_ = false;

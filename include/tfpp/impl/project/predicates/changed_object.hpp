@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/check/testing/partial_json.hpp>
 #include <tfpp/impl/check/testing/tested_value.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/project/predicates/configured.hpp>
@@ -18,9 +19,6 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-/// An expression with this text stands for an unknown value. Plans contain no other expressions.
-inline constexpr std::string_view unknown_placeholder = "unknown";
 
 inline bool marks_whole(const ValueReader& mask) {
   return mask.kind() == ValueKind::boolean && mask.as_bool();
@@ -95,6 +93,7 @@ class ChangedObject {
     const ValueReader details = change.json["change"];
     mark(marks_.sensitive, is_gone ? change.before_sensitive : change.after_sensitive);
     read_causes(details);
+    read_json_texts(value_.node(), change.evaluated);
     marks_.is_resource = true;
     marks_.is_offline = details[offline_member].exists();
     if (!marks_.is_offline) {
@@ -120,6 +119,7 @@ class ChangedObject {
                 {"sensitive", output.sensitive}}) {
     read_causes(details);
     const ValueReader both(value_.node(), {});
+    read_json_texts(both["value"].node(), output.evaluated);
     // Terraform keeps no output that is null.
     if (both["value"].is_null()) marks_.unset.push_back(both["value"].node());
     if (output.sensitive) {
@@ -154,6 +154,10 @@ class ChangedObject {
     }
   }
 
+  void read_json_texts(ValueRef node, const Shared<EvaluatedValue>& evaluated) {
+    if (evaluated != nullptr) mark_json_texts(marks_, node, *evaluated);
+  }
+
   void read_causes(const ValueReader& details) {
     causes_ = details[causes_member];
     for (const ValueReader name : details[not_computed_member]) {
@@ -180,6 +184,8 @@ class PlanSecrets {
       for_each_marked(change.before, change.before_sensitive, keep);
       for_each_marked(change.after, change.after_sensitive, keep);
     }
+    for (const ResourceChange& read : plan.reads)
+      for_each_marked(read.after, read.after_sensitive, keep);
     for (const auto& [name, value] : plan.read_secrets) add(value);
     for (const OutputChange& output : plan.outputs) {
       if (!output.sensitive) continue;

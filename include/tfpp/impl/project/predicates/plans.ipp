@@ -2,7 +2,10 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/check/testing/shown_warning.hpp>
 #include <tfpp/impl/project/predicates/change_search.hpp>
+#include <tfpp/impl/project/predicates/data_search.hpp>
+#include <tfpp/impl/project/predicates/link_search.hpp>
 #include <tfpp/predicates/plans.hpp>
 
 #include <cstddef>
@@ -39,7 +42,22 @@ TFPP_INLINE testing::Verdict judge_changes(const TestedPlans& plans,
                                            const testing::ChangeSelector& selector,
                                            Quantifier quantifier, std::size_t count,
                                            std::initializer_list<testing::Expectation> expected) {
-  return ChangeSearch(plans, selector).judge(quantifier, count, expected);
+  return with_warning_shown(ChangeSearch(plans, selector).judge(quantifier, count, expected));
+}
+
+TFPP_INLINE testing::Verdict judge_reads(const TestedPlans& plans,
+                                         const testing::Selector& selector, Quantifier quantifier,
+                                         std::size_t count,
+                                         std::initializer_list<testing::Expectation> expected) {
+  return DataSearch(plans, selector).judge(quantifier, count, expected);
+}
+
+TFPP_INLINE testing::Verdict judge_links(const TestedPlans& plans,
+                                         const testing::ChangeSelector& owners,
+                                         const testing::ChangeSelector& partners,
+                                         const testing::ChangeLink& link,
+                                         std::initializer_list<testing::Expectation> expected) {
+  return LinkSearch(plans, owners, partners, link).judge(expected);
 }
 
 }  // namespace detail
@@ -67,6 +85,10 @@ TFPP_INLINE Verdict is_no_op(const Plan& plan) {
   const std::string left_out = detail::left_out_text(plan, creates());
   if (left_out.empty()) return {true, "the plan has no changes"};
   return Verdict::cannot_tell("cannot tell whether there are changes:\n  " + left_out);
+}
+
+TFPP_INLINE ChangeSelector ChangeSelector::having(std::string_view name) const {
+  return {action, pattern, selects_outputs, std::string(name)};
 }
 
 TFPP_INLINE ChangeSelector creates(std::string_view pattern) {

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/testing/tested_value.hpp>
+
+#include <cstddef>
+#include <string_view>
+
+/// Presents JSON text to the matchers if an offline plan knows only parts of it.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// An expression with this text stands for an unknown value. Plans contain no other expressions.
+inline constexpr std::string_view unknown_placeholder = "unknown";
+
+/// Calls `f(node, value)` for a value and each of its parts, in the order of the nodes. A part has
+/// the marks of what contains it.
+template <class F>
+void for_each_part(ValueRef node, const EvaluatedValue& value, const F& f) {
+  f(node, value);
+  const auto enter = [&](ValueRef part, std::size_t index) {
+    if (index < value.size())
+      for_each_part(part, value.elements()[index].with_marks(value.marks()), f);
+  };
+  if (node.is_list()) {
+    std::size_t index = 0;
+    for (const ValueRef element : node.elements()) enter(element, index++);
+  } else if (node.is_object() && value.has_content() && grammar::has_keys(value.kind())) {
+    for (const auto [key, member] : node.members()) enter(member, value.find(key.text()));
+  }
+}
+
+/// Notes the unknown JSON texts in `node`, which shows `planned`.
+inline void mark_json_texts(PlanMarks& marks, ValueRef node, const EvaluatedValue& planned) {
+  for_each_part(node, planned, [&](ValueRef at, const EvaluatedValue& part) {
+    if (const EvaluatedValue* const content = part.json_content())
+      marks.json_texts.emplace(at, content->with_marks(part.marks()));
+  });
+}
+
+/// Emits a value with the placeholder for each unknown part.
+struct KnownParts {
+  const EvaluatedValue& whole;
+
+  friend void emit_value(ValueSink& sink, const KnownParts& parts) {
+    const EvaluatedValue& value = parts.whole;
+    if (value.is_null()) return sink.null();
+    const bool is_number = value.kind() == EvaluatedKind::number;
+    if (!value.is_known() || (is_number && value.as_number().is_infinite()))
+      return sink.expression({unknown_placeholder});
+    if (is_number) return sink.number(value.as_number().text());
+    if (value.kind() == EvaluatedKind::boolean) return sink.boolean(value.as_bool());
+    if (value.kind() == EvaluatedKind::string) return sink.text(value.as_string(), false);
+    const bool is_list = value.type().is_sequence();
+    is_list ? sink.begin_list() : sink.begin_object();
+    for (std::size_t i = 0; i < value.size(); ++i) {
+      if (!is_list) sink.key(value.key(i));
+      emit_value(sink, KnownParts{value.elements()[i]});
+    }
+    is_list ? sink.end_list() : sink.end_object();
+  }
+};
+
+/// The content of one such text. An unknown member of an open kind may also be absent.
+class PartialJson {
+ public:
+  explicit PartialJson(const EvaluatedValue& content) : value_(KnownParts{content}) {
+    mark_json_texts(marks_, value_.node(), content);
+    marks_.not_computed.push_back(value_.node());
+    for_each_part(value_.node(), content, [&](ValueRef at, const EvaluatedValue& part) {
+      if (has_mark(part.marks(), EvaluatedMarks::sensitive)) marks_.sensitive.push_back(at);
+      if (!part.is_known() && !part.has_known_kind()) marks_.unsure.push_back(at);
+      if (part.size() > 1 && (!part.has_known_size() || !part.has_known_order()))
+        marks_.unordered.push_back(at);
+    });
+  }
+  PartialJson(const PartialJson&) = delete;
+  PartialJson& operator=(const PartialJson&) = delete;
+  ~PartialJson() = default;
+
+  [[nodiscard]] TestedValue place() const { return {value_.node(), marks_, {}}; }
+
+ private:
+  Value value_;
+  PlanMarks marks_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

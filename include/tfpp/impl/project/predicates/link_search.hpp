@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/project/predicates/change_search.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Implements `each_has`: finds the owners that no partner names.
+class LinkSearch {
+ public:
+  LinkSearch(const TestedPlans& plans, const testing::ChangeSelector& owners,
+             const testing::ChangeSelector& partners, const testing::ChangeLink& link)
+      : owners_(plans, owners), partners_(plans, partners), link_(link) {}
+
+  testing::Verdict judge(const std::vector<testing::Expectation>& expected) {
+    const std::vector<Candidate> owners = owners_.selected();
+    const std::vector<Candidate> partners = partners_.selected();
+    std::string problem = problem_of(owners_, owners, link_.attribute, {});
+    if (problem.empty()) problem = problem_of(partners_, partners, link_.argument, expected);
+    if (!problem.empty()) return testing::Verdict::cannot_tell(std::move(problem));
+
+    any_owner_ = partners_.left_out();
+    for (const Candidate& partner : partners) note_partner(partner, expected);
+    for (const Candidate& owner : owners)
+      if (const std::optional<std::string> key = key_of(at(owner, link_.attribute)))
+        ++by_key_[*key].owners[owner.origin];
+
+    std::string missing;
+    std::string open = owners_.left_out();
+    if (!open.empty()) open.insert(0, "\n  ");
+    for (const Candidate& owner : owners) {
+      const Answer answer = answer_for(owner);
+      if (answer.strength == Strength::certain) continue;
+      const bool is_missing = answer.strength == Strength::none && owner.doubt.empty();
+      const std::string& reason = answer.reason.empty() ? owner.doubt : answer.reason;
+      (is_missing ? missing : open) +=
+          "\n  " + text::printable(
+                       joined({owner.address, owner.origin, reason.empty() ? "" : ": ", reason}));
+    }
+    const std::string claim =
+        joined({"each ", owners_.description(), " has a matching ", partners_.description(),
+                " whose ", link_.argument, " is its ", link_.attribute});
+    if (!missing.empty())
+      return {false, joined({"expected that ", claim, ", but these have none:", missing})};
+    if (!open.empty())
+      return testing::Verdict::cannot_tell(joined({"cannot tell whether ", claim, ":", open}));
+    if (owners.empty()) return {false, owners_.nothing_selected()};
+    return {true, claim + remark_on_mocks(owners_.tested_)};
+  }
+
+ private:
+  enum class Strength : std::uint8_t { none, possible, certain };
+  /// Whether an owner has a partner, and if not certainly, why.
+  struct Answer {
+    Strength strength = Strength::none;
+    std::string reason{};
+  };
+  /// The objects that have one value in the link, by root.
+  struct Linked {
+    std::map<std::string, std::size_t> owners{};
+    std::map<std::string, Answer> best_partner{};
+  };
+
+  static std::string problem_of(const ChangeSearch& search, const std::vector<Candidate>& found,
+                                std::string_view path, std::vector<testing::Expectation> expected) {
+    if (std::string failure = search.failure(); !failure.empty()) return failure;
+    expected.push_back(testing::with(path));
+    for (const testing::Expectation& one : expected)
+      if (!one.error().empty()) return one.error();
+    return search.guard_check().misfit(expected, found);
+  }
+
+  static TestedValue at(const Candidate& object, std::string_view path) {
+    TestedValue value = object.place;
+    for (const PathStep& step : read_path(path)) value = value.at(step);
+    return value;
+  }
+
+  static std::optional<std::string> key_of(const TestedValue& value) {
+    if (value.form() == Found::number) return value.primitive().as_number().text();
+    if (value.form() == Found::text) return value.primitive().as_string();
+    return std::nullopt;
+  }
+
+  static Answer compared(const Candidate& partner,
+                         const std::vector<testing::Expectation>& expected) {
+    Rereading reading;
+    MatchRecord record(reading);
+    for (const testing::Expectation& one : expected) one.match(partner.place, record);
+    if (record.matches() && partner.doubt.empty()) return {Strength::certain};
+    for (const Mismatch& one : record.mismatches())
+      if (one.is_certain)
+        return {Strength::none, joined({partner.address, " differs in ", one.path})};
+    const std::string doubt = record.matches() ? partner.doubt
+                                               : record.mismatches().front().path +
+                                                     " is not set, unknown or of another kind";
+    return {Strength::possible, joined({"in ", partner.address, ", ", doubt})};
+  }
+
+  void note_partner(const Candidate& partner, const std::vector<testing::Expectation>& expected) {
+    const Answer answer = compared(partner, expected);
+    const TestedValue link = at(partner, link_.argument);
+    if (link.form() == Found::unset) return;
+    has_partner_ = has_partner_ || answer.strength != Strength::none;
+    for (const TestedValue& one :
+         link.form() == Found::list ? link.elements() : std::vector{link}) {
+      if (const std::optional<std::string> key = key_of(one)) {
+        Answer& best = by_key_[*key].best_partner[partner.origin];
+        if (answer.strength >= best.strength) best = answer;
+      } else if (answer.strength != Strength::none) {
+        any_owner_ =
+            joined({"the ", link_.argument, " of ", partner.address, " is not a known string"});
+      }
+    }
+  }
+
+  [[nodiscard]] Answer answer_for(const Candidate& owner) const {
+    const auto unidentified = [&](std::string_view state) {
+      return Answer{Strength::possible,
+                    joined({"its ", link_.attribute, " is ", state,
+                            "; give each object its own with a function in Mocks::resource"})};
+    };
+    const std::optional<std::string> key = key_of(at(owner, link_.attribute));
+    if (!key) return has_partner_ || !any_owner_.empty() ? unidentified("unknown") : Answer();
+    const Linked& linked = by_key_.at(*key);
+    Answer best;
+    // Environments often repeat a value, and a partner then counts only in its own root.
+    for (const auto& [root, answer] : linked.best_partner)
+      if ((root == owner.origin || linked.owners.size() == 1) && answer.strength >= best.strength)
+        best = answer;
+    if (best.strength == Strength::none)
+      return any_owner_.empty() ? best : Answer{Strength::possible, any_owner_};
+    return linked.owners.at(owner.origin) == 1 ? best : unidentified("that of another object too");
+  }
+
+  ChangeSearch owners_;
+  ChangeSearch partners_;
+  const testing::ChangeLink& link_;
+  std::map<std::string, Linked> by_key_{};
+  /// Whether any partner may meet the expectations.
+  bool has_partner_ = false;
+  /// Why any owner may have a partner, or an empty string.
+  std::string any_owner_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

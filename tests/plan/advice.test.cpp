@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "support/policies.hpp"
+#include "support/written.hpp"
+#include <tfpp/plan/aws_iam.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <string>
+#include <vector>
+
+namespace safe_advice_tests {
+
+using namespace tfpp;
+using namespace tfpp::testing;
+using tfpp_test::aws_schemas;
+using tfpp_test::plan_of;
+using tfpp_test::plan_schemas;
+using tfpp_test::result_of;
+using tfpp_test::says;
+using tfpp_test::with_statement;
+
+/// A guard that the configuration violates, a part of its advice, and the guard that follows it.
+struct Advised {
+  Verdict before;
+  const char* advice;
+  Verdict after;
+};
+
+void expect_safe(const std::vector<Advised>& cases) {
+  for (const Advised& one : cases) {
+    BOOST_TEST(one.before.undecided(), one.before);
+    BOOST_TEST(says(one.before.message(), {one.advice}));
+    BOOST_TEST(result_of(one.after) == "fails", one.advice << ": " << one.after);
+  }
+}
+
+BOOST_AUTO_TEST_SUITE(safe_advice)
+
+BOOST_AUTO_TEST_CASE(advice_on_an_unset_argument_rejects_it) {
+  const Plan plan = plan_of("resource \"a_vm\" \"v\" {\ndisk {}\n}", {.schemas = plan_schemas()});
+  const auto no = [&](const Expectation& expected) { return none(plan, creates(), expected); };
+  const auto each = [&](const Expectation& expected) { return all(plan, creates(), expected); };
+  const auto disk = [](const Matcher& size) { return contains(superset({{"size", size}})); };
+  const char* const if_forbidden = "one_of(absent(), ...)";
+  const char* const if_required = "all_of(anything(), ...)";
+  expect_safe(
+      {{no(with("size", not_(1))), if_forbidden, no(with("size", one_of(absent(), not_(1))))},
+       {no(with("zone", "a")), if_forbidden, no(with("zone", one_of(absent(), "a")))},
+       {each(with("size", 1)), if_required, each(with("size", all_of(anything(), 1)))},
+       {each(with("size", not_(0))), if_required, each(with("size", all_of(anything(), not_(0))))},
+       {no(with("disk", disk(0))), if_forbidden, no(with("disk", disk(one_of(absent(), 0))))},
+       {no(with("disk", not_(disk(1)))), if_required,
+        no(with("disk", not_(disk(all_of(anything(), 1)))))},
+       {each(with("disk", not_(disk(0)))), if_forbidden,
+        each(with("disk", not_(disk(one_of(absent(), 0)))))}});
+}
+
+BOOST_AUTO_TEST_CASE(advice_on_a_matcher_finds_the_violation) {
+  const Plan plan = plan_of(R"(resource "terraform_data" "d" {
+    input = { ports = [22, 80], acl = "public-read", text = "{\"a\": 1}", size = 1, on = true,
+              rules = [{ a = 1, b = 2 }, { a = 3, b = 4 }], tags = { Owner = "x" } }
+  })");
+  const auto no = [&](const std::string& path, const Matcher& matcher) {
+    return none(plan, creates(), with("input." + path, matcher));
+  };
+  const Matcher has_a = superset({{"a", 1}});
+  expect_safe(
+      {{no("ports", 22), "use contains", no("ports", contains(22))},
+       {no("acl", contains("public")), "use substring", no("acl", substring("public"))},
+       {no("text", has_a), "use json_text", no("text", json_text(has_a))},
+       {no("size", regex("1")), "with a number", no("size", 1)},
+       {no("on", 1), "true or false", no("on", true)},
+       {no("tags", "x"), "name a member", no("tags.Owner", "x")},
+       {no("tags.Onwer", "x"), "did you mean Owner", no("tags.Owner", "x")},
+       {no("rules.a", 1), "use contains", no("rules", contains(has_a))},
+       {no("rules", contains(Object{{"a", 1}})), "use superset", no("rules", contains(has_a))},
+       {all(plan, creates(), with("input.ports", not_(22))), "not_(is_or_contains",
+        all(plan, creates(), with("input.ports", not_(is_or_contains(22))))}});
+}
+
+BOOST_AUTO_TEST_CASE(advice_on_a_policy_tests_the_policy) {
+  const std::string text = R"(
+    data "aws_iam_policy_document" "d" {
+      statement { actions = ["*"] }
+    }
+    resource "aws_iam_role" "r" { assume_role_policy = data.aws_iam_policy_document.d.json })";
+  const Plan plan = plan_of(text, {.schemas = aws_schemas()});
+  const Plan computed = plan_of(text, {.mocks = with_iam_policy_documents()});
+  const Expectation too_wide =
+      with("assume_role_policy", with_statement(superset({{"Action", "*"}})));
+  const Expectation star = with("statement.actions", contains("*"));
+  const Verdict on_data = none(plan, data_sources("aws_iam_policy_document"), star);
+  expect_safe({{none(plan, creates(), too_wide), "compute it", none(computed, creates(), too_wide)},
+               {none(plan, creates(), too_wide), "with data_sources", on_data},
+               {none(plan, creates("aws_iam_policy_document"), star), "use data_sources", on_data},
+               {none(plan, creates("aws_iam_rloe")), "did you mean aws_iam_role",
+                none(plan, creates("aws_iam_role"))}});
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace safe_advice_tests
