@@ -66,3 +66,10 @@ target_compile_definitions(unit_tested PRIVATE BOOST_TEST_DYN_LINK)
 target_link_libraries(unit_tested
   PRIVATE tfpp::compiled tfpp_developer_warnings Boost::unit_test_framework)
 add_test(NAME examples/unit_tested COMMAND unit_tested)
+
+# Ten guards on offline plans.
+add_executable(guards guards/guards.test.cpp)
+target_compile_definitions(guards
+  PRIVATE BOOST_TEST_DYN_LINK GUARD_SCHEMAS="${CMAKE_CURRENT_SOURCE_DIR}/guards/aws.json")
+target_link_libraries(guards PRIVATE tfpp::compiled tfpp_developer_warnings Boost::unit_test_framework)
+add_test(NAME examples/guards COMMAND guards)
