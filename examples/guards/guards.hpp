@@ -4,6 +4,7 @@
 
 #include <tfpp/plan.hpp>
 #include <tfpp/plan/aws_iam.hpp>
+#include <tfpp/testing.hpp>
 
 #include <string>
 
@@ -12,22 +13,19 @@ namespace guards {
 using namespace tfpp;
 using namespace tfpp::testing;
 
-/// Plans a stack with the policies, ids and tags that the provider would compute.
-inline Plan plan_of(const Document& stack, const Schemas& schemas) {
+/// A configuration and its plan.
+struct Stack {
+  Document document;
+  Plan plan;
+};
+
+/// Plans a document with the policies and ids that the provider would compute.
+inline Stack planned(const Document& document, const Schemas& schemas) {
   const auto identity = [](const MockedInstance& it) {
     return Object{{"id", it.address}, {"arn", "arn:mock:" + it.address}};
   };
-  const ValueReader defaults = stack.at("provider.aws").block("default_tags").get("tags");
-  const auto all_tags = [&](const MockedInstance& it) {
-    if (it.unknown["tags"]) return Object();
-    Object tags;
-    for (const ValueReader& source : {defaults, it.arguments["tags"]})
-      for (const ObjectMember& tag : source.members()) tags.set(tag.name, tag.value.to_value());
-    return Object{{"tags_all", tags}};
-  };
-  const Mocks mocks =
-      with_iam_policy_documents().resource("aws_*", identity).resource("aws_*", all_tags);
-  return plan_offline(stack, {.schemas = &schemas, .mocks = mocks});
+  const Mocks mocks = with_iam_policy_documents().resource("aws_*", identity);
+  return {document, plan_offline(document, {.schemas = &schemas, .mocks = mocks})};
 }
 
 /// Matches a policy with an `Allow` statement whose `member` matches.
@@ -39,54 +37,62 @@ inline Matcher allows(const std::string& member, const Matcher& value) {
 /// Matches an argument that is off, or that is left to the provider's default.
 inline Matcher off() { return one_of(absent(), false); }
 
-inline Verdict no_wildcard_actions(const Plan& plan) {
-  return none(plan, creates("aws_iam_*").having("policy"),
-              with("policy", allows("Action", is_or_contains(regex(R"(\*$)")))));
+inline Verdict no_wildcard_actions(const Stack& stack) {
+  const Matcher too_wide = allows("Action", is_or_contains(regex(R"(\*$)")));
+  Verdict in_policies =
+      none(stack.plan, creates("aws_iam_*").having("policy"), with("policy", too_wide));
+  if (!in_policies) return in_policies;
+  return none(stack.plan, creates("aws_iam_role"),
+              with("inline_policy", contains(superset({{"policy", too_wide}}))));
 }
 
-inline Verdict no_role_trusts_everyone(const Plan& plan) {
+inline Verdict no_role_trusts_everyone(const Stack& stack) {
   const Matcher everyone = one_of("*", superset({{"AWS", is_or_contains("*")}}));
-  return none(plan, creates("aws_iam_role"),
+  return none(stack.plan, creates("aws_iam_role"),
               with("assume_role_policy", allows("Principal", everyone)));
 }
 
-inline Verdict ssh_is_closed(const Plan& plan) {
+inline Verdict ssh_is_closed(const Stack& stack) {
   // A rule for all protocols has no ports, or the port -1.
-  return none(plan, creates("aws_vpc_security_group_ingress_rule"), with("cidr_ipv4", "0.0.0.0/0"),
-              with("from_port", one_of(absent(), at_most(22))),
+  return none(stack.plan, creates("aws_vpc_security_group_ingress_rule"),
+              with("cidr_ipv4", "0.0.0.0/0"), with("from_port", one_of(absent(), at_most(22))),
               with("to_port", one_of(absent(), -1, at_least(22))));
 }
 
-inline Verdict databases_are_encrypted(const Plan& plan) {
-  return none(plan, creates("aws_db_instance"), with("storage_encrypted", off()));
+inline Verdict databases_are_encrypted(const Stack& stack) {
+  return none(stack.plan, creates("aws_db_instance"), with("storage_encrypted", off()));
 }
 
-inline Verdict databases_are_protected(const Plan& plan) {
-  return none(plan, creates("aws_db_instance"), with("deletion_protection", off()));
+inline Verdict databases_are_protected(const Stack& stack) {
+  return none(stack.plan, creates("aws_db_instance"), with("deletion_protection", off()));
 }
 
-inline Verdict databases_are_private(const Plan& plan) {
+inline Verdict databases_are_private(const Stack& stack) {
   // The default is private, so only a set argument counts.
-  return none(plan, creates("aws_db_instance"),
+  return none(stack.plan, creates("aws_db_instance"),
               with("publicly_accessible", all_of(anything(), true)));
 }
 
-inline Verdict buckets_are_private(const Plan& plan) {
-  return each_has(plan, creates("aws_s3_bucket"), creates("aws_s3_bucket_public_access_block"),
-                  {"bucket"}, with("block_public_acls", true), with("block_public_policy", true));
+inline Verdict buckets_are_private(const Stack& stack) {
+  return each_has(stack.plan, creates("aws_s3_bucket"),
+                  creates("aws_s3_bucket_public_access_block"), {"bucket"},
+                  with("block_public_acls", true), with("block_public_policy", true));
 }
 
-inline Verdict everything_has_an_owner(const Plan& plan) {
-  return all(plan, creates("aws_*").having("tags_all"), with("tags_all.Owner"));
+inline Verdict everything_has_an_owner(const Stack& stack) {
+  // The provider gives its default tags to every resource.
+  if (Verdict by_default = all(stack.document, providers("aws"), with("default_tags.tags.Owner")))
+    return by_default;
+  return all(stack.plan, creates("aws_*").having("tags"), with("tags.Owner"));
 }
 
-inline Verdict instances_require_tokens(const Plan& plan) {
-  return none(plan, creates("aws_instance"),
+inline Verdict instances_require_tokens(const Stack& stack) {
+  return none(stack.plan, creates("aws_instance"),
               with("metadata_options.http_tokens", one_of(absent(), "optional")));
 }
 
-inline Verdict images_are_our_own(const Plan& plan) {
-  return none(plan, data_sources("aws_ami"),
+inline Verdict images_are_our_own(const Stack& stack) {
+  return none(stack.plan, data_sources("aws_ami"),
               with("owners", one_of(absent(), contains(not_("self")))));
 }
 

@@ -56,11 +56,11 @@ Document stack() {
 
 /// Requires that `guard` passes, and that it certainly fails once `path` has the `wrong` value.
 /// @param path `ARGUMENT` or `BLOCK.ARGUMENT`
-void finds(Verdict (*guard)(const Plan&), std::string_view address, std::string_view path,
+void finds(Verdict (*guard)(const Stack&), std::string_view address, std::string_view path,
            const Value& wrong) {
   static const Schemas schemas = *load_schemas(GUARD_SCHEMAS);
   Document doc = stack();
-  BOOST_TEST(guard(plan_of(doc, schemas)));
+  BOOST_TEST(guard(planned(doc, schemas)));
 
   doc.edit<Block>(address, [&](Block& block) {
     const auto dot = path.find('.');
@@ -71,7 +71,7 @@ void finds(Verdict (*guard)(const Plan&), std::string_view address, std::string_
                         [&](Body& nested) { nested.set(path.substr(dot + 1), wrong); });
     }
   });
-  const Verdict verdict = guard(plan_of(doc, schemas));
+  const Verdict verdict = guard(planned(doc, schemas));
   BOOST_TEST((!verdict && !verdict.undecided()), verdict);
 }
 

@@ -83,8 +83,9 @@ BOOST_AUTO_TEST_CASE(each_has_names_the_owners_without_a_partner) {
   BOOST_TEST(
       says(each_has(plan, owners, creates("aws_block"), {"bucket"}, with("on", true)).message(),
            {"[\"y\"]: aws_block.y differs in on", "[\"z\"]"}));
-  BOOST_TEST(result_of(each_has(plan, creates("aws_vpc"), creates("aws_block"), {"all"})) ==
-             "fails");
+  BOOST_TEST(each_has(plan, creates("aws_vpc"), creates("aws_block"), {"all"}));
+  BOOST_TEST(
+      each_has(plan, creates("aws_s3_bukcet"), creates("aws_block"), {"bucket"}).undecided());
 }
 
 BOOST_AUTO_TEST_CASE(each_has_needs_distinct_ids) {

@@ -293,8 +293,9 @@ Verdict count_is(const detail::TestedPlans& plan, const Selector& selector, std:
 
 /// @}
 
-/// Passes if there are `owners`, and each is named by one of `partners` that matches `expected`.
-/// The failure lists each owner without one. An offline plan needs a mock that computes their ids.
+/// Passes if each of the `owners` in `plan`, if any, has a `link` from one of `partners` that
+/// matches `expected`. The failure lists each owner without one. An offline plan needs a mock that
+/// computes their ids.
 ///
 ///     each_has(plan, creates("aws_vpc"), creates("aws_flow_log"), {"vpc_id"})
 template <std::same_as<Expectation>... Expectations>

@@ -134,6 +134,7 @@ class ChangedObject {
 
   [[nodiscard]] TestedValue place() const { return {value_.node(), marks_, schema_}; }
 
+  [[nodiscard]] bool is_offline() const noexcept { return marks_.is_offline; }
   /// Returns an object that says why attributes are unknown. Only offline plans have one.
   [[nodiscard]] const ValueReader& causes() const noexcept { return causes_; }
 

@@ -30,6 +30,9 @@ class LinkSearch {
     if (problem.empty()) problem = problem_of(partners_, partners, link_.argument, expected);
     if (!problem.empty()) return testing::Verdict::cannot_tell(std::move(problem));
 
+    // With no owner, it remains to rule out a mistake in their pattern.
+    if (owners.empty()) return owners_.judge(Quantifier::none, 0, {});
+
     any_owner_ = partners_.left_out();
     for (const Candidate& partner : partners) note_partner(partner, expected);
     for (const Candidate& owner : owners)
@@ -37,8 +40,7 @@ class LinkSearch {
         ++by_key_[*key].owners[owner.origin];
 
     std::string missing;
-    std::string open = owners_.left_out();
-    if (!open.empty()) open.insert(0, "\n  ");
+    std::string open;
     for (const Candidate& owner : owners) {
       const Answer answer = answer_for(owner);
       if (answer.strength == Strength::certain) continue;
@@ -48,6 +50,8 @@ class LinkSearch {
           "\n  " + text::printable(
                        joined({owner.address, owner.origin, reason.empty() ? "" : ": ", reason}));
     }
+    const std::string gap = open.empty() ? owners_.left_out() : any_owner_;
+    if (!gap.empty()) open += "\n  " + gap;
     const std::string claim =
         joined({"each ", owners_.description(), " has a matching ", partners_.description(),
                 " whose ", link_.argument, " is its ", link_.attribute});
@@ -55,7 +59,7 @@ class LinkSearch {
       return {false, joined({"expected that ", claim, ", but these have none:", missing})};
     if (!open.empty())
       return testing::Verdict::cannot_tell(joined({"cannot tell whether ", claim, ":", open}));
-    if (owners.empty()) return {false, owners_.nothing_selected()};
+
     return {true, claim + remark_on_mocks(owners_.tested_)};
   }
 
@@ -140,7 +144,7 @@ class LinkSearch {
       if ((root == owner.origin || linked.owners.size() == 1) && answer.strength >= best.strength)
         best = answer;
     if (best.strength == Strength::none)
-      return any_owner_.empty() ? best : Answer{Strength::possible, any_owner_};
+      return any_owner_.empty() ? best : Answer{Strength::possible, "no known partner matches"};
     return linked.owners.at(owner.origin) == 1 ? best : unidentified("that of another object too");
   }
 

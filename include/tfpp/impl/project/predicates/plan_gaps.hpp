@@ -30,6 +30,16 @@ inline std::string first_few(const std::vector<std::string>& items) {
   return out;
 }
 
+/// Returns whether the schemas show that the block at `address` does not have `attribute`.
+inline bool lacks_attribute(const Plan& plan, std::string_view address,
+                            std::string_view attribute) {
+  const auto parsed = attribute.empty() ? std::nullopt : InstanceAddress::parse(address);
+  if (!parsed || parsed->is_module()) return false;
+  const std::string_view name = parsed->steps.back().name;
+  const SchemaItem schema = plan.schemas.find(SchemaKind::resource, name.substr(0, name.find('.')));
+  return schema && !schema[attribute];
+}
+
 /// Says what the plan leaves out that `selector` might select. Returns an empty string if nothing.
 inline std::string left_out_text(const Plan& plan, const testing::ChangeSelector& selector) {
   // An offline plan has all outputs.
@@ -41,7 +51,8 @@ inline std::string left_out_text(const Plan& plan, const testing::ChangeSelector
   const AddressPattern pattern(selector.pattern);
   std::vector<std::string> relevant;
   for (const std::string& address : plan.left_out)
-    if (pattern.may_select_in(address)) relevant.push_back(address);
+    if (pattern.may_select_in(address) && !lacks_attribute(plan, address, selector.attribute))
+      relevant.push_back(address);
   if (relevant.empty()) return {};
   std::string out =
       joined({"the plan leaves out ", first_few(relevant), "; its diagnostics say why"});
@@ -60,7 +71,7 @@ inline std::string causes_text(const std::deque<ChangedObject>& objects,
   constexpr std::size_t most = 5;
   std::set<std::string> lines;
   for (const ChangedObject& object : objects) {
-    if (!object.causes() || lines.size() >= most) continue;
+    if ((!object.causes() && !object.is_offline()) || lines.size() >= most) continue;
     Rereading reading;
     MatchRecord record(reading);
     for (const testing::Expectation& expectation : expected)
@@ -68,8 +79,13 @@ inline std::string causes_text(const std::deque<ChangedObject>& objects,
     if (record.differs()) continue;
     for (const Mismatch& mismatch : record.mismatches()) {
       const std::string name = mismatch.path.substr(0, mismatch.path.find_first_of(".["));
-      if (const ValueReader why = object.causes()[name])
-        lines.insert(text::printable(joined({name, " is unknown: ", text_in(why)})));
+      std::string_view why = text_in(object.causes()[name]);
+      if (why.empty() && mismatch.found == "an unknown value" &&
+          object.place().member(name).is_expression())
+        why =
+            "the provider computes it; test the arguments that it comes from, as docs/policies.md "
+            "does for default_tags";
+      if (!why.empty()) lines.insert(text::printable(joined({name, " is unknown: ", why})));
     }
   }
   std::string out;

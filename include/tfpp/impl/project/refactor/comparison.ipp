@@ -96,7 +96,9 @@ TFPP_INLINE Losses find_losses(const ComparedVersion& before, const ComparedVers
     } else {
       out.lines.push_back(joined(
           {"cannot tell what ", address, " holds: ", MoveOutcome::unread_reason,
-           "; a remote module is passed over if its call is unchanged and pins one version"}));
+           entry.risk == PossibleLosses::Risk::none ? "; pin a remote module to one version"
+                                                    : "; its call has changed, so read the plan",
+           ", or guard the call alone with modules(\"", entry.item.name, "\")"}));
     }
   }
   for (const auto* entry : possible.missing_from(said)) {
