@@ -77,6 +77,14 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
     resource "aws_iam_policy" "admin" {
       policy = jsonencode({ Statement = { Effect = "Allow", Action = ["s3:Get", "*"] } })
     }
+    provider "aws" {}
+    resource "aws_subnet" "a" {
+      cidr_block = "10.0.1.0/24"
+      tags       = { Name = "a" }
+    }
+    data "aws_iam_policy_document" "admin" {
+      statement { actions = ["*"] }
+    }
     output "api_key" { value = "k" })",
                           {.name = "main.tf"});
   const Plan plan = plan_offline(*doc);
@@ -104,6 +112,15 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
   TFPP_REJECTS(all(doc, resources("aws_*"), with("tags.network", "lab")));
   TFPP_REJECTS(all(plan, planned_outputs("*_key"), with("sensitive", true)));
   TFPP_REJECTS(none(plan, creates("aws_iam_policy"), with("policy", too_wide)));
+  TFPP_REJECTS(none(plan, creates("aws_subnet"), with("cidr_block", "10.0.1.0/24")));
+  TFPP_REJECTS(
+      none(plan, creates("aws_db_instance"), with("storage_encrypted", one_of(absent(), false))));
+  TFPP_REJECTS(none(plan, creates("aws_db_instance"),
+                    with("publicly_accessible", all_of(anything(), true))));
+  TFPP_REJECTS(none(plan, data_sources("aws_iam_policy_document"),
+                    with("statement", contains(superset({{"actions", contains("*")}})))));
+  TFPP_REJECTS(all(plan, creates("aws_*").having("tags"), with("tags.Owner")));
+  TFPP_REJECTS(all(doc, providers("aws"), with("default_tags.tags.Owner")));
   TFPP_REJECTS(none(removal, destroys("aws_db_*")));
   TFPP_REJECTS(keeps_addresses(doc, Document(), resources("aws_db_*")));
 #undef TFPP_REJECTS

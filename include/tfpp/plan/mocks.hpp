@@ -142,7 +142,7 @@ class Mocks {
                      .callable = std::move(compute)});
   }
 
-  /// Computes the attributes of each resource, as `data` does.
+  /// Calls `compute` for the attributes of each resource that `pattern` selects, as `data` does.
   ///
   ///     .resource("aws_*", [](const MockedInstance& it) { return Object{{"id", it.address}}; })
   template <std::invocable<const MockedInstance&> F>

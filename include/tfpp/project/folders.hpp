@@ -194,7 +194,9 @@ class ProjectFolder : public FolderEdits<Derived> {
   detail::FolderBuilder builder_;
 };
 
-/// Returns a copy of a `Root` or a `LocalModule` that has `schemas`; see `conform` for a project.
+/// Returns a copy of the root or local module `folder` that has `schemas`, as for a project.
+///
+///     const Root checked = conform(root, schemas);
 template <class Folder>
 Folder conform(const ProjectFolder<Folder>& folder, const Schemas& schemas) {
   Folder out = static_cast<const Folder&>(folder);

@@ -121,7 +121,7 @@ class ModuleBlock : public ReferableBlock<Derived, Untyped, R> {
   Derived& providers(std::initializer_list<ProviderMapping> mappings) TFPP_LIFETIMEBOUND {
     return this->derived(Untyped::providers(mappings));
   }
-  /// Passes one more provider configuration to the module; see `Module::provider`.
+  /// Passes the configuration `in_caller` to the module as `in_child`; see `Module::provider`.
   template <ProviderLike P>
   Derived& provider(std::string_view in_child, const P& in_caller) TFPP_LIFETIMEBOUND {
     return this->derived(Untyped::provider(in_child, in_caller));
