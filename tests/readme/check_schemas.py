@@ -35,7 +35,7 @@ DECLARED_IN_CPP = re.compile(r'\b(?:Resource|Data|Ephemeral)(?: \w+)?[({]\s*"(?!
 DECLARED_IN_FILE = re.compile(r'"(?:resource|data|ephemeral)"\s*:\s*[{\[]|^\s*(?:resource|data|ephemeral) "', re.M)
 TYPED_CLASS = re.compile(r"\baws::[A-Z]\w*(?: \w+)?\(")
 # Other prefixes, such as local_ and time_, also start ordinary names. A pattern such as aws_s3_* is no type.
-MENTIONED = re.compile(r"\b(?:aws|azurerm|google)_\w+\b(?!\*)")
+MENTIONED = re.compile(r"\b(?:aws|azurerm|google)_\w+\b(?!\*|\.hpp)")
 
 
 @dataclass
