@@ -165,8 +165,8 @@ class BlockTree {
   /// Groups with more children than this use the hash index.
   static constexpr std::uint32_t linear_search_limit = 8;
 
-  std::uint32_t find_or_add_child(TapeOrigin base, std::uint32_t parent, ValueRef key,
-                                  std::string_view text) {
+  TFPP_ALWAYS_INLINE std::uint32_t find_or_add_child(TapeOrigin base, std::uint32_t parent,
+                                                     ValueRef key, std::string_view text) {
     const std::uint32_t hash = text::hash(text);
     const auto offset = base.offset_of(key);
     if (groups_[parent].children > linear_search_limit) {
