@@ -51,7 +51,7 @@ BOOST_AUTO_TEST_CASE(a_failed_edit_takes_joined_entries_back) {
         return 0;
       },
       {"variable", "twice"}));
-  BOOST_TEST(diff(doc, before) == no_changes);
+  BOOST_TEST(diff(before, doc) == no_changes);
 }
 
 BOOST_AUTO_TEST_CASE(a_conflict_changes_nothing) {
@@ -60,7 +60,7 @@ BOOST_AUTO_TEST_CASE(a_conflict_changes_nothing) {
   BOOST_TEST(tfpp_test::rejects([&] { return doc.add(requiring("a", "2")); },
                                 {"same source and version"}));
   BOOST_CHECK_THROW(doc.add(Terraform().required_provider("b", {}).backend("s3", {})), Error);
-  BOOST_TEST(diff(doc, before) == no_changes);
+  BOOST_TEST(diff(before, doc) == no_changes);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
