@@ -106,9 +106,10 @@ class Strings {
 
 using NamedStrings = std::map<std::string, Strings>;
 
-inline EvaluatedValue grouped(NamedStrings groups) {
+inline EvaluatedValue grouped(const NamedStrings& groups) {
   Members members;
-  for (auto& [name, strings] : groups) members.push_back({name, strings.with_variables().value()});
+  for (const auto& [name, strings] : groups)
+    members.push_back({name, Strings(strings).with_variables().value()});
   return EvaluatedValue::object(std::move(members));
 }
 
@@ -119,7 +120,7 @@ inline EvaluatedValue principals_of(const EvaluatedValue& blocks) {
     if (!type.is_known()) return unknown_or_absent();
     by_type[type.as_string()].add_set(member(block, "identifiers"));
   }
-  const EvaluatedValue all = grouped(std::move(by_type));
+  const EvaluatedValue all = grouped(by_type);
   const EvaluatedValue anyone = member(all, "*");
   if (all.size() == 1 && !anyone.is_known()) return {};
   return all.size() == 1 && is_text(anyone, "*") ? anyone : all;
@@ -134,7 +135,7 @@ inline EvaluatedValue conditions_of(const EvaluatedValue& blocks) {
     by_test[test.as_string()][variable.as_string()].add_list(member(block, "values"));
   }
   Members members;
-  for (auto& [test, variables] : by_test) members.push_back({test, grouped(std::move(variables))});
+  for (const auto& [test, variables] : by_test) members.push_back({test, grouped(variables)});
   return EvaluatedValue::object(std::move(members));
 }
 
