@@ -351,14 +351,16 @@ BOOST_AUTO_TEST_CASE(a_pinned_and_unchanged_module_leaves_the_verdict_to_the_res
   const auto git = [](const std::string& ref) {
     return call("db", "git::https://example.test/db.git?ref=" + ref);
   };
-  for (const std::string& pinned : {exact, git("v1.2"), git("0a1b2c3d&depth=1")}) {
+  for (const std::string& pinned :
+       {exact, git("v1.2"), git("tags/db-10.20.3"), git("0a1b2c3d&depth=1")}) {
     const Loaded both = load(kept + pinned, {.name = "main.tf"});
     const Verdict verdict = keeps_addresses(*both, *both);
     BOOST_TEST(verdict);
     BOOST_TEST(says(verdict.message(), {"pinned and unchanged: module.db"}));
     BOOST_TEST(says(roots(kept + pinned, pinned).complaint(), {"would be destroyed"}));
   }
-  for (const std::string& open : {git("main"), call("db", "acme/db/aws", "version = \"~> 1.2\"")})
+  for (const std::string& open : {git("main"), git("release-1.2"), git("1.2.x"),
+                                  call("db", "acme/db/aws", "version = \"~> 1.2\"")})
     BOOST_TEST(says(roots(kept + open, kept + open).complaint(), {"what module.db holds"}));
   for (const std::string& changed :
        {call("db", "acme/db/aws", "version = \"1.2.4\""),
