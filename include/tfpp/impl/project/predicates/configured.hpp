@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -99,10 +100,21 @@ class ConfiguredParts {
     } else if (item && !item.is_block() && !item.is_attribute_as_blocks()) {
       in_argument(value, item, true);
     } else {
-      nested.is_complete = is_complete && nested.all.size() == (value.is_list() ? value.size() : 1);
+      nested.is_complete = is_complete && are_all_written(nested, value, item);
       in_body(value, nested, item);
       for (const ValueReader element : value) in_body(element, nested, item);
     }
+  }
+
+  /// Returns whether the written blocks explain all of `value`, so that no `dynamic` block adds
+  /// any.
+  static bool are_all_written(const Bodies& written, const ValueReader& value, SchemaItem item) {
+    if (written.all.size() == (value.is_list() ? value.size() : 1)) return true;
+    if (item.type().kind() != SchemaType::Kind::set) return false;
+    // A set holds equal blocks only once.
+    std::set<std::string> distinct;
+    for (const ValueReader& block : written.all) distinct.insert(block.json());
+    return distinct.size() == value.size();
   }
 
   static bool is_expression(const ValueReader& given) {
