@@ -88,6 +88,31 @@ BOOST_AUTO_TEST_CASE(having_also_applies_to_what_a_plan_leaves_out) {
                   {"nics is unknown: the provider computes it"}));
 }
 
+BOOST_AUTO_TEST_CASE(a_resource_that_was_not_planned_hides_no_data_source) {
+  const Plan plan = plan_of(std::string(zones) + R"(
+    resource "a_vm" "v" {}
+    resource "a_new" "n" { count = length(a_vm.v.nics) })",
+                            {.schemas = plan_schemas()});
+  BOOST_TEST(!plan.is_complete);
+  BOOST_TEST(none(plan, data_sources(), with("state", "gone")));
+  BOOST_TEST(says(none(plan, data_sources("*_zoens")).message(), {"no known type matches"}));
+}
+
+BOOST_AUTO_TEST_CASE(equal_blocks_of_a_set_do_not_suggest_a_dynamic_block) {
+  const Schemas schemas = *parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
+    "registry.terraform.io/hashicorp/a": {"resource_schemas": {"a_b": {"block": {"block_types": {
+      "copy": {"nesting_mode": "set", "block": {"attributes": {
+        "zone": {"type": "string", "required": true},
+        "key": {"type": "string", "optional": true, "computed": true}}}}}}}}}}})");
+  Plan plan = parse_plan(R"({"resource_changes": [{"address": "a_b.c", "type": "a_b",
+      "change": {"actions": ["create"], "after": {"copy": [{"zone": "x"}]},
+                 "after_unknown": {"copy": [{"key": true}]}}}],
+    "configuration": {"root_module": {"resources": [{"address": "a_b.c", "expressions": {
+      "copy": [{"zone": {"constant_value": "x"}}, {"zone": {"constant_value": "x"}}]}}]}}})");
+  plan.schemas = schemas;
+  BOOST_TEST(none(plan, creates(), with("copy[0].key")));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace plan_selectors_tests

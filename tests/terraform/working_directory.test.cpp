@@ -3,6 +3,7 @@
 #include "support/terraform.hpp"
 #include "support/without_settings.hpp"
 #include <tfpp/backend_config.hpp>
+#include <tfpp/plan.hpp>
 #include <tfpp/schema_diff.hpp>
 #include <tfpp/terraform/working_directory.hpp>
 #include <tfpp/tfpp.hpp>
@@ -529,6 +530,25 @@ BOOST_AUTO_TEST_CASE(a_silent_failure_is_an_error) {
   BOOST_CHECK_EXCEPTION(static_cast<void>(directory.output()), TerraformError, unreadable);
   BOOST_CHECK_EXCEPTION(directory.test(), TerraformError, unreadable);
   BOOST_CHECK_EXCEPTION(directory.fmt(), TerraformError, unreadable);
+}
+
+BOOST_AUTO_TEST_CASE(a_plan_has_the_arguments_of_early_and_late_reads, *needs_terraform()) {
+  Fixture directory;
+  directory.write("other.tfstate", R"({"version": 4, "serial": 1, "lineage": "a", "outputs": {}})");
+  directory.write("main.tf", R"(resource "terraform_data" "new" {}
+    data "terraform_remote_state" "early" {
+      backend = "local"
+      config  = { path = "other.tfstate" }
+    }
+    data "terraform_remote_state" "late" {
+      backend    = "local"
+      config     = { path = "late.tfstate" }
+      depends_on = [terraform_data.new]
+    })");
+  const Plan plan = directory->plan({.run = Fixture::run()});
+  for (const char* path : {"other.tfstate", "late.tfstate"})
+    BOOST_TEST(
+        testing::count_is(plan, testing::data_sources(), 1, testing::with("config.path", path)));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

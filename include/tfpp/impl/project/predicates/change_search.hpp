@@ -160,7 +160,7 @@ class ChangeSearch {
 
   [[nodiscard]] std::string left_out() const {
     for (const auto& [root, plan] : plans_) {
-      if (std::string text = left_out_text(*plan, selector_); !text.empty()) return text;
+      if (std::string text = left_out_changes(*plan, selector_); !text.empty()) return text;
       for (const std::string& module : plan->mocked_modules) {
         if (!selector_.selects_outputs && pattern_.names_module(module))
           return joined({module, " is mocked, so nothing in it is planned"});

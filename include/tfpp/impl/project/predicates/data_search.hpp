@@ -41,6 +41,7 @@ class DataSearch {
       if (std::string doubt = check.doubt_about_absence({&names_}, expected.size() != 0);
           !doubt.empty())
         return testing::Verdict::cannot_tell(std::move(doubt));
+      verdict = {true, verdict.message() + check.warning_about_type()};
     }
     return {static_cast<bool>(verdict), verdict.message() + remark_on_mocks(plans_)};
   }
@@ -75,8 +76,7 @@ class DataSearch {
       select(from_state_.back(), plan, root);
     }
     // Any module that was left out may read data sources.
-    if (left_out_.empty())
-      left_out_ = left_out_text(plan, testing::creates(selector_.parts().front()));
+    if (left_out_.empty()) left_out_ = left_out_modules(plan);
   }
 
   void select(const ResourceChange& read, const Plan& plan, std::string_view root) {

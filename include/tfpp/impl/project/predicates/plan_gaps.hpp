@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/check/testing/match_record.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
@@ -40,19 +41,15 @@ inline bool lacks_attribute(const Plan& plan, std::string_view address,
   return schema && !schema[attribute];
 }
 
-/// Says what the plan leaves out that `selector` might select. Returns an empty string if nothing.
-inline std::string left_out_text(const Plan& plan, const testing::ChangeSelector& selector) {
-  // An offline plan has all outputs.
-  if (plan.is_complete || (selector.selects_outputs && !plan.left_out.empty())) return {};
+/// Says what an incomplete plan leaves out. Returns an empty string if none of it `is_relevant`.
+inline std::string left_out_text(const Plan& plan,
+                                 FunctionRef<bool(std::string_view)> is_relevant) {
+  if (plan.is_complete) return {};
   if (plan.left_out.empty())
     return "the plan is incomplete, because of -target, -exclude or deferred changes";
-  // Only offline plans name what they leave out, and those start from an empty state.
-  if (selector.action != ChangeAction::create) return {};
-  const AddressPattern pattern(selector.pattern);
   std::vector<std::string> relevant;
   for (const std::string& address : plan.left_out)
-    if (pattern.may_select_in(address) && !lacks_attribute(plan, address, selector.attribute))
-      relevant.push_back(address);
+    if (is_relevant(address)) relevant.push_back(address);
   if (relevant.empty()) return {};
   std::string out =
       joined({"the plan leaves out ", first_few(relevant), "; its diagnostics say why"});
@@ -63,6 +60,24 @@ inline std::string left_out_text(const Plan& plan, const testing::ChangeSelector
       out.append("\n  ").append(diagnostic.detail);
   }
   return out;
+}
+
+/// Says what the plan leaves out that `selector` might select. Returns an empty string if nothing.
+inline std::string left_out_changes(const Plan& plan, const testing::ChangeSelector& selector) {
+  const AddressPattern pattern(selector.pattern);
+  // Only offline plans name what they leave out. They have all outputs, and only create.
+  return left_out_text(plan, [&](std::string_view address) {
+    return !selector.selects_outputs && selector.action == ChangeAction::create &&
+           pattern.may_select_in(address) && !lacks_attribute(plan, address, selector.attribute);
+  });
+}
+
+/// Says which modules the plan leaves out. Returns an empty string if none.
+inline std::string left_out_modules(const Plan& plan) {
+  return left_out_text(plan, [](std::string_view address) {
+    const auto parsed = InstanceAddress::parse(address);
+    return !parsed || parsed->is_module();
+  });
 }
 
 /// Says why the attributes are unknown that keep `expected` from being decided, one line each.
@@ -80,11 +95,10 @@ inline std::string causes_text(const std::deque<ChangedObject>& objects,
     for (const Mismatch& mismatch : record.mismatches()) {
       const std::string name = mismatch.path.substr(0, mismatch.path.find_first_of(".["));
       std::string_view why = text_in(object.causes()[name]);
-      if (why.empty() && mismatch.found == "an unknown value" &&
-          object.place().member(name).is_expression())
-        why =
-            "the provider computes it; test the arguments that it comes from, as docs/policies.md "
-            "does for default_tags";
+      const TestedValue attribute = object.place().member(name);
+      // A value with a doubt of its own has given its reason in the mismatch.
+      if (why.empty() && attribute.is_expression() && attribute.doubt().empty())
+        why = "the provider computes it; test the arguments that it comes from";
       if (!why.empty()) lines.insert(text::printable(joined({name, " is unknown: ", why})));
     }
   }

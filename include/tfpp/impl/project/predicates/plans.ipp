@@ -82,7 +82,7 @@ TFPP_INLINE Verdict is_no_op(const Plan& plan) {
   if (!changes.empty()) return {false, detail::joined({"expected no changes, found ", changes})};
   if (plan.has_changes && !detail::has_moves(plan))
     return {false, "expected no changes, but Terraform says that there is something to apply"};
-  const std::string left_out = detail::left_out_text(plan, creates());
+  const std::string left_out = detail::left_out_changes(plan, creates());
   if (left_out.empty()) return {true, "the plan has no changes"};
   return Verdict::cannot_tell("cannot tell whether there are changes:\n  " + left_out);
 }
