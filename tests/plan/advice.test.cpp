@@ -97,6 +97,70 @@ BOOST_AUTO_TEST_CASE(advice_on_a_policy_tests_the_policy) {
                 none(plan, creates("aws_iam_role"))}});
 }
 
+BOOST_AUTO_TEST_CASE(advice_on_an_address_finds_the_object) {
+  const Plan plan = tfpp_test::plan_of_files(
+      {{"m/main.tf", R"(resource "a_vm" "inner" {})"}, {"main.tf", R"(module "m" { source = "./m" }
+                     resource "a_vm" "single" {}
+                     resource "a_vm" "counted" { count = 1 }
+                     resource "a_vm" "keyed" { for_each = toset(["web"]) })"}},
+      {.schemas = plan_schemas()});
+  const auto no = [&](const char* pattern) { return none(plan, creates(pattern)); };
+  expect_safe({{no("a_vm.inner"), "*a_vm.inner", no("*a_vm.inner")},
+               {no("a_vm.single[0]"), "omit [0]", no("a_vm.single")},
+               {no("a_vm.signle"), "did you mean a_vm.single", no("a_vm.single")},
+               {no("single"), "did you mean a_vm.single", no("a_vm.single")},
+               {no(R"(a_vm.counted["0"])"), "as in [0]", no("a_vm.counted[0]")},
+               {no("a_vm.keyed[web]"), "write a key as", no(R"(a_vm.keyed["web"])")}});
+}
+
+BOOST_AUTO_TEST_CASE(advice_on_a_path_finds_the_value) {
+  const Plan plan = plan_of(R"(resource "terraform_data" "d" {
+    input = { ports = [22, 80], tags = { Owner = "x" }, script = "rm\n" }
+  })");
+  const auto no = [&](const std::string& path, const Matcher& matcher) {
+    return none(plan, creates(), with("input." + path, matcher));
+  };
+  expect_safe({{no("ports.0", 22), "write [0]", no("ports[0]", 22)},
+               {no("ports.*", 22), "use contains", no("ports", contains(22))},
+               {no("tags.Own*", "x"), "name each key", no("tags.Owner", "x")},
+               {no("script", regex("rm$")), R"(write \n?$)", no("script", regex(R"(rm\n?$)"))}});
+}
+
+BOOST_AUTO_TEST_CASE(advice_on_the_subject_finds_the_violation_there) {
+  const std::string text = R"(
+    provider "a" { alias = "west" }
+    variable "zone" { default = "open" }
+    resource "a_vm" "v" {
+      count = 1
+      zone  = var.zone
+      lifecycle { prevent_destroy = false }
+    })";
+  const Loaded doc = load(text, {.name = "main.tf"});
+  const Plan plan = plan_of(text, {.schemas = plan_schemas()});
+  const auto in_doc = [&](const Expectation& one) { return none(doc, resources(), one); };
+  const auto in_plan = [&](const Expectation& one) { return none(plan, creates(), one); };
+  const Expectation unprotected = with("lifecycle.prevent_destroy", false);
+  const Expectation from_variable = with("zone", var("zone"));
+  const Expectation is_open = with("zone", regex("open"));
+  expect_safe({{in_plan(unprotected), "test the document", in_doc(unprotected)},
+               {in_plan(from_variable), "test the document", in_doc(from_variable)},
+               {in_doc(is_open), "test a plan", in_plan(is_open)},
+               {none(plan, resources()), "use creates", none(plan, creates())},
+               {none(doc, resources("a_vm.v[0]")), "omit it", none(doc, resources("a_vm.v"))},
+               {none(doc, providers("west")), "a.west", none(doc, providers("a.west"))},
+               {none(doc, providers("hashicorp/a")), "local name", none(doc, providers("a"))}});
+}
+
+// These two remedies are for a guard that only looks misspelled.
+BOOST_AUTO_TEST_CASE(a_guard_that_confirms_its_spelling_still_fails) {
+  const std::string similar = R"(resource "a_form" "f" { tags = { Onwer = "x" } })";
+  const Plan before = plan_of(similar);
+  const Plan after = plan_of(similar + "\nresource \"a_from\" \"f\" { tags = { Owner = \"x\" } }");
+  expect_safe({{none(before, creates("a_from")), "\"*a_from\"", none(after, creates("*a_from"))},
+               {none(before, creates(), with("tags.Owner", "x")), "require the key",
+                none(after, creates(), with("tags.Owner", all_of(anything(), "x")))}});
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace safe_advice_tests

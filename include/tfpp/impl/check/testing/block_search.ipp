@@ -56,7 +56,7 @@ TFPP_INLINE testing::Verdict BlockSearch::reread(const testing::Verdict& passed,
     if (wants_match ? record.matches() : record.differs()) continue;
     return testing::Verdict::cannot_tell(
         joined({"cannot tell, because ", name_of(candidate),
-                " seems to pass only through a slip in the guard:", reading_.advice(),
+                " seems to pass only through a mistake in the guard:", reading_.advice(),
                 reading_.has_taken_key() ? "\n  if the guard is right, require the key: add "
                                            "with(path), or write all_of(anything(), ...)"
                                          : ""}));
