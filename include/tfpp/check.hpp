@@ -3,11 +3,9 @@
 
 // Validates configurations without running Terraform.
 //
-// In: a document, the files of a module, or a loaded directory, together with `CheckOptions`.
-// Out: `Diagnostics` with Terraform's summaries, located in the JSON text and in the C++ source.
-//
-// This layer runs the rules in check/rules/ over the model in check/module/, then orders and
-// locates their findings. It knows nothing about state, and downloads nothing.
+// `check` takes a document, the files of a module, or a loaded directory. It returns `Diagnostics`
+// with Terraform's summaries, located in the file and in the C++ source. It reads no state, and
+// downloads nothing.
 //
 // See docs/architecture/check.md and
 // https://developer.hashicorp.com/terraform/cli/commands/validate

@@ -6,14 +6,14 @@
 
 #include <concepts>
 
-/// The compare layer: decides whether two configurations mean the same to Terraform.
+/// Decides whether two configurations mean the same to Terraform.
 ///
-/// In: two documents, blocks or values. Out: a yes or no from `==` and `equal`, or a list of
-/// changes from `diff` in <tfpp/diff.hpp>. Both run the same comparison, so they always agree. This
-/// header defines `==`; it is not part of <tfpp/tfpp.hpp> because it is expensive to compile.
+/// `==` and `equal` compare two documents, blocks or values, and `diff` in <tfpp/diff.hpp> lists
+/// their changes. All three run the same comparison, so they always agree. This header is not part
+/// of <tfpp/tfpp.hpp>, because it is expensive to compile.
 ///
-/// The layer parses expressions but never evaluates them, so `1 + 1` differs from `2`. It knows
-/// nothing about source text or file layout. Schemas are applied before it sees a document.
+/// Expressions are parsed but never evaluated, so `1 + 1` differs from `2`. The layout of a file
+/// does not matter.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json
 namespace tfpp {

@@ -6,9 +6,8 @@
 #include <string>
 #include <vector>
 
-/// The convert layer: helps existing configurations move to another syntax or to C++.
+/// Converts existing configurations to C++, and reports what a change of syntax assumes.
 ///
-/// In: loaded documents. Out: a C++ program that builds them, or what a change of syntax assumes.
 /// The change of syntax itself is just `to_hcl` or `to_json`.
 ///
 /// @see docs/native-syntax.md

@@ -3,11 +3,8 @@
 
 // Errors and warnings as users see them.
 //
-// In: a `Finding` (a violated `Rule` and its message) and the location that a higher layer
-// computed for it.
-// Out: compiler-style text, or the JSON format of `terraform validate -json`.
-//
-// This layer knows nothing about documents, expressions or how rules are checked.
+// A `Diagnostic` is a violated `Rule` with a message and a location. It prints like a compiler's
+// message, or in the JSON format of `terraform validate -json`.
 //
 // See docs/architecture/language.md and
 // https://developer.hashicorp.com/terraform/cli/commands/validate

@@ -18,17 +18,17 @@
 #include <string_view>
 #include <type_traits>
 
-/// The edit layer: modifies built or loaded documents in place.
+/// Modifies built or loaded documents in place.
 ///
 ///     doc.edit<Resource>("aws_instance.web", [](Resource& web) { web.set("monitoring", true); });
 ///     doc.rename("aws_instance.web", "aws_instance.frontend", {.moved = true});
 ///     doc.erase("var.unused");
 ///
-/// In: a document, an address (see <tfpp/access.hpp>) and a change. Out: the modified document,
-/// with its blocks and comments in the same order and everything else untouched. If a function
+/// An edit finds its block by an address (see <tfpp/access.hpp>). Blocks and comments keep their
+/// order, and everything else stays untouched. If a function
 /// throws, the document is unchanged. That includes what its callback did to the document.
 ///
-/// This layer knows nothing about source text; <tfpp/rewrite.hpp> preserves a file's formatting.
+/// To keep the formatting of a loaded file too, include <tfpp/rewrite.hpp>.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/modules/develop/refactoring
 namespace tfpp {

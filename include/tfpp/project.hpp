@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-/// The project layer: all roots, modules and other files that one program generates.
+/// Saves all root modules, local modules and other files that one program generates.
 ///
 ///     Root network("network"), app("app");
 ///     network.add(vpc, Output("vpc_id").value(vpc.attr("id")));
 ///     app.add(Resource("aws_subnet", "a").set("vpc_id", app.read(network).attr("vpc_id")));
 ///     std::cout << Project().add(network, app).save("out");
 ///
-/// In: roots and local modules. Out: a folder, with a manifest of what was generated there. This
-/// layer never runs Terraform. It is expensive to compile, so link `tfpp::compiled`.
+/// The saved directory has a manifest of the generated files. Nothing in this header runs
+/// Terraform. It is expensive to compile, so link `tfpp::compiled`.
 ///
-/// @see docs/architecture/project.md
+/// @see docs/projects.md
 
 #include <tfpp/identifiers.hpp>
 #include <tfpp/plan.hpp>

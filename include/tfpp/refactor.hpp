@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-/// The refactor layer: finds the objects that changed their address between two versions of a
-/// configuration.
+/// Finds the objects that changed their address between two versions of a configuration.
 ///
 ///     after.add(suggest_moves(before, after).blocks());
 ///     BOOST_TEST(keeps_addresses(before, after, resources("aws_db_*")));
 ///
-/// In: two root modules. Out: `moved` blocks, or a verdict. It reads no state.
+/// Both functions compare two root modules. They read no state.
 ///
-/// @see docs/architecture/project.md
+/// @see docs/refactoring.md
 /// @see https://developer.hashicorp.com/terraform/language/modules/develop/refactoring
 
 #include <tfpp/compare/change.hpp>

@@ -9,14 +9,14 @@
 #include <string>
 #include <string_view>
 
-/// The rewrite layer: updates a file without disturbing its formatting.
+/// Updates a file without disturbing its formatting.
 ///
-/// In: text in either syntax, possibly written by hand, and the document that it should describe.
-/// Out: the same text, changed only where the document differs from it. A program can thus update a
+/// `rewrite` takes text in either syntax, and the document that the text should describe. It
+/// changes the text only where the document differs from it. A program can thus update a
 /// file that people also edit, and produce a small diff. This header also enables
 /// `Layout::as_loaded`.
 ///
-/// The layer does not know which edits were made; it finds them by comparison. It does not check
+/// `rewrite` does not know which edits were made; it finds them by comparison. It does not check
 /// the configuration or access files.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json

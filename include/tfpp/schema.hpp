@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
-// The schema layer: what providers define, and which schema applies to which block.
+// Describes what providers define, and which schema applies to which block.
 //
-// In: the output of `terraform providers schema -json`, or a packed file.
-// Out: `Schemas`, which the loader, the writer, comparisons and `check` accept as an option, and
-// which you can query for rules and documentation of your own.
-//
-// This layer never runs Terraform or a provider, and does not decide whether a body is valid.
+// `Schemas` come from the output of `terraform providers schema -json`, or from a packed file. The
+// loader, the writer, comparisons and `check` accept them as an option, and you can query them for
+// rules and documentation of your own. Nothing in this header runs Terraform or a provider.
 //
 // See docs/schemas.md and
 // https://developer.hashicorp.com/terraform/cli/commands/providers/schema

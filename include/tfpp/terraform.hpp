@@ -7,8 +7,8 @@
 ///     directory.save("main.tf.json", doc);
 ///     if (const auto result = directory.validate(); !result) std::cerr << result.diagnostics;
 ///
-/// Options become command-line flags, and the program's output becomes typed results. This layer
-/// knows none of the language's rules: every verdict is Terraform's own. For unit tests, see
+/// Options become command-line flags, and the program's output becomes typed results. Every
+/// verdict is Terraform's own. For unit tests, see
 /// `testing::accepted_by_terraform` and `testing::plans_in_terraform`.
 ///
 /// Link `tfpp::terraform`. Without CMake, compile `src/terraform/run_program.cpp`, the only file

@@ -13,7 +13,7 @@
 ///
 /// A predicate takes a `Subject` (a document, loaded JSON, a file or a directory) and compares
 /// values using `Matcher`s. It returns a `Verdict`, which works with Boost.Test, GoogleTest, Catch2
-/// and a plain `if`. This layer depends on no test framework and never runs Terraform.
+/// and a plain `if`. This header depends on no test framework and never runs Terraform.
 ///
 /// After `using namespace tfpp;`, write `::` before GoogleTest's namespace `testing`.
 ///

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-/// The typed layer: the parts from which `tfpp gen` assembles a class for each resource type.
+/// The parts from which `tfpp gen` assembles a class for each resource type.
 ///
 ///     const auto web = aws::Instance("web").ami("ami-1").subnet_id(net.id());
 ///
-/// In: C++ values, together with the name and type that a schema gives their argument. Out: calls
-/// of the untyped setters, and references that know their type.
+/// A typed setter checks its value against the type that the schema gives the argument, and calls
+/// the untyped setter. A typed reference knows its type too.
 ///
-/// Generated headers include this file. Your own code needs only `dynamic_blocks` from it. This
-/// layer never reads a schema; all that it knows comes from template arguments.
+/// Generated headers include this file. Your own code needs only `dynamic_blocks` from it.
 ///
 /// @see docs/typed-classes.md
 

@@ -33,7 +33,7 @@ void write_json_chunks(ChunkWriter write, const Document& document, const WriteO
 ///     to_json(doc.add(Variable("env")), {.layout = Layout::compact})  // {"variable":{"env":{}}}
 ///
 /// A document that was loaded from native syntax is written so that `to_hcl` can tell its nested
-/// blocks from its arguments again; see docs/native-syntax.md.
+/// blocks from its arguments again; see docs/reference/syntaxes.md.
 ///
 /// @throws Error if a block lacks a required argument or nested block, if a variable's default does
 ///   not fit its type, if a value needs `WriteOptions::target` or is not valid for that target, or

@@ -200,7 +200,7 @@ struct WriteOptions {
   Form form = Form::concise;
   /// In native syntax, breaks the objects, tuples and `for` expressions of an expression or a type
   /// over lines where it would pass this column. 0 breaks none. It has no effect on JSON.
-  /// @see docs/native-syntax.md
+  /// @see docs/reference/syntaxes.md
   unsigned line_width = 0;
 };
 

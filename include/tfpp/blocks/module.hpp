@@ -113,9 +113,10 @@ class Module : public FluentBody<Module>,  // Write ::Module for a type of your 
     return *this;
   }
 
-  /// Adds the escape block `_`, for input variables whose names clash with meta-arguments.
+  /// Adds the escape block `_`, whose arguments are always input variables. `set` is enough for
+  /// today's Terraform, which does not let a variable have the name of a meta-argument.
   ///
-  ///     .escape({{"count", 3}})  // "_": {"count": 3}
+  ///     .escape({{"size", 3}})  // "_": {"size": 3}
   ///
   /// @throws Error if there is already an escape block.
   Module& escape(const Body& body, const std::source_location& where =

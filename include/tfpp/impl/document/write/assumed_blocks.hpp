@@ -7,7 +7,7 @@
 #include <string_view>
 
 /// JSON spells a nested block like an object, so without a schema the loader stores both as
-/// arguments. Native syntax must choose. docs/native-syntax.md states these rules for users.
+/// arguments. Native syntax must choose. docs/reference/syntaxes.md states these rules for users.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {

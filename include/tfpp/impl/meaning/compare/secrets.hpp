@@ -20,8 +20,8 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Finds the secrets of some documents in one pass; docs/checking.md states the rule. A name such
-/// as `var.password` counts in all the documents, whichever module each belongs to.
+/// Finds the secrets of some documents in one pass; docs/reference/redaction.md states the rule. A
+/// name such as `var.password` counts in all the documents, whichever module each belongs to.
 ///
 ///     Secrets secrets;
 ///     const Secrets::Candidates own = secrets.add(main_file);
