@@ -59,7 +59,7 @@ skip() {
 
 terraform=("${TFPP_TERRAFORM:-terraform}")
 if [[ $mode == schemas ]]; then
-  [[ -n ${TFPP_SCHEMAS:-} ]] || skip 'set TFPP_SCHEMAS to recorded provider schemas (docs/test-data.md)'
+  [[ -n ${TFPP_SCHEMAS:-} ]] || skip 'set TFPP_SCHEMAS to recorded provider schemas (docs/contributing/test-data.md)'
   terraform=("${TFPP_TERRAFORM_OFFLINE:-$here/../tests/replay/terraform-offline}" -schemas "$TFPP_SCHEMAS/$schemas")
 elif ! command -v "${terraform[0]}" >/dev/null; then
   if [[ ${TFPP_REQUIRE_TERRAFORM:-} == 1 || -n ${TFPP_TERRAFORM:-} ]]; then

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// The table of operations in docs/projects.md.
+// The table of operations in docs/reference/projects.md.
 #include "support/scratch_directory.hpp"
 #include "support/written.hpp"
 #include <tfpp/built_in.hpp>

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: BSL-1.0
-"""Counts the IAM policies of public roots that the wildcard guard decides; see docs/test-data.md.
+"""Counts the IAM policies of public roots that the wildcard guard decides; see docs/contributing/test-data.md.
 
     benchmarks/policies/run.py JUDGE_POLICIES SCHEMAS CHECKOUTS
 """

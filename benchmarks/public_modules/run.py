@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: BSL-1.0
-"""Compares plan_offline with `terraform plan` on public modules. See docs/test-data.md.
+"""Compares plan_offline with `terraform plan` on public modules. See docs/contributing/test-data.md.
 
     run.py record CHECKOUTS CACHE     plans with Terraform each example that CACHE lacks
     run.py compare PLAN_MODULE CACHE  plans them with tfpp, and fails if a bar is missed
@@ -131,7 +131,7 @@ def compare_all(program: Path, cache: Path, examples: list[Example], details: bo
 
 def record_all(checkouts: Checkouts, cache: Path, examples: list[Example]) -> bool:
     if not os.environ.get("TFPP_SCHEMAS"):
-        sys.exit("set TFPP_SCHEMAS; see docs/test-data.md")
+        sys.exit("set TFPP_SCHEMAS; see docs/contributing/test-data.md")
     succeeded = True
     for example in examples:
         recording = Recording(cache, example)

@@ -136,7 +136,7 @@ def problems(block: Block, found: dict[Path, list[Any]], types: set[str]) -> Ite
 def main(tfpp: str, records: str, *pages: str) -> int:
     folder = os.environ.get("TFPP_SCHEMAS")
     if not folder:
-        print("set TFPP_SCHEMAS to recorded provider schemas (docs/test-data.md)")
+        print("set TFPP_SCHEMAS to recorded provider schemas (docs/contributing/test-data.md)")
         return 77
     schemas = [Path(folder, name + ".json") for name in SCHEMA_FILES]
     types = types_in(schemas)

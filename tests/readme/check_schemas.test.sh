@@ -5,7 +5,7 @@
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 if [[ -z ${TFPP_SCHEMAS:-} ]]; then
-  echo 'set TFPP_SCHEMAS to recorded provider schemas (docs/test-data.md)'
+  echo 'set TFPP_SCHEMAS to recorded provider schemas (docs/contributing/test-data.md)'
   exit 77
 fi
 work=$(mktemp -d)

@@ -34,7 +34,7 @@ boost::unit_test::precondition needs_collected_configurations() {
   return run_if(std::filesystem::is_directory(collected_configurations("corpus/tfjson")) &&
                     std::filesystem::is_directory(collected_configurations("spec/cases")),
                 !environment_variable("TFPP_SHARED").empty(),
-                "set TFPP_SHARED to third-party configurations (docs/test-data.md)");
+                "set TFPP_SHARED to third-party configurations (docs/contributing/test-data.md)");
 }
 
 }  // namespace tfpp_test

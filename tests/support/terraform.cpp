@@ -258,7 +258,7 @@ bool ReplayJudge::available() {
 }
 
 std::string ReplayJudge::skip_message() {
-  return "set TFPP_SCHEMAS to recorded provider schemas (docs/test-data.md)";
+  return "set TFPP_SCHEMAS to recorded provider schemas (docs/contributing/test-data.md)";
 }
 
 Verdict ReplayJudge::validate(const Files& files) const {

@@ -27,8 +27,9 @@ using namespace tfpp::testing;
 std::string documentation() {
   const std::filesystem::path top = std::filesystem::path(TFPP_TEST_CASES) / ".." / "..";
   std::vector<std::filesystem::path> files{top / "README.md"};
-  for (const auto& entry : std::filesystem::directory_iterator(top / "docs"))
-    files.push_back(entry.path());
+  for (const char* folder : {"docs", "docs/reference"})
+    for (const auto& entry : std::filesystem::directory_iterator(top / folder))
+      files.push_back(entry.path());
   for (const auto& entry : std::filesystem::recursive_directory_iterator(top / "examples"))
     files.push_back(entry.path());
   std::string out;

@@ -13,7 +13,7 @@ header() {
   { printf '#pragma once\n'; printf '#include <%s>\n' "${@:2}"; } >"$root/include/tfpp/$1"
 }
 tidy_tree() {
-  rm -rf "${root:?}/include" && mkdir -p "$root"/{tools/checks,docs,src}
+  rm -rf "${root:?}/include" && mkdir -p "$root"/{tools/checks,docs/reference,src}
   header error.hpp string
   header text/utf8.hpp tfpp/error.hpp string_view
   header tape/tape.hpp tfpp/text/utf8.hpp
@@ -26,7 +26,7 @@ tidy_tree() {
     >"$root/tools/checks/layers.txt"
   echo 'auto node = read_node(at);' >>"$root/include/tfpp/tape/tape.hpp"
   echo tape/tape.hpp >"$root/tools/checks/raw_tape_files.txt"
-  echo '| values | `tfpp/value.hpp` (core) |' >"$root/docs/headers.md"
+  echo '| values | `tfpp/value.hpp` (core) |' >"$root/docs/reference/headers.md"
 }
 # expect pass|fail WORDS
 expect() {
@@ -74,7 +74,7 @@ header surprise/one.hpp string
 expect fail 'surprise/one.hpp: its folder is not listed'
 rm "$root/include/tfpp/value.hpp"
 expect fail 'tfpp/value.hpp does not exist'
-: >"$root/docs/headers.md"
+: >"$root/docs/reference/headers.md"
 expect fail 'no row assigns a header'
 header text/utf8.hpp tfpp/text/other.hpp
 header text/other.hpp tfpp/text/utf8.hpp

@@ -9,7 +9,7 @@ Usage: tools/checks/check_layers.py [ROOT]
 - A header includes only its own layer and lower ones, directly or through a public header.
 - Includes form no cycle. The one exception is a header that ends with its own NAME.ipp.
 - Each .ipp is compiled by exactly one file in src/, and, unless it runs Terraform, by tfpp/src.hpp.
-- Headers that docs/headers.md assigns to tfpp::core reach neither Boost nor a standard header that
+- Headers that docs/reference/headers.md assigns to tfpp::core reach neither Boost nor a standard header that
   is expensive to compile.
 - Only the files in tools/checks/raw_tape_files.txt, at most 35, name the byte format of a tape.
 - No file in impl/ defines a public type.
@@ -145,9 +145,9 @@ def core_problems(headers, page):
     rows = [row for row in page.splitlines() if row.endswith("(core) |")]
     promised = re.findall(r"`(tfpp/[\w/]+\.hpp)`", "".join(rows))
     if not promised:
-        yield "docs/headers.md: no row assigns a header to tfpp::core"
+        yield "docs/reference/headers.md: no row assigns a header to tfpp::core"
     for header in sorted(set(promised) - headers.keys()):
-        yield f"docs/headers.md: {header} does not exist"
+        yield f"docs/reference/headers.md: {header} does not exist"
     for header in reachable(headers, promised, lambda name: True):
         for included, line in headers[header].items():
             if included.startswith("boost/") or included in EXPENSIVE:
@@ -235,7 +235,7 @@ def main():
         *public_type_problems(root),
         *portability_problems(root),
         *definition_problems(root, headers),
-        *core_problems(headers, (root / "docs/headers.md").read_text(encoding="utf-8")),
+        *core_problems(headers, (root / "docs/reference/headers.md").read_text(encoding="utf-8")),
     ]
     print("\n".join(problems) or f"layers: {len(headers)} headers in order")
     return 1 if problems else 0

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: BSL-1.0
-"""Writes docs/commands.md from the option definitions of a built tfpp command.
+"""Writes docs/reference/commands.md from the option definitions of a built tfpp command.
 
 It reads the output of `tfpp man`, whose layout is tfpp's own. That of --help changes with the version of CLI11.
 """
@@ -12,7 +12,7 @@ import sys
 from collections import Counter
 from pathlib import Path
 
-PAGE = Path(__file__).resolve().parents[2] / "docs/commands.md"
+PAGE = Path(__file__).resolve().parents[2] / "docs/reference/commands.md"
 INTRODUCTION = """\
 # Commands and options
 
@@ -86,7 +86,7 @@ def main() -> int:
     if committed == page:
         return 0
     sys.stdout.writelines(difflib.unified_diff(committed.splitlines(True), page.splitlines(True), "page", "command"))
-    print(f"docs/commands.md is out of date; run tools/generate/command_reference.py {options.program}")
+    print(f"docs/reference/commands.md is out of date; run tools/generate/command_reference.py {options.program}")
     return 1
 
 

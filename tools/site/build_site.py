@@ -76,7 +76,8 @@ def navigation():
     """Returns MkDocs's `nav`: a tab for each row of the README's table of pages."""
     table = (ROOT / "README.md").read_text(encoding="utf-8").split("\n## Documentation\n")[1]
     groups = {group: linked_pages(row) for group, row in re.findall(r"^\| (.+?) \| (\[.*)", table, re.M)}
-    unlisted = {f"docs/{page.name}" for page in ROOT.glob("docs/*.md")} - set(linked_pages(table))
+    unlisted = {page.relative_to(ROOT).as_posix() for folder in ("docs", "docs/reference", "docs/contributing")
+                for page in (ROOT / folder).glob("*.md")} - set(linked_pages(table))
     if unlisted:
         sys.exit(f"README.md: the table of pages lacks {', '.join(sorted(unlisted))}")
     parts = dict.fromkeys(linked_pages((ROOT / "ARCHITECTURE.md").read_text(encoding="utf-8")))
