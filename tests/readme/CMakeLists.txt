@@ -7,7 +7,7 @@ if(TARGET tfpp_functions)
   get_property(libraries TARGET tfpp_functions PROPERTY TFPP_LIBRARIES)
   list(APPEND link -Wl,--whole-archive $<TARGET_FILE:tfpp_functions_archive> -Wl,--no-whole-archive ${libraries})
 endif()
-set(programs ${CMAKE_CURRENT_SOURCE_DIR}/programs.test.sh)
+set(programs ${CMAKE_CURRENT_SOURCE_DIR}/run_examples.py)
 
 # The label lets builds with other compilers skip these tests.
 add_test(NAME readme/programs COMMAND ${programs} ${PROJECT_SOURCE_DIR}/README.md ${compile} -- ${link})
@@ -36,7 +36,8 @@ endforeach()
 set(records ${CMAKE_CURRENT_BINARY_DIR}/records)
 
 # The guides take too long for `./dev test`. `.ci/run docs` runs them with `ctest -C docs`.
-file(GLOB pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/*.md)
+file(GLOB pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/*.md ${PROJECT_SOURCE_DIR}/docs/recipes/*.md
+  ${PROJECT_SOURCE_DIR}/docs/reference/*.md)
 list(APPEND pages ${PROJECT_SOURCE_DIR}/README.md)
 foreach(page IN LISTS pages)
   file(STRINGS ${page} includes REGEX "^#include")
@@ -44,9 +45,12 @@ foreach(page IN LISTS pages)
   # typed-classes.md needs a project; package/generate/run.sh follows it.
   if(includes AND NOT name STREQUAL "typed-classes")
     add_test(NAME docs/${name} CONFIGURATIONS docs COMMAND ${programs} ${page} ${compile} -- ${recorder} ${link})
-    set_tests_properties(docs/${name} PROPERTIES ENVIRONMENT TFPP_RECORDS=${records} FIXTURES_SETUP records)
+    set_tests_properties(docs/${name} PROPERTIES ENVIRONMENT TFPP_RECORDS=${records} FIXTURES_SETUP records
+      ENVIRONMENT_MODIFICATION PATH=path_list_prepend:${PROJECT_BINARY_DIR}/tools/tfpp SKIP_RETURN_CODE 77)
   endif()
 endforeach()
+add_test(NAME docs/run_examples/mistakes CONFIGURATIONS docs
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run_examples.test.sh ${CMAKE_CXX_COMPILER})
 
 if(TARGET tfpp_command)
   add_test(NAME docs/check_schemas CONFIGURATIONS docs

@@ -4,7 +4,7 @@
 
     check_schemas.py TFPP RECORDS PAGE...
 
-RECORDS/PAGE/NUMBER is the folder in which programs.test.sh ran a block. It holds the files that the program saved,
+RECORDS/PAGE/NUMBER is the folder in which run_examples.py ran a block. It holds the files that the program saved,
 its output, and each document that it held (record_documents.cpp). A JSON or HCL block that is not a program's output
 is checked as it stands. A mistake passes only if the program prints it. A block fails if it declares a type that is
 in none of its checked documents. Exits with 77 if there are no schemas.
@@ -21,14 +21,14 @@ from pathlib import Path
 from typing import Any
 
 SCHEMA_FILES = ["aws-v6-popular__assembled", "local-v2__rebuilt", "null-v3__upjet-provider-template",
-                "random-v3-full__assembled", "time-v0__rebuilt", "tls-v4-full__assembled"]
+                "random-v3-full__assembled", "time-v0__rebuilt", "tls-v4-full__assembled", "archive-v2__rebuilt"]
 # tests/package/generate/run.sh compiles this page's C++ and compares what it writes with the page's JSON.
 COMPILED_ELSEWHERE = "typed-classes"
 SUFFIXES = {"json": ".tf.json", "hcl": ".tf"}
 # The schema of the built-in provider is always used, so its findings do not depend on --schemas.
 ARGUMENT_RULES = {"unsupported-argument", "unsupported-block", "missing-argument"}
 
-FENCED = re.compile(r"^```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
+FENCED = re.compile(r"^```(\S*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 FILE_NAME = re.compile(r"\n\n`[\w./-]+\.\w+`:\n+\Z")
 INDENTED = re.compile(r"(?<=\n\n)(?: {4}.*\n)+")
 DECLARED_IN_CPP = re.compile(r'\b(?:Resource|Data|Ephemeral)(?: \w+)?[({]\s*"(?!terraform_)(\w+_\w+)"')
@@ -54,6 +54,12 @@ def documents_in(folder: Path) -> list[Path]:
     return sorted(file for file in files if ".terraform" not in file.parts)
 
 
+def is_excerpt(code: str) -> bool:
+    """Returns whether each line is on the page whose typed classes are compiled."""
+    page = (Path(__file__).resolve().parents[2] / f"docs/{COMPILED_ELSEWHERE}.md").read_text("utf-8")
+    return all(line in page for line in code.splitlines())
+
+
 def blocks_of(page: Path, records: Path, scratch: Path) -> Iterator[Block]:
     """Yields the code blocks of a page, without those that show a program's output."""
     text = page.read_text("utf-8")
@@ -69,8 +75,8 @@ def blocks_of(page: Path, records: Path, scratch: Path) -> Iterator[Block]:
         run = records / page.stem / f"{number:02}"
         is_named = FILE_NAME.search(text, 0, match.start())
         is_output = follows_program and not is_named and block.language in [*SUFFIXES, "text"]
-        follows_program = run.is_dir()
-        if follows_program:
+        follows_program = run.is_dir() or block.language == "sh"
+        if run.is_dir():
             block.printed = (run / "printed").read_text("utf-8")
             block.is_compiled = True
             block.documents = documents_in(run)
@@ -85,6 +91,8 @@ def blocks_of(page: Path, records: Path, scratch: Path) -> Iterator[Block]:
         elif block.language == "cpp" and page.stem == COMPILED_ELSEWHERE:
             block.is_compiled = True
             block.documents = shown
+        elif block.language == "c++":
+            block.is_compiled = is_excerpt(block.text)
         yield block
     prose = FENCED.sub(lambda match: re.sub(r"[^\n]", "-", match[0]), text)
     for match in INDENTED.finditer(prose):

@@ -24,7 +24,7 @@ int main() {
 }
 ```
 
-```cpp
+```c++
 Resource("aws_vpc", "fragment");
 ```
 
@@ -36,7 +36,7 @@ Indented:
 
     none(doc, resources("aws_s3_buckets"))
 PAGE
-TFPP_RECORDS=$work/records "$here/programs.test.sh" page.md "${@:2}"
+TFPP_RECORDS=$work/records "$here/run_examples.py" page.md "${@:2}"
 if "$here/check_schemas.py" "$1" records page.md >found; then exit 1; fi
 cat found
 expected=('1: .*"cidr_blocks"' '1: .*"vpc_id"' '1: nothing checked aws_eip' '13: nothing checked aws_vpc'
