@@ -23,7 +23,7 @@ examples, the exit codes, and the files that each command reads.
 """
 # Commands and options, quoted patterns, names with punctuation in them, and the paths `-` and `.`.
 CODE = re.compile(r"(?:terraform \w+ |man |(?<![\w-]))--?[a-z][\w-]*(?: -(?=\)))?|'[^' ]*\*'|"
-                  r"(?<![\w.])(?:\./)?\.\w[\w-]*|\w+(?:[_.:/=]\w+)+|(?<= )[-.](?=[ )])")
+                  r"(?<![\w.])(?:\./)?\.\w[\w-]*|\w+(?:[_.:/=]\w[\w-]*)+|(?<= )[-.](?=[ )])")
 
 
 def plain(troff: str) -> str:
