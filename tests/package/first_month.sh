@@ -3,7 +3,9 @@
 # first_month.sh PREFIX PROGRAM: a team's project with git, a real provider, and terraform or tofu. It is started,
 # applied, given another environment, renamed, merged and upgraded, and no resource is ever destroyed.
 set -euo pipefail
-judges=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)/build/judges
+source_dir=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+source "$source_dir/tests/readme/fences.sh"
+judges=$source_dir/build/judges
 [[ -f $judges/offline.tfrc ]] || { echo 'run ./dev judges'; exit 77; }
 program=$2
 work=$(mktemp -d)
@@ -57,6 +59,16 @@ commit start
 git ls-files --error-unmatch terraform/dev/.terraform.lock.hcl terraform/.tfpp-manifest.json
 ! git ls-files | grep -E 'tfstate|\.terraform/|^build/' || fail 'git tracks a state or a cache'
 passes_tests
+
+if [[ $program == terraform ]]; then
+  echo '== the scripts of docs/recipes/ci.md'
+  split_fences "$source_dir/docs/recipes/ci.md" "$work"
+  sh "$work/01.sh"
+  sh "$work/02.sh" dev
+  git rm -q --cached terraform/dev/main.tf.json && git commit -qm 'forget a file'
+  ! sh "$work/01.sh" >/dev/null || fail 'the pipeline misses a file that was not committed'
+  commit 'add the file'
+fi
 
 echo '== add an environment'
 sed -i '1a "test": {"services": {"api": 8080}},' settings.json

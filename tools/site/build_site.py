@@ -21,6 +21,8 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "checks"))
 from check_layers import reachable, read_includes, without_definitions  # noqa: E402
 
 ROOT = Path(__file__).resolve().parents[2]
+# The README's table must list each page of these.
+LISTED_FOLDERS = ["docs", "docs/recipes", "docs/reference", "docs/contributing"]
 # Code comes first, so that brackets in it are not taken for links.
 CODE_OR_LINK = re.compile(r"^```.*?^```|^ {4}[^\n]*|`[^`\n]*`|\]\((?!\w+:)([^)#\s]*)(#[^)\s]*)?\)", re.M | re.S)
 
@@ -76,7 +78,7 @@ def navigation():
     """Returns MkDocs's `nav`: a tab for each row of the README's table of pages."""
     table = (ROOT / "README.md").read_text(encoding="utf-8").split("\n## Documentation\n")[1]
     groups = {group: linked_pages(row) for group, row in re.findall(r"^\| (.+?) \| (\[.*)", table, re.M)}
-    unlisted = {page.relative_to(ROOT).as_posix() for folder in ("docs", "docs/reference", "docs/contributing")
+    unlisted = {page.relative_to(ROOT).as_posix() for folder in LISTED_FOLDERS
                 for page in (ROOT / folder).glob("*.md")} - set(linked_pages(table))
     if unlisted:
         sys.exit(f"README.md: the table of pages lacks {', '.join(sorted(unlisted))}")
