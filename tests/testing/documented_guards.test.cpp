@@ -79,12 +79,14 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
       policy = jsonencode({ Statement = { Effect = "Allow", Action = ["s3:Get", "*"] } })
     }
     provider "aws" {}
+    resource "aws_instance" "web" { vpc_security_group_ids = ["sg-ssh"] }
+    resource "aws_sqs_queue" "mail" { delay_seconds = 30 }
     resource "aws_subnet" "a" {
       cidr_block = "10.0.1.0/24"
       tags       = { Name = "a" }
     }
     data "aws_iam_policy_document" "admin" {
-      statement { actions = ["*"] }
+      statement { actions = ["s3:*"] }
     }
     output "api_key" { value = "k" })",
                           {.name = "main.tf"});
@@ -113,13 +115,15 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
   TFPP_REJECTS(all(doc, resources("aws_*"), with("tags.network", "lab")));
   TFPP_REJECTS(all(plan, planned_outputs("*_key"), with("sensitive", true)));
   TFPP_REJECTS(none(plan, creates("aws_iam_policy"), with("policy", too_wide)));
-  TFPP_REJECTS(none(plan, creates("aws_subnet"), with("cidr_block", "10.0.1.0/24")));
+  TFPP_REJECTS(all(doc, resources("aws_*"), with("tags.Owner")));
+  TFPP_REJECTS(all(doc, resources("aws_sqs_queue"), with("delay_seconds", at_most(10))));
+  TFPP_REJECTS(none(doc, resources(), with("vpc_security_group_ids", contains("sg-ssh"))));
   TFPP_REJECTS(
       none(plan, creates("aws_db_instance"), with("storage_encrypted", one_of(absent(), false))));
   TFPP_REJECTS(none(plan, creates("aws_db_instance"),
                     with("publicly_accessible", all_of(anything(), true))));
   TFPP_REJECTS(none(plan, data_sources("aws_iam_policy_document"),
-                    with("statement", contains(superset({{"actions", contains("*")}})))));
+                    with("statement", contains(superset({{"actions", contains("s3:*")}})))));
   TFPP_REJECTS(all(plan, creates("aws_*").having("tags"), with("tags.Owner")));
   TFPP_REJECTS(all(doc, providers("aws"), with("default_tags.tags.Owner")));
   TFPP_REJECTS(none(removal, destroys("aws_db_*")));
@@ -128,9 +132,8 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
   BOOST_TEST(!none(removal, destroys()));
 
   std::set<std::string> documented = guards_in(text);
-  BOOST_TEST(documented.erase(
-                 R"(none:resources("aws_db_instance"),with("publicly_accesible",true))") == 1U,
-             "the guide's example of a mistake is tested in guards.test.cpp");
+  BOOST_TEST(documented.erase(R"(none:resources("aws_subnet"),with("public",true))") == 1U,
+             "the guide shows the verdict of this mistaken guard");
   BOOST_TEST(documented == guards_in(tried), boost::test_tools::per_element());
 }
 
