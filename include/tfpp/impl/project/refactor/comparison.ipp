@@ -94,11 +94,13 @@ TFPP_INLINE Losses find_losses(const ComparedVersion& before, const ComparedVers
     if (entry.item.is_pinned && entry.risk == PossibleLosses::Risk::none && out.selected != 0) {
       out.assumptions += joined({"\n  not read, but pinned and unchanged: ", address});
     } else {
-      out.lines.push_back(joined(
-          {"cannot tell what ", address, " holds: ", MoveOutcome::unread_reason,
-           entry.risk == PossibleLosses::Risk::none ? "; pin a remote module to one version"
-                                                    : "; its call has changed, so read the plan",
-           ", or guard the call alone with modules(\"", entry.item.name, "\")"}));
+      const char* remedy = entry.item.is_pinned ? "; it is pinned, so select a resource outside it"
+                                                : "; pin a remote module to one version";
+      if (entry.risk != PossibleLosses::Risk::none)
+        remedy = "; its call has changed, so read the plan";
+      out.lines.push_back(
+          joined({"cannot tell what ", address, " holds: ", MoveOutcome::unread_reason, remedy,
+                  ", or guard the call alone with modules(\"", entry.item.name, "\")"}));
     }
   }
   for (const auto* entry : possible.missing_from(said)) {
