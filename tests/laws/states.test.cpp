@@ -135,7 +135,12 @@ BOOST_AUTO_TEST_CASE(no_state_changes_hands_without_notice, *tfpp_test::random_t
       if (first[0].states() == second[0].states() && first[1].states() == second[1].states() &&
           first[0].has_backend() && first[1].has_backend())
         BOOST_TEST(report.text().find("left behind") == std::string::npos);
-      BOOST_TEST(save(second, out).moves.empty());
+      // A second save repeats only the renames that still lack a move.
+      for (const auto& [root, again] : save(second, out).moves) {
+        BOOST_TEST((again.moves.empty() && again.refused.empty() && again.unknown.empty()), root);
+        for (const MoveWarning& loss : again.lost)
+          BOOST_TEST(loss.reason.find("add Moved(") != std::string::npos, loss.reason);
+      }
     }
   }
   BOOST_TEST(harmful >= 10 * tfpp_test::test_rounds());
