@@ -66,7 +66,8 @@ class Pages:
         return f"]({os.path.relpath(self.page_for(target), source.parent)}{anchor})"
 
     def copy(self, source):
-        text = source.read_text(encoding="utf-8")
+        # The highlighter knows HCL only under this name.
+        text = source.read_text(encoding="utf-8").replace("```hcl\n", "```terraform\n")
         self.write(source, CODE_OR_LINK.sub(lambda match: self.link(source, match), text))
 
 
