@@ -111,7 +111,8 @@ bool attach_schemas(Document& document, const Schemas& schemas);
 
 /// See base/included.hpp.
 struct SchemaHeader {
-  static constexpr auto conform = &tfpp::conform;
+  // The type is spelled out, because projects overload this function.
+  static constexpr Document (*conform)(const Document&, const Schemas&) = &tfpp::conform;
   static constexpr auto attach = &attach_schemas;
 };
 
