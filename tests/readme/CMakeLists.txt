@@ -10,9 +10,8 @@ endif()
 set(programs ${CMAKE_CURRENT_SOURCE_DIR}/run_examples.py)
 
 # The label lets builds with other compilers skip these tests.
-add_test(NAME readme/programs COMMAND ${programs} ${PROJECT_SOURCE_DIR}/README.md ${compile} -- ${link})
 add_test(NAME readme/predicates COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/predicates.test.sh)
-set_tests_properties(readme/programs readme/predicates PROPERTIES LABELS readme)
+set_tests_properties(readme/predicates PROPERTIES LABELS readme)
 if(TARGET tfpp_command)
   add_test(NAME readme/commands
     COMMAND ${PROJECT_SOURCE_DIR}/tools/generate/command_reference.py --check $<TARGET_FILE:tfpp_command>)

@@ -24,6 +24,8 @@ SCHEMA_FILES = ["aws-v6-popular__assembled", "local-v2__rebuilt", "null-v3__upje
                 "random-v3-full__assembled", "time-v0__rebuilt", "tls-v4-full__assembled", "archive-v2__rebuilt"]
 # tests/package/generate/run.sh compiles this page's C++ and compares what it writes with the page's JSON.
 COMPILED_ELSEWHERE = "typed-classes"
+# The recorded schemas have no action, so the guide shows one of this provider.
+MADE_UP_PROVIDER = "acme"
 SUFFIXES = {"json": ".tf.json", "hcl": ".tf"}
 # The schema of the built-in provider is always used, so its findings do not depend on --schemas.
 ARGUMENT_RULES = {"unsupported-argument", "unsupported-block", "missing-argument"}
@@ -91,6 +93,9 @@ def blocks_of(page: Path, records: Path, scratch: Path) -> Iterator[Block]:
         elif block.language == "cpp" and page.stem == COMPILED_ELSEWHERE:
             block.is_compiled = True
             block.documents = shown
+        elif block.language == "cpp" and is_named:
+            # The next program includes this header.
+            block.documents = documents_in(run.with_name(f"{number + 1:02}"))
         elif block.language == "c++":
             block.is_compiled = is_excerpt(block.text)
         yield block
@@ -128,7 +133,8 @@ def types_in(schemas: list[Path]) -> set[str]:
 def problems(block: Block, found: dict[Path, list[Any]], types: set[str]) -> Iterator[str]:
     for file in block.documents:
         for finding in found.get(file.resolve(), []):
-            if finding["detail"] not in block.printed:
+            is_made_up = finding["rule"] == "missing-schema" and f'"{MADE_UP_PROVIDER}"' in finding["detail"]
+            if not is_made_up and finding["detail"] not in block.printed:
                 yield f"{finding['detail']} [{finding['rule']}]"
     checked = "".join(file.read_text("utf-8") for file in block.documents)
     for name in DECLARED_IN_CPP.findall(block.text):
