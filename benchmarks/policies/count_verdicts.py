@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: BSL-1.0
 """Counts the IAM policies of public roots that the wildcard guard decides; see docs/contributing/test-data.md.
 
-    benchmarks/policies/run.py JUDGE_POLICIES SCHEMAS CHECKOUTS
+    benchmarks/policies/count_verdicts.py JUDGE_POLICIES SCHEMAS CHECKOUTS
 """
 import re
 import shutil
