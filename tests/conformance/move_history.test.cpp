@@ -60,7 +60,13 @@ class Batch {
     for (const auto& [id, address] : versions_[versions_.size() - 2].objects)
       if (!next.objects.contains(id)) destroyed.insert(address);
     std::set<std::string> listed;
-    for (const MoveWarning& object : next.report.lost) listed.insert(object.address);
+    for (const MoveWarning& object : next.report.lost) {
+      // A save repeats an earlier loss that may have been a rename.
+      const bool is_repeated = object.reason.starts_with("an earlier save");
+      if (!is_repeated || !destroyed_earlier_.contains(object.address))
+        listed.insert(object.address);
+    }
+    destroyed_earlier_.insert(destroyed.begin(), destroyed.end());
     for (const std::string& address : destroyed)
       BOOST_TEST(listed.contains(address), address << " was destroyed\n" << next.report);
     for (const std::string& address : listed)
@@ -165,6 +171,7 @@ provider "terraform" { alias = "west" }
   }
 
   bool has_own_values_;
+  std::set<std::string> destroyed_earlier_{};
   std::set<std::string> with_variable_count_{};
   std::vector<RandomRefactoring> parts_{};
   std::vector<Version> versions_{};
