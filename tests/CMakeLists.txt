@@ -407,6 +407,8 @@ tfpp_add_test(project RANDOM
   plan/mocks.test.cpp
   laws/policies.test.cpp
   plan/advice.test.cpp
+  testing/project_advice.test.cpp
+  testing/document_advice.test.cpp
   plan/aws_iam.test.cpp
   plan/selectors.test.cpp
   plan/computed_mocks.test.cpp

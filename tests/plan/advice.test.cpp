@@ -1,38 +1,21 @@
 // SPDX-License-Identifier: BSL-1.0
-#include "support/policies.hpp"
-#include "support/written.hpp"
+#include "support/advice.hpp"
+
 #include <tfpp/plan/aws_iam.hpp>
 
 #include <boost/test/unit_test.hpp>
 
 #include <string>
-#include <vector>
 
 namespace safe_advice_tests {
 
 using namespace tfpp;
 using namespace tfpp::testing;
 using tfpp_test::aws_schemas;
+using tfpp_test::expect_safe;
 using tfpp_test::plan_of;
 using tfpp_test::plan_schemas;
-using tfpp_test::result_of;
-using tfpp_test::says;
 using tfpp_test::with_statement;
-
-/// A guard that the configuration violates, a part of its advice, and the guard that follows it.
-struct Advised {
-  Verdict before;
-  const char* advice;
-  Verdict after;
-};
-
-void expect_safe(const std::vector<Advised>& cases) {
-  for (const Advised& one : cases) {
-    BOOST_TEST(one.before.undecided(), one.before);
-    BOOST_TEST(says(one.before.message(), {one.advice}));
-    BOOST_TEST(result_of(one.after) == "fails", one.advice << ": " << one.after);
-  }
-}
 
 BOOST_AUTO_TEST_SUITE(safe_advice)
 
@@ -151,14 +134,106 @@ BOOST_AUTO_TEST_CASE(advice_on_the_subject_finds_the_violation_there) {
                {none(doc, providers("hashicorp/a")), "local name", none(doc, providers("a"))}});
 }
 
-// These two remedies are for a guard that only looks misspelled.
+// The manual has these forms for a guard that only looks misspelled.
 BOOST_AUTO_TEST_CASE(a_guard_that_confirms_its_spelling_still_fails) {
   const std::string similar = R"(resource "a_form" "f" { tags = { Onwer = "x" } })";
   const Plan before = plan_of(similar);
   const Plan after = plan_of(similar + "\nresource \"a_from\" \"f\" { tags = { Owner = \"x\" } }");
-  expect_safe({{none(before, creates("a_from")), "\"*a_from\"", none(after, creates("*a_from"))},
-               {none(before, creates(), with("tags.Owner", "x")), "require the key",
-                none(after, creates(), with("tags.Owner", all_of(anything(), "x")))}});
+  expect_safe(
+      {{none(before, creates("a_from")), "Confirm a spelling", none(after, creates("*a_from"))},
+       {none(before, creates(), with("tags.Owner", "x")), "Confirm a spelling",
+        none(after, creates(), with("tags.Owner", all_of(anything(), "x")))}});
+}
+
+BOOST_AUTO_TEST_CASE(advice_on_an_unknown_value_reveals_it) {
+  const std::string text = R"(
+    variable "size" {}
+    data "a_zones" "z" {}
+    resource "a_vm" "v" {
+      size = var.size
+      zone = data.a_zones.z.names[0]
+    }
+    resource "a_new" "n" { mode = a_vm.v.id })";
+  const Mocks mocks =
+      Mocks().data("a_zones", {{"names", List{"a"}}}).resource("a_vm", {{"id", "a"}});
+  const Plan plan = plan_of(text, {.schemas = plan_schemas()});
+  const Plan known =
+      plan_of(text, {.schemas = plan_schemas(), .variables = {{"size", 1}}, .mocks = mocks});
+  const auto advised = [&](const Expectation& one, const char* advice) {
+    return tfpp_test::Advised{none(plan, creates(), one), advice, none(known, creates(), one)};
+  };
+  expect_safe({advised(with("size", 1), "var.size"),
+               advised(with("zone", "a"), "Mocks::data"),
+               advised(with("mode", "a"), "Mocks::resource"),
+               {none(plan, creates("data.a_zones.z")), "use data_sources",
+                none(plan, data_sources("a_zones.z"))}});
+}
+
+BOOST_AUTO_TEST_CASE(advice_on_a_computed_attribute_tests_its_source) {
+  const Plan plan = plan_of(R"(resource "aws_iam_role" "r" {
+    name               = "admin"
+    assume_role_policy = "{}"
+  })",
+                            {.schemas = aws_schemas()});
+  const auto no = [&](const char* path) {
+    return none(plan, creates(), with(path, substring("admin")));
+  };
+  expect_safe({{no("arn"), "the arguments that it comes from", no("name")}});
+}
+
+BOOST_AUTO_TEST_CASE(advice_on_a_set_tests_each_element) {
+  const Plan plan = plan_of(R"(resource "a_new" "n" {
+    rule { port = 22 }
+    rule { port = 80 }
+  })",
+                            {.schemas = plan_schemas()});
+  const auto no = [&](const Expectation& one) { return none(plan, creates(), one); };
+  const auto port = [](int number) { return superset({{"port", number}}); };
+  const Verdict on_each = no(with("rule", contains(port(22))));
+  expect_safe({{no(with("rule[1].port", 22)), "use contains", on_each},
+               {no(with("rule", contains_in_order(port(80), port(22)))), "use contains", on_each}});
+}
+
+BOOST_AUTO_TEST_CASE(advice_on_having_selects_the_object) {
+  const std::string text = R"(resource "a_vm" "v" {})";
+  const Plan plan = plan_of(text, {.schemas = plan_schemas()});
+  const Verdict followed = none(plan, creates().having("disk"));
+  expect_safe({{none(plan_of(text), creates().having("disk")), "supply the schemas", followed},
+               {none(plan, creates().having("disk.size")), "not a path", followed},
+               {none(plan, creates().having("dsik")), "did you mean disk", followed}});
+}
+
+BOOST_AUTO_TEST_CASE(advice_on_ids_finds_the_object_without_a_partner) {
+  const auto guard = [](const Mocks& mocks) {
+    const Plan plan = plan_of(R"(
+      resource "a_vm" "v" { count = 2 }
+      resource "a_new" "n" { mode = a_vm.v[0].id })",
+                              {.mocks = mocks});
+    return each_has(plan, creates("a_vm"), creates("a_new"), {"mode"});
+  };
+  const auto own_id = [](const MockedInstance& it) { return Object{{"id", it.address}}; };
+  const Verdict followed = guard(Mocks().resource("a_vm", own_id));
+  expect_safe(
+      {{guard({}), "give each object its own", followed},
+       {guard(Mocks().resource("a_vm", {{"id", "same"}})), "give each object its own", followed}});
+}
+
+BOOST_AUTO_TEST_CASE(advice_on_a_real_plan_selects_the_change) {
+  const Plan plan =
+      parse_plan(R"({"format_version": "1.2", "planned_values": {}, "resource_changes": [{
+    "address": "a_vm.new", "previous_address": "a_vm.old", "mode": "managed", "type": "a_vm",
+    "name": "new",
+    "change": {"actions": ["delete", "create"], "before": {"size": 1}, "after": {"size": 2}}}]})");
+  expect_safe(
+      {{none(plan, replaces("a_vm.old")), "select the new one", none(plan, replaces("a_vm.new"))},
+       {none(plan, creates(), with("size", 2)), "only replaces selects",
+        none(plan, replaces(), with("size", 2))}});
+}
+
+BOOST_AUTO_TEST_CASE(advice_on_a_possible_default_compares_it) {
+  const Plan plan = plan_of(R"(output "key" { value = "x" })");
+  const auto no = [&](const Expectation& one) { return none(plan, planned_outputs(), one); };
+  expect_safe({{no(without("sensitive")), "true or false", no(with("sensitive", false))}});
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -24,7 +24,7 @@ BOOST_AUTO_TEST_CASE(the_message_names_the_type_and_a_way_out) {
   BOOST_TEST(none(doc, resources("aws_s3_buckets"), with("acl", "public")).message() ==
              "cannot tell whether \"aws_s3_buckets\" is absent, because the type looks misspelled; "
              "did you mean aws_s3_bucket?\n"
-             "  if it is right, put a * before it: \"*aws_s3_buckets\"");
+             "  if the spelling is right, see \"Confirm a spelling\" in docs/troubleshooting.md");
   BOOST_TEST(none(doc, resources("*aws_s3_buckets")));
   BOOST_TEST(!none(with_type("aws_s3_buckets"), resources("*aws_s3_buckets")));
 }

@@ -358,7 +358,7 @@ BOOST_AUTO_TEST_CASE(a_pinned_and_unchanged_module_leaves_the_verdict_to_the_res
     BOOST_TEST(verdict);
     BOOST_TEST(says(verdict.message(), {"pinned and unchanged: module.db"}));
     BOOST_TEST(says(roots(kept + pinned, pinned).complaint(), {"would be destroyed"}));
-    BOOST_TEST(says(roots(pinned, pinned).complaint(), {"it is pinned", "modules(\"db\")"}));
+    BOOST_TEST(says(roots(pinned, pinned).complaint(), {"nothing outside it", "modules(\"db\")"}));
   }
   for (const std::string& open : {git("main"), git("release-1.2"), git("1.2.x"),
                                   call("db", "acme/db/aws", "version = \"~> 1.2\"")})

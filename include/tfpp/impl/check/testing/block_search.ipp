@@ -57,9 +57,7 @@ TFPP_INLINE testing::Verdict BlockSearch::reread(const testing::Verdict& passed,
     return testing::Verdict::cannot_tell(
         joined({"cannot tell, because ", name_of(candidate),
                 " seems to pass only through a mistake in the guard:", reading_.advice(),
-                reading_.has_taken_key() ? "\n  if the guard is right, require the key: add "
-                                           "with(path), or write all_of(anything(), ...)"
-                                         : ""}));
+                reading_.has_taken_key() ? if_guard_is_right : ""}));
   }
   return passed;
 }

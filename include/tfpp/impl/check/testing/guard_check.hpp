@@ -29,6 +29,11 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+/// Ends a verdict that suspects a spelling. The ways to confirm one would also silence a real
+/// mistake, so the verdict leaves them to a page that explains the risk.
+inline constexpr const char* if_guard_is_right =
+    "\n  if the spelling is right, see \"Confirm a spelling\" in docs/troubleshooting.md";
+
 /// Finds the mistakes in a guard that would keep it from ever failing.
 struct GuardCheck {
   /// The kind of the selected objects, if providers define them.
@@ -147,8 +152,7 @@ struct GuardCheck {
         // A scope puts its name in front, so that `web` becomes `blue_web`.
         const bool lacks_scope = presumes_object && other.ends_with("_" + name);
         if (misspells(name, other) || lacks_scope)
-          return doubt(address_of(name), "the name looks mistaken", address_of(other), false) +
-                 way_out(address_of('*' + name));
+          return doubt(address_of(name), "the name looks mistaken", address_of(other));
       }
     }
     return {};
@@ -281,15 +285,11 @@ struct GuardCheck {
     return text::printable(
                joined({"cannot tell whether \"", given, "\" is absent, because ", cause,
                        meant.empty() ? "" : "; did you mean ", meant, meant.empty() ? "" : "?"})) +
-           (given.starts_with('*') || !may_be_right ? "" : way_out(joined({"*", given})));
+           (given.starts_with('*') || !may_be_right ? "" : if_guard_is_right);
   }
 
   static std::string warning(const Unfit& problem) {
     return "\nwarning: " + text::printable(problem.text());
-  }
-
-  static std::string way_out(std::string_view pattern) {
-    return joined({"\n  if it is right, put a * before it: \"", text::printable(pattern), "\""});
   }
 };
 

@@ -114,7 +114,7 @@ inline std::string failure_of(const Plan& plan) {
     if (diagnostic.violates(rules::ignored_file)) unread.push_back(diagnostic.range.file);
   if (plan && !unread.empty())
     return joined({"cannot tell, because a file was not read: ", first_few(unread),
-                   "; choose the product as the target"});
+                   "; set the target in both LoadOptions and OfflineOptions"});
   std::string message = plan ? "" : result_text("the plan failed", plan.diagnostics);
   if (message.ends_with('\n')) message.pop_back();
   return message;

@@ -94,8 +94,9 @@ TFPP_INLINE Losses find_losses(const ComparedVersion& before, const ComparedVers
     if (entry.item.is_pinned && entry.risk == PossibleLosses::Risk::none && out.selected != 0) {
       out.assumptions += joined({"\n  not read, but pinned and unchanged: ", address});
     } else {
-      const char* remedy = entry.item.is_pinned ? "; it is pinned, so select a resource outside it"
-                                                : "; pin a remote module to one version";
+      const char* remedy = entry.item.is_pinned
+                               ? "; nothing outside it is selected, so read the plan"
+                               : "; pin a remote module to one version";
       if (entry.risk != PossibleLosses::Risk::none)
         remedy = "; its call has changed, so read the plan";
       out.lines.push_back(
