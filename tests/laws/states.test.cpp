@@ -146,6 +146,16 @@ BOOST_AUTO_TEST_CASE(no_state_changes_hands_without_notice, *tfpp_test::random_t
   BOOST_TEST(harmful >= 10 * tfpp_test::test_rounds());
 }
 
+BOOST_AUTO_TEST_CASE(a_backend_that_is_pointed_by_hand_at_a_removed_roots_state_is_reported) {
+  const tfpp_test::ScratchDirectory out;
+  Setup kept{.path = "a", .own = "../s1", .is_backend_by_hand = true, .object = "x"};
+  const Setup removed{.path = "b", .own = "../s2", .object = "y"};
+  save({kept, removed}, out);
+  kept.own = removed.own;
+  const std::string said = save({kept}, out).moves["a"].text();
+  BOOST_TEST(said.find("the state of b") != std::string::npos, said);
+}
+
 BOOST_AUTO_TEST_CASE(no_state_of_a_save_without_moves_is_forgotten, *tfpp_test::random_test()) {
   Random random(4006);
   std::size_t harmful = 0;

@@ -116,6 +116,8 @@ class StateSuccession {
     /// the recorded state and the present one.
     std::multimap<std::string, StatePlace> places{};
     std::string unused_workspaces{};
+    /// The keys of the states that only an edit by hand has given the root.
+    std::set<std::string> edited{};
   };
 
   static const StatePlace* find(const StatePlaces& places, const std::string& file) {
@@ -177,6 +179,8 @@ class StateSuccession {
       if (!digest.is_outside &&
           (recorded.contains(digest) || !digest.file.empty() || !lacks_settings))
         out.places.emplace(digest.file, state.places.at(digest.file));
+      if (!digest.is_outside && !recorded.empty() && !recorded.contains(digest))
+        out.edited.insert(state.places.at(digest.file).key);
     }
     for (const StateDigest& digest : recorded)
       if (!digest.is_outside && !state.digests.contains(digest))
@@ -194,14 +198,17 @@ class StateSuccession {
 
   /// Returns the earlier roots that certainly had one of some states. Roots that differ only in
   /// `workspace_key_prefix` share the default state, so their other workspaces tell them apart.
+  /// A root that was pointed at a state by hand does not rule out its earlier user.
   [[nodiscard]] std::set<std::string> earlier_users_of(const StatePlaces& places) const {
     std::set<std::string> out;
     for (const auto& [file, place] : places) {
       const auto users = by_place_.find(place.key);
       if (!place.is_exact || users == by_place_.end()) continue;
-      const bool has_same = users->second.contains(place.workspaces);
+      const auto same = users->second.find(place.workspaces);
+      const bool has_owner =
+          same != users->second.end() && !before_.at(same->second).edited.contains(place.key);
       for (const auto& [workspaces, root] : users->second)
-        if (has_same ? workspaces == place.workspaces : !keeps(root, place.key, workspaces))
+        if (workspaces == place.workspaces || (!has_owner && !keeps(root, place.key, workspaces)))
           out.insert(root);
     }
     return out;
