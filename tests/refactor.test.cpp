@@ -149,7 +149,7 @@ BOOST_AUTO_TEST_CASE(the_guard_follows_any_path_that_a_variable_file_makes_known
       {R"(lower("../../a,b's/${var.e}.json"))", "a,b's/prod.json"},
       {R"(lower("../../keys-${var.e}.json"))", "keys-prod.json"},
       {R"(lower("${local.start}${var.e}.json"))", "keys_prod.json"},
-      {R"(lower("../../caf\u00e9/${var.e}.json"))", "caf\xc3\xa9/prod.json"},
+      {R"(chomp("../../caf\u00e9/${var.e}.json"))", "caf\xc3\xa9/prod.json"},
       {R"(jsondecode(file("list.json"))[var.e])", "caf\xc3\xa9 2/prod.json"},
       {R"(lower("${local.up}/${local.up}/data/${var.e}.json"))", "data/prod.json"},
       {R"(lower("${local.up}/../data/${var.e}.json"))", "data/prod.json"},
