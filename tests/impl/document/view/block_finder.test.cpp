@@ -99,7 +99,8 @@ BOOST_AUTO_TEST_CASE(finds_every_address_reported_for_random_documents, *tfpp_te
     kinds.insert(built.document.kind());
     previous = built.document;
   }
-  BOOST_TEST(kinds.size() >= 5U);
+  // A sample may lack the rare kinds.
+  BOOST_TEST(kinds.size() >= (tfpp_test::sampled(500) == 500 ? 5U : 2U));
   BOOST_TEST(from_load > tfpp_test::sampled(100));
   BOOST_TEST(from_check > tfpp_test::sampled(100));
   BOOST_TEST(from_diff > tfpp_test::sampled(100));
