@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/project/refactor/possible_losses.hpp>
 #include <tfpp/impl/project/states/state_location.hpp>
 
