@@ -94,6 +94,36 @@ BOOST_AUTO_TEST_CASE(advice_on_a_saved_project_does_not_hide_a_loss) {
   BOOST_TEST(result_of(keeps_addresses(earlier, load_directory(after.path() / "app"))) == "fails");
 }
 
+BOOST_AUTO_TEST_CASE(a_moved_block_does_not_hide_a_loss) {
+  const Document before = Document().add(Variable("n").default_value(0), server().count(var("n")));
+  Document after = Document().add(Variable("n"), Resource("a_vm", "w").count(0));
+  BOOST_TEST(says(keeps_addresses(before, after).message(), {"add a moved block"}));
+  after.add(Moved("a_vm.v", "a_vm.w"));
+  BOOST_TEST(!keeps_addresses(before, after));
+}
+
+BOOST_AUTO_TEST_CASE(advice_to_save_with_moves_reports_the_loss) {
+  const ScratchDirectory folder;
+  Project().add(Root("app").add(server())).save(folder.path(), {.moves = MoveHistory{}});
+  folder.write({{"web/own.tf", "locals {}"}});
+  const Root renamed = Root("web").add(server());
+  const Verdict verdict = keeps_addresses(load_directory(folder.path() / "app"), renamed);
+  BOOST_TEST(says(verdict.message(), {"save the project with moves"}));
+  const SaveReport report = Project().add(renamed).save(folder.path(), {.moves = MoveHistory{}});
+  BOOST_TEST(says(report.text(), {"the state of app", "left behind"}));
+}
+
+BOOST_AUTO_TEST_CASE(advice_on_a_golden_file_finds_the_change) {
+  const ScratchDirectory folder;
+  Root app = Root("app").add(server());
+  app.file("motd", "old");
+  Project().add(app).save(folder.path());
+  app.add(Variable("added"));
+  BOOST_TEST(
+      says(matches_golden(app, folder.path() / "app/main.tf.json").message(), {"is_current"}));
+  BOOST_TEST(!Project().add(app).is_current(folder.path()));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace project_advice_tests
