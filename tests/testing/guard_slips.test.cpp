@@ -60,6 +60,12 @@ BOOST_AUTO_TEST_CASE(a_star_in_front_excuses_no_key_and_no_name) {
     BOOST_TEST(none(real_plan(), destroys(pattern)), pattern);
 }
 
+BOOST_AUTO_TEST_CASE(a_doubted_name_after_a_starred_type_points_to_the_manual) {
+  const std::string message = none(real_plan(), destroys("*t_disk.mian")).message();
+  BOOST_TEST(message.find("Confirm a spelling") != std::string::npos, message);
+  BOOST_TEST(none(real_plan(), destroys("*t_disk.*mian")));
+}
+
 BOOST_AUTO_TEST_CASE(a_plan_does_not_show_whether_these_are_set) {
   BOOST_TEST(all(real_plan(), planned_outputs(), with("sensitive")).undecided());
   BOOST_TEST(none(real_plan(), planned_outputs(), without("sensitive")).undecided());

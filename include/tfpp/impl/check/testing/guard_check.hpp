@@ -113,7 +113,7 @@ struct GuardCheck {
     std::vector<std::string_view> types;
     for (const NameIndex* index : present) {
       if (type == "*" && index->by_type().contains(name))
-        return doubt("*." + name, "that is a type, not a name", name);
+        return doubt("*." + name, "that is a type, not a name", name, false);
       if (index->by_type().contains(plain_type()))
         return doubt_about_name(present, presumes_object);
       for (const auto& [one, names] : index->by_type()) types.push_back(one);
@@ -250,7 +250,8 @@ struct GuardCheck {
   /// @pre Neither the subject nor the schemas have `type`.
   [[nodiscard]] std::string doubt_about_type(const std::vector<std::string_view>& present,
                                              bool presumes_object) const {
-    if (type.starts_with('*') && (schemas == nullptr || !presumes_object)) return {};
+    const bool is_starred = type.starts_with('*');
+    if (is_starred && (schemas == nullptr || !presumes_object)) return {};
     const std::string_view plain = plain_type();
     const std::string cause = schemas == nullptr
                                   ? "the type looks misspelled"
@@ -263,7 +264,7 @@ struct GuardCheck {
           presumes_object && kind == SchemaKind::resource && is_plural_of(type, other);
       const bool is_cut_off = type.ends_with('_') && other.starts_with(type);
       if (lacks_provider || is_plural || is_cut_off || misspells(plain, other))
-        return doubt(type, cause, other);
+        return doubt(type, cause, other, !is_starred);
     }
     if (schemas == nullptr) return {};
     const std::string_view provider = plain.substr(0, plain.find('_'));
@@ -277,7 +278,7 @@ struct GuardCheck {
     const bool names_provider = !provider.empty() && (provider != plain || has_wildcards(plain) ||
                                                       kind != SchemaKind::resource);
     if (!is_described && names_provider && !misspells(plain, similar.best())) return {};
-    return doubt(type, cause, similar.best());
+    return doubt(type, cause, similar.best(), !is_starred);
   }
 
   static std::string doubt(std::string_view given, std::string_view cause, std::string_view meant,
@@ -285,7 +286,7 @@ struct GuardCheck {
     return text::printable(
                joined({"cannot tell whether \"", given, "\" is absent, because ", cause,
                        meant.empty() ? "" : "; did you mean ", meant, meant.empty() ? "" : "?"})) +
-           (given.starts_with('*') || !may_be_right ? "" : if_guard_is_right);
+           (may_be_right ? if_guard_is_right : "");
   }
 
   static std::string warning(const Unfit& problem) {
