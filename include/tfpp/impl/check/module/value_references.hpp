@@ -6,6 +6,7 @@
 #include <tfpp/expr/references.hpp>
 #include <tfpp/grammar/type_keywords.hpp>
 #include <tfpp/impl/check/module/views.hpp>
+#include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/language/grammar/function_table.hpp>
 
 #include <optional>

@@ -5,6 +5,7 @@
 #include <tfpp/impl/check/module/scope.hpp>
 #include <tfpp/impl/check/rules/references.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
+#include <tfpp/impl/document/expr/reference_walk.hpp>
 
 #include <cstddef>
 #include <string>

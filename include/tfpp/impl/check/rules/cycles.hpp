@@ -7,6 +7,7 @@
 #include <tfpp/impl/check/module/overrides.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
+#include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/language/grammar/registry.hpp>
 #include <tfpp/impl/language/grammar/self_references.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>

@@ -5,6 +5,7 @@
 #include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/grammar/version_text.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
+#include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 
 #include <optional>

@@ -8,6 +8,7 @@
 #include <tfpp/grammar/function_versions.hpp>
 #include <tfpp/grammar/version_text.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
+#include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/language/syntax/type_default.hpp>
 
 #include <string_view>

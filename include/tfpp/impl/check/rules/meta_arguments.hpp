@@ -4,6 +4,7 @@
 #include <tfpp/grammar/address_words.hpp>
 #include <tfpp/impl/check/module/referenced_block.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
+#include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/language/syntax/address/object_steps.hpp>
 
 #include <cstddef>

@@ -5,6 +5,7 @@
 #include <tfpp/grammar/address_words.hpp>
 #include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
+#include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/language/syntax/address/step_scanner.hpp>
 

@@ -7,6 +7,7 @@
 #include <tfpp/impl/check/rules/module_source.hpp>
 #include <tfpp/impl/check/rules/module_under_test.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
+#include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 
 #include <cstddef>

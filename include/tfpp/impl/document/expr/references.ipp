@@ -3,6 +3,7 @@
 
 #include <tfpp/expr/references.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/language/syntax/address/object_steps.hpp>
 #include <tfpp/impl/language/syntax/native_text.hpp>
 
@@ -38,6 +39,27 @@ TFPP_INLINE std::vector<Reference> references_of(const SyntaxTree& tree,
                        out.push_back(std::move(reference));
                      });
   return out;
+}
+
+TFPP_INLINE Expr replace_references(const Expr& e,
+                                    FunctionRef<const std::string*(const Reference&)> replacement) {
+  const ExprView view = e.view();
+  std::string out;
+  std::size_t done = 0;
+  for (const Reference& reference : references(e)) {
+    const std::string* text = replacement(reference);
+    if (text == nullptr) continue;
+    out.append(view.text, done, reference.begin - done).append(*text);
+    done = reference.end;
+  }
+  if (done == 0) return e;
+  out.append(view.text.substr(done));
+  if (view.is_template) return template_expr(out);
+  const Expr result = expr(out);
+  // Only the precedence shows that a splat is closed.
+  return view.precedence < result.view().precedence
+             ? Expr(ExprView{result.view().text, view.precedence})
+             : result;
 }
 
 }  // namespace detail

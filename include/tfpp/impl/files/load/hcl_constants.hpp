@@ -3,6 +3,7 @@
 
 #include <tfpp/expr/references.hpp>
 #include <tfpp/expr/visit.hpp>
+#include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/files/load/reporter.hpp>
 #include <tfpp/impl/meaning/evaluate/number_operations.hpp>
 #include <tfpp/impl/meaning/evaluate/without_calls.hpp>

@@ -6,6 +6,7 @@
 #include <tfpp/expr/references.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/base/text/normalization.hpp>
+#include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/file_access.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/template_scope.hpp>
