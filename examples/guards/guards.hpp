@@ -3,7 +3,6 @@
 #pragma once
 
 #include <tfpp/plan.hpp>
-#include <tfpp/plan/aws_iam.hpp>
 #include <tfpp/testing.hpp>
 
 #include <string>

@@ -12,9 +12,13 @@ The check reads the spans in `backticks` outside code blocks. It ignores comment
   In a chain, only the first call is checked, because later ones may come from a provider's schema.
 - In a name such as `Document::add`, each pair of neighboring parts appears together in one source
   file. Names from other libraries are skipped.
+
+The pages for users and the examples must also name no private header, in prose or in code. Only
+`tfpp/NAME.hpp` and `tfpp/blocks/NAME.hpp` are public.
 """
 import re
 import sys
+from collections.abc import Iterator
 from pathlib import Path
 
 FOLDERS = ["include", "src", "tools", "tests", "examples", "benchmarks", "cmake", "packaging", ".ci"]
@@ -22,6 +26,9 @@ CODE_OR_SPAN = re.compile(r"^ *```.*?^ *```|^ {4}[^\n]*|`([^`]+)`", re.M | re.S)
 COMMENT = re.compile(r"^\s*(//|# ).*", re.M)
 WORD = re.compile(r"(?:-D)?(\w+)")
 FOREIGN = {"std", "boost", "Boost"}
+# A link to a source file has `include/` before the path, and does not tell users to include it.
+PRIVATE_HEADER = re.compile(r"(?<![\w/])tfpp/(?!blocks/\w+\.hpp)\w+/[\w/]+\.[hi]pp\b")
+FOR_CONTRIBUTORS = {"architecture", "contributing"}
 
 
 class Sources:
@@ -49,6 +56,15 @@ class Sources:
                 yield name
 
 
+def private_headers(root: Path) -> Iterator[str]:
+    guides = [page for page in root.glob("docs/**/*.md") if page.parent.name not in FOR_CONTRIBUTORS]
+    examples = [path for path in root.glob("examples/**/*") if path.suffix in (".md", ".cpp", ".hpp")]
+    for path in [*root.glob("README.md"), *sorted(guides), *sorted(examples)]:
+        for number, line in enumerate(path.read_text(encoding="utf-8").split("\n"), 1):
+            for header in PRIVATE_HEADER.findall(line):
+                yield f"{path.relative_to(root)}:{number}: {header} is private; name a public header that includes it"
+
+
 def main():
     root = Path(sys.argv[1]) if len(sys.argv) > 1 else Path(__file__).resolve().parents[2]
     sources, problems = Sources(root), []
@@ -60,6 +76,7 @@ def main():
             for name in sources.unknown_names(match[1] or ""):
                 line = text.count("\n", 0, match.start()) + 1
                 problems.append(f"{page.relative_to(root)}:{line}: the sources have no {name}")
+    problems += private_headers(root)
     print("\n".join(problems) or f"names: {len(pages)} pages match the sources")
     return 1 if problems else 0
 

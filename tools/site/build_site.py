@@ -127,7 +127,8 @@ def main():
     output = Path(sys.argv[1]).resolve()
     pages = Pages(output / "pages")
     shutil.rmtree(pages.folder, ignore_errors=True)
-    for source in [*ROOT.glob("*.md"), *ROOT.glob("examples/*.md"), *ROOT.glob("docs/**/*.md")]:
+    for source in [*ROOT.glob("*.md"), *ROOT.glob("examples/*.md"), *ROOT.glob("docs/**/*.md"),
+                   ROOT / "include/tfpp/README.md"]:
         pages.copy(source)
     if pages.errors:
         sys.exit("\n".join(pages.errors))
