@@ -27,6 +27,7 @@ concept gives = (std::is_same_v<std::remove_cvref_t<Recorded>, std::remove_cvref
 #define NAME(name) namespace AT_LINE(__LINE__) { using name; }
 #define MEMBER(name, ...) struct AT_LINE(__LINE__) : __VA_ARGS__ { using __VA_ARGS__::name; };
 #define VALID(...) void AT_LINE(__LINE__)() { (void)(__VA_ARGS__); }
+#define ADDRESS(...) void AT_LINE(__LINE__)() { auto pointer = &__VA_ARGS__; }
 #define GIVES(expression, ...) VALID(expression) static_assert(gives<__VA_ARGS__, decltype(expression)>);
 """
 
@@ -45,6 +46,11 @@ class Claim:
 def with_result(expression: str, result: str) -> list[str]:
     is_named = result and not re.search(r"\b(auto|detail)\b|^void$", result)
     return ([f"GIVES(({expression}), {result})"] if is_named else []) + [f"VALID({expression})"]
+
+
+def without_overloads(name: str) -> Claim:
+    """Programs can take the address of a function that has no overload. The compiler rejects the line for any other."""
+    return Claim([f"ADDRESS({name})"])
 
 
 def operator_use(symbol: str, operands: list[str]) -> str:
@@ -73,6 +79,7 @@ class Claims:
             if element.find("templateparamlist") is None:
                 yield from self.of_class(name, name)
         yield from map(self.of_name, self.declarations.imported)
+        yield from map(without_overloads, self.declarations.imported)
         for instance in INSTANCES:
             yield from self.of_class(instance, instance)
 
@@ -123,7 +130,7 @@ class Claims:
         return Claim(with_result(whole, declared) + [f"NAME({whole})"], whole)
 
     def of_function(self, member: Element, scope: Scope) -> Iterator[Claim]:
-        """Yields a call with the required arguments, and one with all."""
+        """Yields a call with the required arguments, one with all, and the function's address."""
         name, signature = text(member, "name"), text(member, "argsstring")
         is_constructor = scope.is_class and scope.name.endswith(f"::{name}")
         is_inherited_boilerplate = scope.is_base and (is_constructor or name == "operator=")
@@ -135,6 +142,8 @@ class Claims:
         by_name = [] if is_constructor else self.of_name(f"{scope.owner}::{name}").lines
         for passed in (required, parameters):
             yield Claim([*self.calls(member, scope, passed), *by_name], subject)
+        if member.get("kind") == "function" and not is_constructor and not template_parameters(member):
+            yield without_overloads(f"{scope.owner}::{name}")
 
     def calls(self, member: Element, scope: Scope, passed: list[Element]) -> Iterator[str]:
         generics = template_parameters(member)

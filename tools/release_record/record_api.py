@@ -32,9 +32,16 @@ TITLE = """\
 """
 
 
+def public_headers(include: Path) -> list[Path]:
+    """A header that a guide includes is public too, wherever it is: programs copy that line."""
+    guides = "".join(each.read_text(encoding="utf-8") for each in include.parent.glob("docs/*.md"))
+    taught = [include / name for name in re.findall(r"^#include <(tfpp/.+)>", guides, re.M)]
+    headers = {*include.glob("tfpp/*.hpp"), *include.glob("tfpp/blocks/*.hpp"), *taught}
+    return sorted(headers - {include / DEFINITIONS_HEADER})
+
+
 def prelude(include: Path) -> str:
-    headers = sorted([*include.glob("tfpp/*.hpp"), *include.glob("tfpp/blocks/*.hpp")])
-    headers = [each for each in headers if each != include / DEFINITIONS_HEADER]
+    headers = public_headers(include)
     sources = "".join(each.read_text(encoding="utf-8") for each in headers)
     macros = set(re.findall(r"^#define (\w+)", sources, re.M)) - set(re.findall(r"^#undef (\w+)", sources, re.M))
     names = [each.relative_to(include).as_posix() for each in headers]

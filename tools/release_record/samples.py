@@ -40,7 +40,8 @@ BY_NAME: dict[str, list[str]] = {
     "Condition": ["std::function<bool(tfpp::BlockView)>", "tfpp::Expr"],
     "Derived": ["tfpp::Root"],
     "E": ["Choice"],
-    "F": ["std::function<void(tfpp::Resource&)>", "std::function<void(tfpp::Body&, const tfpp::Iterator&)>"],
+    "F": ["std::function<void(tfpp::Resource&)>", "std::function<void(tfpp::Body&, const tfpp::Iterator&)>",
+          "std::function<tfpp::Object(const tfpp::MockedInstance&)>"],
     "Files": ["std::map<std::string, tfpp::Document>"],
     "L": ["tfpp::Expr"],
     "Lambda": ["std::function<tfpp::Expr(tfpp::Expr)>", "std::function<tfpp::MapEntry(tfpp::Expr)>"],
@@ -81,6 +82,8 @@ def arguments_of(parameter_type: str) -> list[str]:
     """Returns expressions to pass. Programs never name a private type; they pass what converts to it."""
     if "detail::TemplateFormat" in parameter_type:
         return ['"{}"']
+    if "detail::TestedPlans" in parameter_type:
+        return ["a<tfpp::Plan>()"]
     if parameter_type.startswith("const char(&)"):
         return ['"a"']
     if re.search(r"typed::(Argument|Blocks)<", parameter_type):
