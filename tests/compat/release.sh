@@ -75,7 +75,7 @@ check_api() {
 check_cmake() {
   need pkg-config pkg-config || return
   # These releases reported the version before theirs, so their targets must come with a request for that one.
-  local -A reported=([0.3]=0.2 [0.4]=0.3)
+  local -A reported=([0.3]=0.2 [0.4]=0.3 [0.5]=0.4)
   still_there "$frozen/record/cmake.txt" "$root/tools/release_record/record_cmake.py" "$root" \
     "${reported[$version]:-$version}"
 }

@@ -3,6 +3,7 @@
 #include "compat/data/configuration.hpp"
 #include "compat/data/fleet.hpp"
 #include "compat/data/project.hpp"
+#include "compat/data/shop.hpp"
 #include "compat/data/sites.hpp"
 #include "support/scratch_directory.hpp"
 #include <tfpp/access.hpp>
@@ -17,6 +18,7 @@
 #include <filesystem>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <vector>
 
 namespace stored_data_tests {
@@ -56,7 +58,7 @@ struct StoredProject : tfpp_test::ScratchDirectory {
     return moves_other_than(names) + differences(expected, "jobs/moved.tf.json");
   }
 
-  /// Returns the same for both roots of `sites`.
+  /// Returns the same for the roots `app` and `edge` of `sites` and `shop`.
   [[nodiscard]] std::string sites_moves_other_than(const Texts& names) const {
     return moves_other_than(names) + moves_other_than(names, "edge/moved.tf.json");
   }
@@ -92,7 +94,7 @@ std::string addresses_at_risk(const SaveReport& report) {
   return lines;
 }
 
-/// Returns the content of the hand-written files in a folder of `sites`.
+/// Returns the content of the hand-written files in a folder of `sites` or `shop`.
 std::string hand_written_in(const std::filesystem::path& folder) {
   std::string text;
   for (const char* file :
@@ -284,6 +286,98 @@ BOOST_AUTO_TEST_CASE(the_next_save_finds_the_moves_of_an_interrupted_one_from_it
   BOOST_TEST(report.moves.at("app").moves.at(0).from == "terraform_data.second");
   BOOST_TEST(folder.sites_moves_other_than({"first", "second", "third"}) == "");
   BOOST_TEST(hand_written_in(folder.path()) == hand_written_in(stored("0.4/interrupted")));
+  BOOST_TEST(!folder.has(".tfpp-journal"));
+  BOOST_TEST(next.is_current(folder.path(), with_moves(3)));
+}
+
+/// Release 0.5 found no move for this object, so each save of the same version repeats the loss.
+constexpr const char* missing_move = "store terraform_data.db\n";
+
+BOOST_AUTO_TEST_CASE(a_manifest_of_version_2_is_still_current) {
+  const StoredProject folder("0.5/project");
+  const Project same = stored_data::shop("third");
+  BOOST_TEST(same.is_current(folder.path()));
+  BOOST_TEST(same.is_current(folder.path(), with_moves(3)));
+  // A checkout may lack a variable file. Only the manifest says that the digest included it.
+  BOOST_TEST_REQUIRE(std::filesystem::remove(folder.path() / "edge/prod.tfvars"));
+  BOOST_TEST(same.is_current(folder.path(), with_moves(3)));
+}
+
+BOOST_AUTO_TEST_CASE(an_unchanged_save_reports_only_the_recorded_missing_move) {
+  const StoredProject folder("0.5/project");
+  const SaveReport report = stored_data::shop("third").save(folder.path(), with_moves(3));
+  BOOST_TEST_CONTEXT(report.text()) {
+    BOOST_TEST(!report.has_changes());
+    BOOST_TEST(report.warnings.empty());
+    BOOST_TEST(addresses_at_risk(report) == missing_move);
+    BOOST_TEST(report.text().find(R"(Moved("terraform_data.db", "terraform_data.orders"))") !=
+               std::string::npos);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(the_next_save_continues_the_moves_of_a_manifest_of_version_2) {
+  const StoredProject folder("0.5/project");
+  const SaveReport report = stored_data::shop("fourth").save(
+      folder.path(), {.moves = MoveHistory{.version = 4, .drop_before = 3}});
+  BOOST_TEST(addresses_at_risk(report) == "");
+  BOOST_TEST(folder.sites_moves_other_than({"second", "third", "fourth"}) == "");
+  BOOST_TEST(hand_written_in(folder.path()) == hand_written_in(stored("0.5/project")));
+}
+
+BOOST_AUTO_TEST_CASE(a_manifest_of_version_2_tells_what_an_edit_by_hand_puts_at_risk) {
+  const std::tuple<const char*, const char*, const char*> edits[] = {
+      {"app/teams.json", R"({"red": 1})", "terraform_data.team"},
+      {"app/users/dev.json", "{}", "terraform_data.user"},
+      {"edge/prod.tfvars", "sites = { east = 3 }\n", "terraform_data.site"},
+      {"envs/test.tfvars", "sites = { one = 7 }\n", "terraform_data.site"},
+      {"edge/prod.tfbackend", "key = \"other\"\n", "prod.tfbackend"},
+      {"envs/test.tfbackend", "key = \"other\"\n", "envs/test.tfbackend"},
+      {"legacy/main.tf", R"(module "queue" { source = "../modules/queue" })",
+       "terraform_data.archive"}};
+  for (const auto& [file, content, at_risk] : edits) {
+    const StoredProject folder("0.5/project");
+    folder.write({{file, content}});
+    const std::string report = stored_data::shop("third").save(folder.path(), with_moves(4)).text();
+    BOOST_TEST(report.find(at_risk) != std::string::npos, file << ": " << report);
+  }
+}
+
+/// Returns the third version of `shop`, but `store` has only its database, under this name.
+Project shop_with_database(const std::string& name) {
+  const Project third = stored_data::shop("third");
+  return Project().add(
+      LocalModule("modules/queue").add(Resource("terraform_data", "queue").set("input", "queue")),
+      third.root("app"), third.root("edge"),
+      Root("store").add(Resource("terraform_data", name).set("input", 2)));
+}
+
+BOOST_AUTO_TEST_CASE(a_file_that_a_save_only_found_is_not_removed) {
+  const StoredProject folder("0.5/project");
+  BOOST_CHECK_THROW(shop_with_database("orders").save(folder.path()), Error);
+  BOOST_TEST(folder.has("store/notes.txt"));
+  const SaveReport report = shop_with_database("orders").save(folder.path(), {.dry_run = true});
+  BOOST_TEST(report.edited == Texts{"store/notes.txt"}, boost::test_tools::per_element());
+}
+
+BOOST_AUTO_TEST_CASE(a_move_to_an_address_that_was_deleted_earlier_is_reported) {
+  const StoredProject folder("0.5/project");
+  const ProjectOptions options{.dry_run = true, .moves = MoveHistory{.version = 4}};
+  const SaveReport reused = shop_with_database("cache").save(folder.path(), options);
+  BOOST_TEST(addresses_at_risk(reused) == "store terraform_data.orders\n", reused.text());
+  BOOST_TEST(addresses_at_risk(shop_with_database("unused").save(folder.path(), options)) == "");
+}
+
+BOOST_AUTO_TEST_CASE(the_next_save_finishes_an_interrupted_one_with_a_manifest_of_version_2) {
+  const StoredProject folder("0.5/interrupted");
+  BOOST_TEST_REQUIRE(folder.has(".tfpp-journal"));
+  const Project next = stored_data::shop("third");
+  BOOST_TEST(!next.is_current(folder.path()));
+  const SaveReport report = next.save(folder.path(), with_moves(3));
+  BOOST_TEST(report.edited.empty());
+  BOOST_TEST(addresses_at_risk(report) == missing_move);
+  BOOST_TEST(report.moves.at("app").moves.at(0).from == "terraform_data.second");
+  BOOST_TEST(folder.sites_moves_other_than({"first", "second", "third"}) == "");
+  BOOST_TEST(hand_written_in(folder.path()) == hand_written_in(stored("0.5/interrupted")));
   BOOST_TEST(!folder.has(".tfpp-journal"));
   BOOST_TEST(next.is_current(folder.path(), with_moves(3)));
 }

@@ -1,0 +1,1 @@
+sites = { east = 3, west = 4 }

@@ -1,0 +1,5 @@
+module "queue" {
+  source = "../modules/queue"
+}
+
+resource "terraform_data" "archive" {}

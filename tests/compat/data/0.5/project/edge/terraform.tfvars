@@ -1,0 +1,2 @@
+sites = { north = 1, south = 2 }
+token = "example"

@@ -1,0 +1,1 @@
+sites = { one = 7, two = 8 }
