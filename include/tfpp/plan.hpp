@@ -15,6 +15,7 @@
 
 #include <tfpp/compare/change.hpp>
 #include <tfpp/expr/compare.hpp>
+#include <tfpp/plan/aws_iam.hpp>
 #include <tfpp/plan/loading.hpp>
 #include <tfpp/plan/mocks.hpp>
 #include <tfpp/plan/offline.hpp>
