@@ -191,6 +191,37 @@ BOOST_AUTO_TEST_CASE(the_guard_follows_any_path_that_a_variable_file_makes_known
   }
 }
 
+BOOST_AUTO_TEST_CASE(the_guard_compares_the_files_next_to_an_offered_path) {
+  const auto guard = [](const std::string& path, const std::string& changed) {
+    const tfpp_test::ScratchDirectory top;
+    for (const std::string version : {"old/", "new/"}) {
+      top.write({{version + "a/main.tf",
+                  "variable dir { default = \"../data\" }\nvariable env { default = \"dev\" }\n"
+                  "variable path { default = \"../data/dev.json\" }\n"
+                  "resource terraform_data r { for_each = toset(jsondecode(file(" +
+                      path + "))) }"}});
+      for (const char* file : {"data/dev.json", "data/default.json", "data/prod.json",
+                               "data/dev/users.json", "data/prod/users.json", "other/prod.json"})
+        top.write({{version + file, R"(["a", "b"])"}});
+    }
+    top.write({{"new/" + changed, R"(["a"])"}});
+    return keeps_addresses(load_directory(top.path() / "old/a"),
+                           load_directory(top.path() / "new/a"));
+  };
+  constexpr std::pair<const char*, const char*> cases[] = {
+      {R"("${var.dir}/${var.env}.json")", "data/prod.json"},
+      {R"("${var.dir}/${terraform.workspace}.json")", "data/prod.json"},
+      {R"("${path.cwd}/../data/${var.env}.json")", "data/prod.json"},
+      {R"("${path.cwd}/../data/prod.json")", "data/prod.json"},
+      {"var.path", "data/prod.json"},
+      {R"("${var.dir}/${var.env}/users.json")", "data/prod/users.json"}};
+  for (const auto& [path, file] : cases) {
+    BOOST_TEST(guard(path, file).undecided(), path);
+    for (const char* unrelated : {"other/prod.json", "data/README.md", "data/old/prod.json"})
+      BOOST_TEST(guard(path, unrelated), path << " with " << unrelated);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(the_guard_ignores_other_files_if_a_path_is_one_of_a_few) {
   for (const std::string path :
        {R"(var.e == "prod" ? "prod.json" : "dev.json")", "local.paths[var.e]"}) {

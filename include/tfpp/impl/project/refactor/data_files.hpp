@@ -7,6 +7,7 @@
 #include <tfpp/impl/project/refactor/root_version.hpp>
 #include <tfpp/impl/project/refactor/symbols.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <filesystem>
 #include <functional>
@@ -24,7 +25,8 @@ namespace detail {
 /// Digests of the files that a root may read, by a pattern in which `*` stands for any text.
 ///
 /// A `*` stays below the folder where it stands. A file elsewhere counts only if the values of a
-/// variable file make its path known, as `keys = "../shared/prod.json"` does for `file(var.keys)`.
+/// variable file make its path known, as `keys = "../shared/prod.json"` does for `file(var.keys)`,
+/// or if it is next to such a file.
 class DataFiles {
  public:
   /// Returns the paths that the root reads with any of its variable files.
@@ -57,26 +59,57 @@ class DataFiles {
   std::string search(const std::string& pattern) {
     std::set<std::string> done;
     std::string out;
+    read_.clear();
     for (Pending pending{pattern}; !pending.empty();) {
       const auto [next, is_new] = done.insert(*pending.begin());
       pending.erase(pending.begin());
       if (!is_new) continue;
       out += digest_of_matches(*next, pending);
-      if (next->find('*') != std::string::npos) add_outside_files(normal(*next), pending);
+      if (next->find('*') != std::string::npos) add_outside_files(*next, pending);
     }
     return out;
   }
 
-  /// Adds the offered paths that end like `pattern`, but are outside the folder where it searches.
-  void add_outside_files(const std::string& pattern, Pending& pending) {
+  /// Adds the offered paths that end like `written`, but are outside the folder where it searches.
+  void add_outside_files(const std::string& written, Pending& pending) {
     has_computed_path_ = true;
+    const std::string pattern = normal(written);
     const std::string folder = pattern.substr(0, pattern.rfind('/', pattern.find('*')) + 1);
     for (const std::string& offered : offered_()) {
       const std::string path = normal(offered);
       const bool is_inside = path.starts_with(folder) && !path.starts_with(folder + "../");
-      if (!is_inside && path.ends_with(pattern.substr(pattern.find_last_of("*/") + 1)))
-        pending.insert(path);
+      if (is_inside || !path.ends_with(pattern.substr(pattern.find_last_of("*/") + 1))) continue;
+      pending.insert(path);
+      add_neighbors(written, path, pending);
     }
+  }
+
+  /// Adds the files that `pattern` names if its last `*` stands for another name than in `path`.
+  void add_neighbors(const std::string& pattern, const std::string& path, Pending& pending) const {
+    const std::size_t star = pattern.rfind('*');
+    const std::string end = pattern.substr(star + 1);
+    const std::size_t slash = (std::min)(end.find('/'), end.size());
+    // In `*/users.json`, the star is a whole path, and the folders next to it are unrelated.
+    if (!path.ends_with(end) || (star == 0 && slash != end.size()) ||
+        filesystem_path(path).has_root_path())
+      return;
+    const std::string folder = path.substr(0, path.rfind('/', path.size() - end.size() - 1) + 1);
+    if (version_.fetch) version_.fetch(folder + '*');
+    system::for_each_entry(in_root(folder), [&](std::string_view entry) {
+      const std::string name(entry);
+      const std::string other = folder + name + end.substr(slash);
+      if (!name.ends_with(end.substr(0, slash)) || belongs_to_tool(name) ||
+          FileName(other).suffixes != nullptr || name == "README.md")
+        return;
+      if (version_.fetch) version_.fetch(other);
+      if (system::type_of(in_root(other)) == system::FileType::regular &&
+          !read_.contains(normal(in_root(other))))
+        pending.insert(other);
+    });
+  }
+
+  [[nodiscard]] std::string in_root(std::string_view path) const {
+    return joined({version_.directory->path(), "/", path});
   }
 
   /// Returns a pattern for the quoted path that `rest` starts with, after its opening quote.
@@ -104,8 +137,9 @@ class DataFiles {
   }
 
   /// Returns nothing for a missing file.
-  static std::string digest_of_file(const std::string& path, Pending& pending) {
+  std::string digest_of_file(const std::string& path, Pending& pending) {
     if (system::type_of(path) != system::FileType::regular) return {};
+    read_.insert(normal(path));
     int error = 0;
     std::string text = read_file(path, error);
     if (error != 0) return {ValueSymbol::unseen};
@@ -116,7 +150,7 @@ class DataFiles {
     return fingerprint(text);
   }
 
-  std::string digest_of_matches(const std::string& pattern, Pending& pending) const {
+  std::string digest_of_matches(const std::string& pattern, Pending& pending) {
     // In `a/*/../b`, the star may stand for several names, so `b` may be at any depth.
     const std::size_t up = pattern.rfind("../");
     const bool climbs = up != std::string::npos && pattern.find('*') < up;
@@ -125,7 +159,7 @@ class DataFiles {
     if (filesystem_path(path).has_root_path()) return {};
     if (path.find('*') != std::string::npos) return digest_of_many(path, pending);
     if (version_.fetch) version_.fetch(path);
-    std::string digest = digest_of_file(joined({version_.directory->path(), "/", path}), pending);
+    std::string digest = digest_of_file(in_root(path), pending);
     if (!digest.empty() || !path.starts_with("../")) return digest;
     // An outside file that is missing here is another file once the root has moved.
     return normal(PathText(filesystem_path(version_.path_in_project) / filesystem_path(path)));
@@ -143,13 +177,11 @@ class DataFiles {
     version_.path_in_project == "." ? version_.fetch("*") : version_.fetch_below("./", "*");
   }
 
-  std::string digest_of_many(const std::string& path, Pending& pending) const {
+  std::string digest_of_many(const std::string& path, Pending& pending) {
     const std::size_t fixed = path.rfind('/', path.find('*')) + 1;
     fetch_many(path, fixed);
     const bool is_anywhere = path == "*" || path.starts_with("*/");
-    const std::string start =
-        is_anywhere ? version_.top + '/'
-                    : joined({version_.directory->path(), "/", path.substr(0, fixed)});
+    const std::string start = is_anywhere ? version_.top + '/' : in_root(path.substr(0, fixed));
     // A wide pattern also matches the configuration, which changes with each save.
     const bool seeks_configuration = path.find(".tf", fixed) != std::string::npos;
     const bool is_elsewhere = path.find_first_not_of("./") < fixed;
@@ -174,6 +206,8 @@ class DataFiles {
   const RootVersion& version_;
   OfferedPaths offered_;
   bool has_computed_path_ = false;
+  /// The files that the current search has digested.
+  std::set<std::string> read_{};
   std::map<std::string, std::string> digests_{};
 };
 

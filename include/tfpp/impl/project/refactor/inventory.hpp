@@ -104,7 +104,8 @@ class Inventory final : private SymbolicContents {
     };
     const OfferedValues offered(version());
     for (const auto& [file, values] : offered.by_file()) {
-      Deployment one{.values = values, .workspace = grammar::default_workspace};
+      Deployment one{
+          .values = values, .workspace = grammar::default_workspace, .runs_in_root = true};
       one.values.merge(VariableSources(offered.by_file().at("")));
       static_cast<void>(Inventory(watched, &one));
     }

@@ -29,6 +29,8 @@ struct Deployment {
   std::map<std::string, std::string, std::less<>> tags{};
   /// The name of the workspace, or nothing if it may be any.
   std::string_view workspace{};
+  /// Whether Terraform runs in the root's directory, so that `path.cwd` names it.
+  bool runs_in_root = false;
 };
 
 /// Describes values for a `Deployment`, so that equal descriptions prove equal values. Each has the
@@ -136,6 +138,8 @@ class SymbolicContents : protected BlockContents {
       const ReferenceSteps steps(reference);
       if (!steps.is_whole()) return one_of(scope.value_of(reference).value, pattern);
       if (steps.size() != 2) return out;
+      if (steps.starts_with(AddressKind::path) && steps[1] == "cwd" && deployment_->runs_in_root)
+        out = ".";
       ModuleInstance& module = scope.module();
       if (steps.starts_with(AddressKind::local))
         follow(module.facts.scope.local_source(steps[1]), module.site({}));
