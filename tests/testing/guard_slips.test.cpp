@@ -239,6 +239,22 @@ BOOST_AUTO_TEST_CASE(a_pattern_that_matches_no_type_of_the_schemas_gets_a_warnin
   BOOST_TEST(warns(none(typed, creates("*_bucket")), "no known type"));
 }
 
+BOOST_AUTO_TEST_CASE(a_slip_after_a_star_for_the_provider_cannot_tell) {
+  const Loaded doc = native("resource t_security_group g {}");
+  const Plan typed = plan_offline(*doc, {.schemas = tfpp_test::plan_schemas()});
+  for (const char* type : {"*_security_grup", "*_security_groups"}) {
+    const Verdict verdict = none(typed, creates(type));
+    BOOST_TEST((verdict.undecided() && says(verdict.message(), {"t_security_group?"})), type);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_name_that_differs_by_a_plural_cannot_tell) {
+  const Loaded doc = native("resource t_bucket logs { public = true }\nresource t_bucket asset {}");
+  for (const char* slip : {"t_bucket.log", "t_bucket.assets"})
+    BOOST_TEST(none(doc, resources(slip), with("public", true)).undecided(), slip);
+  BOOST_TEST(none(doc, resources("t_bucket.*log"), with("public", true)));
+}
+
 BOOST_AUTO_TEST_CASE(a_dynamic_block_over_nothing_is_unset_even_without_schemas) {
   const Plan plan = plan_offline(*native(R"(resource t_vm v {
       dynamic disk {

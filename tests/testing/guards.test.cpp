@@ -436,8 +436,9 @@ BOOST_AUTO_TEST_CASE(a_pattern_that_no_instance_can_match_cannot_tell) {
   const Plan plan = parse_plan(R"({"format_version": "1.2", "resource_changes": [
     {"address": "module.app[\"a\"].t_db.main[0]", "mode": "managed", "type": "t_db", "name": "main",
      "change": {"actions": ["delete"], "before": {}, "after": null}}]})");
-  for (const char* slip : {"module.app[a]", "module.app['a'].*", "modules.app.*", "module.pap.*",
-                           "module.app[0]", "module.app.t_db.main[\"0\"]", "module..app"})
+  for (const char* slip :
+       {"module.app[a]", "module.app['a'].*", "modules.app.*", "module.pap.*", "module.ap.*",
+        "module.apps", "module.app[0]", "module.app.t_db.main[\"0\"]", "module..app"})
     BOOST_TEST(none(plan, destroys(slip)).undecided(), slip);
   for (const char* right : {"module.app[\"b\"]", "module.app.t_db.main[1]", "module.web.*"})
     BOOST_TEST(none(plan, destroys(right)));

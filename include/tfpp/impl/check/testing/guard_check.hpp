@@ -149,9 +149,7 @@ struct GuardCheck {
       return {};
     for (const NameIndex* index : present) {
       for (const std::string& other : index->names_of(plain)) {
-        // A scope puts its name in front, so that `web` becomes `blue_web`.
-        const bool lacks_scope = presumes_object && other.ends_with("_" + name);
-        if (misspells(name, other) || lacks_scope)
+        if (misspells(name, other) || (presumes_object && is_near_name(other)))
           return doubt(address_of(name), "the name looks mistaken", address_of(other));
       }
     }
@@ -187,6 +185,13 @@ struct GuardCheck {
 
   [[nodiscard]] std::string address_of(std::string_view block_name) const {
     return joined({type, type.empty() ? "" : ".", block_name});
+  }
+
+  /// Returns whether `name` is `other` without its scope, as `web` is for `blue_web`, or differs by
+  /// a plural or a dropped letter. Short names are often acronyms, but hardly differ in that way.
+  [[nodiscard]] bool is_near_name(const std::string& other) const {
+    return other.ends_with("_" + name) || is_plural_of(name, other) || is_plural_of(other, name) ||
+           (name.size() != other.size() && is_slip_in_word(name, other, 3));
   }
 
   static bool has_wildcards(std::string_view pattern) noexcept {
@@ -251,6 +256,13 @@ struct GuardCheck {
   [[nodiscard]] std::string doubt_about_type(const std::vector<std::string_view>& present,
                                              bool presumes_object) const {
     const bool is_starred = type.starts_with('*');
+    // In `*_vpc`, the star stands for the provider, so it does not confirm the rest.
+    for (const std::string_view other : present) {
+      if (schemas == nullptr || !type.starts_with("*_")) break;
+      const std::string_view rest = other.substr(other.find('_') + 1);
+      if (misspells(type.substr(2), rest) || is_plural_of(type.substr(2), rest))
+        return doubt(type, "no known type matches it", other, false);
+    }
     if (is_starred && (schemas == nullptr || !presumes_object)) return {};
     const std::string_view plain = plain_type();
     const std::string cause = schemas == nullptr
