@@ -13,7 +13,8 @@ using namespace tfpp_command_test;
 
 /// Returns a file with the provider random, whose `prefix` has this flag, and another provider.
 std::string schemas(const std::string& flag) {
-  return R"({"format_version": "1.0", "provider_schemas": {"example.com/acme/other": {},
+  return R"({"format_version": "1.0", "provider_versions": {"hashicorp/random": "3.6.0"},
+    "provider_schemas": {"example.com/acme/other": {},
     "registry.terraform.io/hashicorp/random": {"resource_schemas": {"random_pet": {"block":
     {"attributes": {"prefix": {"type": "string", ")" +
          flag + R"(": true}}}}}}}})";
@@ -70,6 +71,35 @@ BOOST_AUTO_TEST_CASE(the_command_finds_the_schemas_from_a_root_of_the_project) {
                               "echo 'resource random_pet a { prefx = 1 }' >a.tf; tfpp check 2>&1")
                               .out;
   BOOST_TEST(has(out, "Did you mean \"prefix\"?"), out);
+}
+
+BOOST_AUTO_TEST_CASE(a_module_that_needs_another_provider_version_is_checked_without_them) {
+  const auto check = [](const std::string& files, const std::string& arguments) {
+    return run("tfpp init p --schemas new.json >&2 && "
+               "mkdir -p p/legacy/m && cd p && "
+               "echo 'resource random_pet a { old = 1 }' >legacy/m/a.tf && "
+               "echo 'module m { source = \"./m\" }' >legacy/a.tf && " +
+               files + " tfpp check " + arguments + " 2>&1; echo $?")
+        .out;
+  };
+  const auto requiring = [](const std::string& version) {
+    return "printf 'terraform {\\nrequired_providers { random = { version = \"" + version +
+           "\" } }\\n}' >legacy/v.tf;";
+  };
+  const auto locking = [](const std::string& version) {
+    return "printf 'provider \"example.com/hashicorp/random\" {\\nversion = \"" + version +
+           "\"\\n}' >legacy/.terraform.lock.hcl;";
+  };
+  for (const std::string& files : {requiring("~> 2.0"), locking("2.3.1")}) {
+    for (const char* arguments : {"legacy", "-r legacy", "legacy/a.tf", "--fail-on-notes legacy"}) {
+      const std::string out = check(files, arguments);
+      BOOST_TEST((out.ends_with("\n0\n") && has(out, "is checked without")), out);
+    }
+  }
+  for (const std::string& files : {requiring("~> 3.0"), locking("3.5.0")})
+    BOOST_TEST(check(files, "legacy").ends_with("\n1\n"), files);
+  BOOST_TEST(
+      check(requiring("~> 2.0"), "--schemas providers.tfpp-schemas legacy").ends_with("\n1\n"));
 }
 
 BOOST_AUTO_TEST_CASE(the_host_and_the_program_that_the_user_wrote_are_kept) {

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "annotations.hpp"
 #include "commands.hpp"
+#include "lock_files.hpp"
 #include "module_tree.hpp"
+#include "project_template.hpp"
 #include "sarif.hpp"
 #include <tfpp/check.hpp>
 #include <tfpp/impl/check/load_errors.hpp>
@@ -59,6 +61,27 @@ Requests requests_of(const CheckArguments& arguments, const std::optional<tfpp::
   return out;
 }
 
+/// Says why `root` needs another version of a provider than `schemas` describe, or returns nothing.
+std::string other_provider_version(const std::string& root, const tfpp::Schemas& schemas,
+                                   const std::optional<tfpp::Target>& target) {
+  for (const tfpp::Diagnostic& diagnostic : tfpp::check(
+           tfpp::load_directory(root, {.target = target}), {.target = target, .schemas = &schemas}))
+    if (diagnostic.violates(tfpp::rules::schema_version))
+      return diagnostic.range.file + " requires another version of a provider";
+  const std::string lock = path_in(root, tfpp::grammar::dependency_lock_file);
+  if (!files::is_regular_file(lock)) return {};
+  const auto major = [](std::string_view version) { return version.substr(0, version.find('.')); };
+  for (const tfpp::ProviderSchema& provider : schemas.providers()) {
+    const std::string source(provider.source());
+    const std::set<std::string> locked =
+        locked_versions(lock, source.substr(source.rfind('/', source.rfind('/') - 1) + 1));
+    if (locked.size() == 1 && !provider.version().empty() &&
+        major(*locked.begin()) != major(provider.version()))
+      return tfpp::detail::joined({lock, " has another major version of ", provider.name()});
+  }
+  return {};
+}
+
 /// Checks modules and files, and collects each diagnostic once.
 class CheckRun {
  public:
@@ -79,7 +102,7 @@ class CheckRun {
   }
 
   void check_module(const TreeModule& module) {
-    const tfpp::CheckOptions options = options_for(module.directory);
+    const tfpp::CheckOptions options = options_for(module.directory, module.root);
     if (module.root.empty()) return add(as_root(module.directory, options));
     if (!module.is_checked_by_root || (uses_kept_schemas_ && schemas_))
       add(as_called(module, options));
@@ -126,11 +149,30 @@ class CheckRun {
 
  private:
   /// The result is valid until the next call.
-  tfpp::CheckOptions options_for(const std::string& directory) {
-    if (uses_kept_schemas_) schemas_ = kept_schemas(directory);
+  /// @param root The root that calls `directory`, if there is one.
+  tfpp::CheckOptions options_for(const std::string& directory, const std::string& root = {}) {
     tfpp::CheckOptions options = options_;
+    if (uses_kept_schemas_) schemas_ = kept_schemas(directory);
+    if (uses_kept_schemas_ && schemas_ &&
+        !files::exists(files::path(directory) / tfpp::packed_schemas_suffix)) {
+      // Nobody chose these schemas for the module, so it is not wrong if they do not fit.
+      options.disabled.emplace_back(tfpp::rules::schema_version.id);
+      if (!found_schemas_fit(root.empty() ? directory : root)) schemas_.reset();
+    }
     options.schemas = schemas_ ? &*schemas_ : nullptr;
     return options;
+  }
+
+  bool found_schemas_fit(const std::string& root) {
+    const auto [known, is_new] = fitting_.try_emplace(root);
+    if (!is_new) return known->second;
+    const std::string misfit = other_provider_version(root, *schemas_, options_.target);
+    if (!misfit.empty()) {
+      print_line(std::cerr,
+                 tfpp::detail::joined({"note: ", root, " is checked without ", project_schemas_file,
+                                       ", because ", misfit, "; run `tfpp schema pack` there"}));
+    }
+    return known->second = misfit.empty();
   }
 
   tfpp::Diagnostics as_root(const std::string& directory, const tfpp::CheckOptions& options) {
@@ -197,6 +239,8 @@ class CheckRun {
   std::optional<tfpp::Schemas> schemas_{};
   tfpp::Diagnostics found_{};
   std::vector<std::string> empty_directories_{};
+  /// By root: whether the schemas of the project around it describe its providers.
+  std::map<std::string, bool> fitting_{};
   std::map<std::string, std::string> identities_{};
   std::set<std::string> reported_{};
 };

@@ -33,12 +33,11 @@ inline std::set<std::string> lock_files_of(const std::string& roots) {
   return files;
 }
 
-/// Returns the version that a lock file has for `source`, or nothing.
-/// @throws CommandError if the file has two, as it does after a merge conflict.
-inline std::string locked_version(const std::string& file, const std::string& source) {
+/// Returns the versions that a lock file has for `source`. A merge conflict leaves two.
+inline std::set<std::string> locked_versions(const std::string& file, const std::string& source) {
   std::istringstream lines(read_text(file));
   std::string provider;
-  std::string version;
+  std::set<std::string> versions;
   for (std::string line; std::getline(lines, line);) {
     std::istringstream words(line);
     std::string word;
@@ -48,12 +47,19 @@ inline std::string locked_version(const std::string& file, const std::string& so
       continue;
     std::string found;
     words >> word >> std::quoted(found);
-    if (found.empty() || (!version.empty() && version != found))
-      throw CommandError(tfpp::detail::joined({file, " has no single version of ", source,
-                                               "; restore that file, or run init -upgrade"}));
-    version = found;
+    versions.insert(found);
   }
-  return version;
+  return versions;
+}
+
+/// Returns the version that a lock file has for `source`, or nothing.
+/// @throws CommandError if the file has two, or one that cannot be read.
+inline std::string locked_version(const std::string& file, const std::string& source) {
+  const std::set<std::string> versions = locked_versions(file, source);
+  if (versions.size() > 1 || versions.contains(""))
+    throw CommandError(tfpp::detail::joined(
+        {file, " has no single version of ", source, "; restore that file, or run init -upgrade"}));
+  return versions.empty() ? "" : *versions.begin();
 }
 
 /// Returns `wanted` as `SOURCE=VERSION` if the lock files have a version that its constraint
