@@ -18,7 +18,8 @@ inline namespace v1 {
 ///
 /// The settings are merged into the `backend` block and take precedence over its arguments.
 /// They are literal. OpenTofu 1.8 and later read them as templates, so `${` is escaped if that is
-/// the `WriteOptions::target`. The file name must end in `.json`.
+/// the `WriteOptions::target`. A name that ends in `.json` gets JSON, and one that ends in
+/// `.tfbackend` gets native syntax.
 /// This is a `Document` of kind `FileKind::backend` and has no blocks.
 ///
 /// @see InitOptions::backend_config_files

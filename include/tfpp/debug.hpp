@@ -2,7 +2,7 @@
 #pragma once
 
 /// Lets a debugger print documents, blocks, values and expressions. Include it in one file of the
-/// program, and load `tfpp_printers.py` in gdb. See docs/debugging.md.
+/// program, and load `tfpp_printers.py` in gdb. See docs/troubleshooting.md.
 
 #include <tfpp/impl/base/compiler.hpp>
 

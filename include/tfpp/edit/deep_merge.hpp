@@ -24,8 +24,11 @@ void merge_into(BodyStore& body, const Name& name, const ValueView& members);
 ///     r.set("tags", var("tags")).merge("tags", {{"Team", "a"}});
 ///     // "tags": "${merge(var.tags, { Team = \"a\" })}"
 ///
+/// If `members` is null, the call changes nothing, as Terraform's `merge` skips a null. A null
+/// inside `members` wins like any other value. To make the argument itself null, use `set`.
+///
 /// Takes time proportional to the product of the two objects' sizes.
-/// @throws Error if either side is neither an object nor an expression, or if `name` is a nested
+/// @throws Error if either side is not an object, an expression or null, or if `name` is a nested
 ///   block.
 /// @see https://developer.hashicorp.com/terraform/language/functions/merge
 template <class Derived>

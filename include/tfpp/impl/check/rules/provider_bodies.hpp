@@ -247,12 +247,19 @@ class ProviderBodyCheck {
   bool check_generated_type(const Body& body, const BlockView& dynamic, SchemaItem schema) {
     const std::string_view type = dynamic.label(0);
     if (accepts_blocks(body, schema)) return true;
-    report_.name_error({rules::unsupported_block,
-                        schema ? joined({"\"", type,
-                                         "\" is an argument here, so a dynamic block cannot "
-                                         "generate it. Use a for expression instead."})
-                               : joined({body.noun(), " has no nested block \"", type, "\".",
-                                         suggest_item(type, body.schema.items())})},
+    std::string detail = joined({"\"", type,
+                                 "\" is an argument here, so a dynamic block cannot generate it. "
+                                 "Use a for expression instead."});
+    if (!schema) {
+      detail = joined({body.noun(), " has no nested block \"", type, "\".",
+                       suggest_item(type, body.schema.items())});
+    } else if (body.is_legacy && schema.is_attribute_as_blocks()) {
+      detail = joined({"\"", type,
+                       "\" is already set as an argument here, as JSON sets any fixed rule, so a "
+                       "dynamic block cannot add to it. conform(document, schemas) joins both. In "
+                       "a for expression, each object would need every attribute."});
+    }
+    report_.name_error({rules::unsupported_block, std::move(detail)},
                        part_of(dynamic, DocumentPart::first_label));
     return false;
   }

@@ -54,7 +54,8 @@ inline void check_occurrence(Items earlier, BlockRef block) {
   if (const BlockRef other = earlier.block(block.type())) {
     fail({"only one ", block.type(), " block is allowed here, but there are two, created at ",
           to_text(other.where()), " and at ", to_text(block.where()),
-          "; to change the first, call edit_blocks(\"", block.type(), "\", ...)"});
+          "; to change the first, call edit_blocks(\"", block.type(),
+          "\", ...); to replace it, call erase_blocks(\"", block.type(), "\") first"});
   }
 }
 

@@ -113,12 +113,14 @@ class EditRecorder {
 
   void report(const std::string& root, const std::string& block, const BlockDigest& recorded,
               const RootDigests& now) {
-    std::string reason =
-        "the block, or a file or another root's output that it depends on, was added, changed or "
-        "deleted "
-        "outside "
-        "a save with moves or while the root had errors; read the plan, and add a moved block only "
-        "if it has moved";
+    const std::optional<InstanceAddress> address = InstanceAddress::parse(block);
+    std::string reason = joined(
+        {address && address->is_module()
+             ? "any input of a remote module may decide its instances, and the call, or a value "
+               "that it passes,"
+             : "the block, or a file or another root's output that it depends on,",
+         " was added, changed or deleted outside a save with moves or while the root had errors; "
+         "read the plan, and add a moved block only if it has moved"});
     if (const std::string file = missing_file(root, recorded); !file.empty()) {
       reason = joined(
           {"it depends on ", file, ", which is missing here; if it was removed, read the plan"});
