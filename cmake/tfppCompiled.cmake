@@ -13,7 +13,7 @@ function(tfpp_sources variable folder)
   set(hot load.cpp)
   set(cold check.cpp convert.cpp project.cpp rewrite.cpp schema.cpp testing.cpp)
   # Without CMake, the two groups above include these and the core.
-  set(cold_parts files/places.cpp project/predicates.cpp)
+  set(cold_parts files/places.cpp project/plans.cpp project/predicates.cpp project/save.cpp)
   set(functions functions/charsets.cpp functions/compression.cpp functions/crypto.cpp functions/numbers.cpp
     functions/patterns.cpp functions/unicode.cpp functions/yaml.cpp)
   set(generator generate/class_writer.cpp generate/generate.cpp generate/inputs.cpp generate/library.cpp
@@ -70,9 +70,10 @@ function(tfpp_add_compiled folder)
   target_link_libraries(tfpp_compiled PUBLIC tfpp::tfpp)
   tfpp_sources(cold ${folder} cold cold_parts)
   tfpp_optimize_less(-O1 ${cold})
-  # Unoptimized, the names of its sections overflow the string table of the Windows format.
+  # Unoptimized, the names of their sections overflow the string table of the Windows format.
   if(MINGW)
-    set_property(SOURCE ${folder}/project.cpp APPEND PROPERTY COMPILE_OPTIONS -O1)
+    set_property(SOURCE ${folder}/project.cpp ${folder}/project/plans.cpp ${folder}/project/save.cpp
+      APPEND PROPERTY COMPILE_OPTIONS -O1)
   endif()
   tfpp_sources(hot ${folder} hot)
   tfpp_optimize_less(-O2 ${hot})

@@ -189,6 +189,7 @@
 #include <tfpp/impl/files/schema/schemas.ipp>
 #include <tfpp/impl/language/syntax/version_matching.ipp>
 #include <tfpp/impl/project/folders.ipp>
+#include <tfpp/impl/project/offline/project.ipp>
 #include <tfpp/impl/project/plan/aws_iam.ipp>
 #include <tfpp/impl/project/plan/loading.ipp>
 #include <tfpp/impl/project/plan/mocks.ipp>
@@ -203,4 +204,5 @@
 #include <tfpp/impl/project/refactor/comparison.ipp>
 #include <tfpp/impl/project/refactor/suggestions.ipp>
 #include <tfpp/impl/project/report.ipp>
+#include <tfpp/impl/project/save/project.ipp>
 #endif

@@ -245,5 +245,7 @@ template <class Derived>
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/project/offline/project.ipp>
 #include <tfpp/impl/project/project.ipp>
+#include <tfpp/impl/project/save/project.ipp>
 #endif

@@ -23,6 +23,9 @@
 
 namespace tfpp {
 inline namespace v1 {
+
+class Project;
+
 namespace detail {
 
 /// The files that a project writes into its roots by itself.
@@ -292,6 +295,9 @@ class Assembly {
   /// For each folded path, the file that needs it and whether it is that file itself.
   std::map<std::string, std::pair<std::string, bool>> claims_{};
 };
+
+/// Returns the files of `project`, which must outlive the result.
+Assembly assembly_of(const Project& project, const std::optional<Target>& target = {});
 
 }  // namespace detail
 }  // namespace v1

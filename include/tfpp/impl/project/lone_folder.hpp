@@ -2,8 +2,6 @@
 #pragma once
 
 #include <tfpp/grammar/backend_settings.hpp>
-#include <tfpp/impl/language/diagnostic/cause.hpp>
-#include <tfpp/impl/project/plan/offline_session.hpp>
 #include <tfpp/impl/project/project_check.hpp>
 
 #include <algorithm>
@@ -16,7 +14,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Checks and plans a root or a local module outside a project.
+/// Stages and checks a root or a local module outside a project.
 class LoneFolder {
  public:
   /// @param folder Must outlive this object.
@@ -43,20 +41,8 @@ class LoneFolder {
     return out;
   }
 
-  [[nodiscard]] Plan planned(const OfflineOptions& options) {
-    const OfflineOptions own = assembly_.with_own_schemas(options);
-    OfflineSession session(own, /*is_staged=*/true);
-    if (!folder_.calls.empty()) session.allow_missing_modules();
-    Plan plan = session.plan(staging_.load_folder(folder_.path));
-    for (Diagnostic& diagnostic :
-         staging_.located(std::exchange(plan.diagnostics, {})).with_notes()) {
-      if (!folder_.calls.empty() && diagnostic.cause == Cause::unread_module)
-        diagnostic.detail += " For a LocalModule, plan a Project that has it.";
-      plan.diagnostics.add(std::move(diagnostic));
-    }
-    session.judge_options(plan);
-    return plan;
-  }
+  [[nodiscard]] const Assembly& assembly() const noexcept { return assembly_; }
+  [[nodiscard]] Staging& staging() noexcept { return staging_; }
 
  private:
   /// Declares the data sources that a project would write, so that references to them are valid.

@@ -3,18 +3,11 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/stamp.hpp>
-#include <tfpp/impl/project/combined_plan.hpp>
 #include <tfpp/impl/project/folder_difference.hpp>
 #include <tfpp/impl/project/folder_edit.hpp>
 #include <tfpp/impl/project/lone_folder.hpp>
 #include <tfpp/impl/project/paths.hpp>
-#include <tfpp/impl/project/plan/offline_session.hpp>
 #include <tfpp/impl/project/project_check.hpp>
-#include <tfpp/impl/project/save/accepted_losses.hpp>
-#include <tfpp/impl/project/save/folder_update.hpp>
-#include <tfpp/impl/project/save/next_version.hpp>
-#include <tfpp/impl/project/states/apply_check.hpp>
-#include <tfpp/impl/project/states/apply_setup.hpp>
 #include <tfpp/project/project.hpp>
 
 #include <algorithm>
@@ -23,7 +16,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <source_location>
 #include <string>
 #include <string_view>
@@ -74,26 +66,8 @@ TFPP_INLINE void Project::claim(const detail::FolderContent& folder) {
 
 namespace detail {
 
-inline Assembly assembly_of(const Project& project, const std::optional<Target>& target = {}) {
+TFPP_INLINE Assembly assembly_of(const Project& project, const std::optional<Target>& target) {
   return {project.roots(), project.modules(), project.own_files(), target};
-}
-
-TFPP_INLINE void check_apply_setup(const Project& project, const ApplySetup& setup) {
-  if (system::type_of(joined({setup.folder, "/", journal_file})) != system::FileType::missing)
-    fail(
-        {"cannot apply the project: a save in ", setup.folder, " has not finished; save it again"});
-  if (project.roots().size() > 1) ApplyCheck(project.roots(), setup).run();
-}
-
-inline std::vector<std::string> skipped_states_of(const Project& project) {
-  std::set<std::string> paths;
-  const auto add = [&](const FolderContent& folder) {
-    paths.insert(folder.skipped_states.begin(), folder.skipped_states.end());
-  };
-  add(project.own_files());
-  for (const Root& root : project.roots()) add(root.content());
-  for (const LocalModule& module : project.modules()) add(module.content());
-  return {paths.begin(), paths.end()};
 }
 
 TFPP_INLINE void edit_folders(const std::vector<FolderContent*>& folders, ModuleEdit edit) {
@@ -164,10 +138,6 @@ TFPP_INLINE Difference diff_folders(const FolderContent& before, const FolderCon
   return Difference(changes_between(ComparedFolder(before), ComparedFolder(after), options));
 }
 
-TFPP_INLINE Plan plan_alone(const FolderContent& folder, const OfflineOptions& options) {
-  return LoneFolder(folder, {.target = options.target}).planned(options);
-}
-
 }  // namespace detail
 
 TFPP_INLINE const Root& Project::root(std::string_view path) const TFPP_LIFETIMEBOUND {
@@ -227,14 +197,6 @@ TFPP_INLINE const detail::Memo& Project::stamp(detail::Stamp& state) const {
   return own_.stamp(state);
 }
 
-TFPP_INLINE ProjectPlans::operator bool() const noexcept {
-  for (const auto& entry : *this)
-    if (!entry.second) return false;
-  return !empty();
-}
-
-TFPP_INLINE ProjectPlans::operator Plan() const { return detail::combined_plan(*this); }
-
 TFPP_INLINE std::vector<std::string> Project::in_order() const {
   return detail::root_order(roots_);
 }
@@ -243,78 +205,12 @@ TFPP_INLINE std::map<std::string, Document, std::less<>> Project::documents() co
   return detail::assembly_of(*this).documents();
 }
 
-TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOptions& options) const {
-  using namespace detail;
-  if (folder.empty())
-    throw Error("cannot save a project without a folder; write \".\" for the current one");
-  if (options.refuse_losses && !options.moves)
-    throw Error(
-        "refuse_losses needs the comparison of a save with moves; set ProjectOptions::moves too");
-  Assembly assembly = assembly_of(*this, options.write.target);
-  // The lock creates the folder. One that exists may have hand-written backends.
-  if (system::type_of(folder) == system::FileType::missing)
-    require_own_states(assembly.backends(), folder);
-  FileContents files = assembly.render(options.write, options.source_map);
-  const FolderLock lock(folder, options.dry_run);
-  const SavedFolder saved(folder, files, assembly.order(), version_of_new_moves(options));
-
-  const NextVersion next = next_version(assembly, std::move(files), saved, options);
-  const FolderUpdate update(saved, next.files, options.dry_run,
-                            assembly.schemas_for(options.write.schemas.get()));
-  SaveReport report = report_of(update, next.findings, saved, options.dry_run);
-  report.skipped = skipped_states_of(*this);
-  if (options.refuse_losses) report.unaccepted = unaccepted_losses(next.findings.losses, options);
-  if (options.dry_run) return report;
-
-  if (!report.edited.empty() && !options.overwrite_edits) {
-    fail({"cannot save the project in ", folder, ": someone else wrote or changed ",
-          listed(report.edited),
-          "; move any changes into the program and save with ProjectOptions::overwrite_edits, "
-          "which keeps all moves"});
-  }
-  if (!report.unaccepted.empty())
-    throw Error(
-        joined({"cannot save the project in ", folder, ": ", refusal_of(report.unaccepted)}));
-  update.commit(history_to_commit(next, saved, report), report);
-  return report;
-}
-
 TFPP_INLINE Diagnostics check(const Project& project, const CheckOptions& options) {
   // A custom rule may change the original.
   std::optional<Project> copy;
   const Project& checked = options.rules.empty() ? project : copy.emplace(project);
   return detail::check_project(detail::assembly_of(checked, options.target), checked.own_files(),
                                checked.roots(), checked.modules(), options);
-}
-
-TFPP_INLINE ProjectPlans plan_offline(const Project& project, const OfflineOptions& options) {
-  const detail::Assembly assembly = detail::assembly_of(project, options.target);
-  detail::Staging staging(assembly, {.target = options.target});
-  std::map<std::string_view, const detail::FolderContent*> roots;
-  for (const Root& root : project.roots()) roots.emplace(root.content().path, &root.content());
-  const OfflineOptions own = assembly.with_own_schemas(options);
-  detail::OfflineSession session(own, /*is_staged=*/true);
-  ProjectPlans plans;
-  std::map<std::string, detail::Traced> states;
-  for (const std::string& root : assembly.order()) {
-    detail::RemoteStates read;
-    std::map<std::string, JsonValue> secrets;
-    for (const detail::FolderLink& other : roots.at(root)->reads) {
-      if (!read.emplace(detail::remote_state_name(other.path), states.at(other.path)).second)
-        continue;
-      const Plan& source = plans.at(other.path);
-      secrets.insert(source.read_secrets.begin(), source.read_secrets.end());
-      for (const OutputChange& output : source.outputs)
-        if (output.sensitive) secrets.emplace(other.path + ':' + output.name, output.after);
-    }
-    session.expect_secrets(!secrets.empty());
-    Plan& plan = plans[root] = session.plan(staging.load_folder(root), read);
-    plan.read_secrets = std::move(secrets);
-    plan.diagnostics = staging.located(plan.diagnostics);
-    states.emplace(root, session.last_state(root));
-  }
-  for (auto& entry : plans) session.judge_options(entry.second);
-  return plans;
 }
 
 }  // namespace v1

@@ -4,6 +4,7 @@
 #include <tfpp/impl/files/places/built_lines.hpp>
 #include <tfpp/impl/project/assembly.hpp>
 #include <tfpp/impl/project/folder_access.hpp>
+#include <tfpp/load_directory.hpp>
 #include <tfpp/temporary_directory.hpp>
 
 #include <filesystem>
