@@ -1,6 +1,4 @@
 # SPDX-License-Identifier: BSL-1.0
-find_package(benchmark QUIET)
-
 if(NOT CMAKE_BUILD_TYPE MATCHES "^(Release|RelWithDebInfo)$")
   message(WARNING "Unoptimized benchmarks are meaningless; use cmake --preset bench")
 endif()
@@ -72,10 +70,3 @@ target_link_libraries(project_save PRIVATE tfpp::compiled)
 
 tfpp_add_benchmark(judge_policies policies/judge_policies.cpp)
 target_link_libraries(judge_policies PRIVATE tfpp::compiled $<TARGET_NAME_IF_EXISTS:tfpp_functions>)
-
-if(benchmark_FOUND)
-  tfpp_add_benchmark(microbenchmarks microbenchmarks.cpp)
-  target_link_libraries(microbenchmarks PRIVATE implementations benchmark::benchmark)
-else()
-  message(STATUS "No Google Benchmark (Debian: libbenchmark-dev): no microbenchmarks")
-endif()

@@ -29,30 +29,34 @@ def release(compiler):
     return compiler.split()[-1].split(".")[0]
 
 
-def compare(now):
+def compare(report):
+    now = entry_of(report)
     entries = [json.loads(line) for line in HISTORY.read_text().splitlines()]
     same = [each for each in entries if release(each["compiler"]) == release(now["compiler"])]
     if not same:
         print(f"skipped: the history has no entry for {now['compiler']}")
         return
-    last = same[-1]
+    # An entry may have only some of the rows.
+    last = {**same[-1], "rows": {what: value for entry in same for what, value in entry["rows"].items()}}
     print(f"{'before':>10} {'now':>10}           before: {last['date']}, {last['machine']}")
     for what, value in now["rows"].items():
         if before := last["rows"].get(what):
             print(f"{before:10g} {value:10g} {value / before - 1:+8.1%}  {what}")
     if INSTRUCTIONS not in now["rows"]:
         sys.exit("the report has no instruction count; install valgrind")
+    goal = next(row["bar"] for row in report["rows"] if row["what"] == INSTRUCTIONS)
+    print(f"instructions: the goal is {goal:g}, and the limit is {TOLERANCE * last['rows'][INSTRUCTIONS]:.0f}")
     if now["rows"][INSTRUCTIONS] > TOLERANCE * last["rows"][INSTRUCTIONS]:
         sys.exit("the instruction count grew by more than 3 %; if that is intended, run ./dev bench --record")
 
 
-def record(now):
+def record(report):
     with HISTORY.open("a") as history:
-        print(json.dumps(now), file=history)
+        print(json.dumps(entry_of(report)), file=history)
 
 
 if __name__ == "__main__":
     commands = {"compare": compare, "record": record}
     if len(sys.argv) != 2 or sys.argv[1] not in commands:
         sys.exit(__doc__)
-    commands[sys.argv[1]](entry_of(json.load(sys.stdin)))
+    commands[sys.argv[1]](json.load(sys.stdin))
