@@ -1,7 +1,9 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
 # Installs tfpp, in full and core-only, and builds the consumer projects against it.
-#   run.sh [vendored]    `vendored` selects the slow consumers that compile tfpp's sources instead
+#   run.sh              builds the installation without optimization
+#   run.sh optimized    builds it, and the examples, with the real flags and with warnings as errors
+#   run.sh vendored     selects the slow consumers that compile tfpp's sources instead
 # shellcheck disable=SC2317  # functions that `try` calls
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")" || exit
@@ -9,6 +11,8 @@ source_dir=$(cd ../.. && pwd)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 failed=0
+flags=-DCMAKE_CXX_FLAGS_RELEASE=-O0
+[[ ${1:-} != optimized ]] || flags=-DTFPP_STRICT=ON
 
 # install_tfpp PREFIX CMAKE-ARG...: installs the headers without a build.
 install_tfpp() {
@@ -38,11 +42,10 @@ try() {
 }
 
 # Follows the README. The build must give no warnings and produce only installed files: the
-# libraries and the command line. Optimizing would take minutes; `.ci/run release` does that.
-# No other default gate compiles each source file on its own.
+# libraries and the command line.
 builds_and_installs() {
   local log=$work/plain.log
-  { cmake -S "$source_dir" -B "$work/plain" -DCMAKE_BUILD_TYPE=Release -DCMAKE_CXX_FLAGS_RELEASE=-O0 &&
+  { cmake -S "$source_dir" -B "$work/plain" -DCMAKE_BUILD_TYPE=Release "$flags" &&
     cmake --build "$work/plain" --parallel "$(nproc)" &&
     cmake --install "$work/plain" --prefix "$work/command"; } 2>&1 | tee "$log" || return
   ! grep -E 'warning:|tests/|examples/' "$log" || return
@@ -51,6 +54,10 @@ builds_and_installs() {
   [[ $("$work/command/bin/tfpp" --version) == tfpp\ * ]] &&
     [[ -s $work/command/share/man/man1/tfpp.1 ]] &&
     [[ -s $work/command/share/bash-completion/completions/tfpp ]]
+}
+
+builds_the_examples() {
+  cmake "$work/plain" -DTFPP_BUILD_EXAMPLES=ON && cmake --build "$work/plain" --parallel "$(nproc)"
 }
 
 # A core-only installation must reject a request for the full package.
@@ -125,5 +132,6 @@ try 'a new project with two providers' ./providers.sh "$work/command"
 try "a team's first month with Terraform" ./first_month.sh "$work/command" terraform
 try "a team's first month with OpenTofu" ./first_month.sh "$work/command" tofu
 try 'install of the headers alone' installs_headers_only
+[[ ${1:-} != optimized ]] || try 'the examples, optimized' builds_the_examples
 wait $! || failed=1
 exit "$failed"
