@@ -78,7 +78,7 @@ class Loaded {
   /// @throws Error if the file could not be read or does not fit `T`.
   template <class T, detail::Included = detail::StructsHeader>
   [[nodiscard]] T as(const StructOptions& options = {}) const {
-    return detail::read_data_as<T>(detail::loaded_source(document_, diagnostics_), options);
+    return detail::read_data_as<T>(&detail::loaded_source(document_, diagnostics_), 1, options);
   }
 
   /// Prints the diagnostics, or `no diagnostics`.

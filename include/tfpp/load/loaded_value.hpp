@@ -6,7 +6,11 @@
 #include <tfpp/impl/base/included.hpp>
 #include <tfpp/save.hpp>
 
+#include <cstddef>
+#include <initializer_list>
+#include <type_traits>
 #include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -29,8 +33,8 @@ struct DataTarget;
 const Source& loaded_source(const Document& document, const Diagnostics& diagnostics);
 
 template <class T>
-T read_data_as(const Source& source, const StructOptions& options) {
-  const typename DataTarget<T>::File data(source, options.ignore_unknown_keys,
+T read_data_as(const Source* layers, std::size_t count, const StructOptions& options) {
+  const typename DataTarget<T>::File data(layers, count, options.ignore_unknown_keys,
                                           DataTarget<T>::columns(), DataTarget<T>::is_struct);
   T value = DataTarget<T>::read(data.file());
   data.throw_problems();
@@ -39,11 +43,13 @@ T read_data_as(const Source& source, const StructOptions& options) {
 
 }  // namespace detail
 
-/// The contents of a settings file, from `load_value`.
+/// The contents of a settings file from `load_value`, or of several from `load_layers`.
 class LoadedValue {
  public:
   /// Internal. Keeps the text in `source`.
-  explicit LoadedValue(detail::Source source) noexcept : source_(std::move(source)) {}
+  explicit LoadedValue(detail::Source source) { layers_.push_back(std::move(source)); }
+  /// Internal. Reads the files from `first` to `end`.
+  LoadedValue(const PathText* first, const PathText* end);
 
   /// Converts the file to a struct, container, enum or scalar, in linear time. It needs
   /// `tfpp/structs.hpp`. Strings stay literal, and `options` can allow unknown keys.
@@ -54,11 +60,11 @@ class LoadedValue {
   ///   `teams.json:12: teams[1].port: expected a number, but found a string`.
   template <class T, detail::Included = detail::StructsHeader>
   [[nodiscard]] T as(const StructOptions& options = {}) const {
-    return detail::read_data_as<T>(source_, options);
+    return detail::read_data_as<T>(layers_.data(), layers_.size(), options);
   }
 
  private:
-  detail::Source source_;
+  std::vector<detail::Source> layers_;
 };
 
 /// Reads the settings file at `path`, in UTF-8 or UTF-16. Its name selects the format: native
@@ -69,6 +75,24 @@ class LoadedValue {
 ///
 /// @throws Error if the file cannot be read. `LoadedValue::as` reports mistakes in the text.
 [[nodiscard]] LoadedValue load_value(const PathText& path);
+
+/// Reads the settings files at `paths` like `load_value`, each in its own format, and merges them
+/// in that order. Objects merge at any depth. Any other value, null too, replaces the earlier one.
+///
+///     const auto settings = load_layers({"base.yaml", "prod.yaml"}).as<Settings>();
+///
+/// @throws Error if there is no path, or if a file cannot be read. `LoadedValue::as` reports each
+///   mistake with the file and line of its layer.
+[[nodiscard]] inline LoadedValue load_layers(std::initializer_list<PathText> paths) {
+  return {paths.begin(), paths.end()};
+}
+/// Like the overload above, for a container of strings or paths.
+template <class Paths>
+requires std::is_convertible_v<const typename Paths::value_type&, PathText>
+[[nodiscard]] LoadedValue load_layers(const Paths& paths) {
+  const std::vector<PathText> all(paths.begin(), paths.end());
+  return {all.data(), all.data() + all.size()};
+}
 
 }  // namespace v1
 }  // namespace tfpp

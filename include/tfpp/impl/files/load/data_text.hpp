@@ -182,7 +182,11 @@ class DataText final : public DataFile {
   }
 
   void throw_problems() override {
-    if (problems_.empty()) return;
+    if (!problems_.empty()) throw Error(problem_lines());
+  }
+
+  /// Returns a line for each problem, in the order of the text.
+  std::string problem_lines() {
     const bool has_more = is_full();
     if (has_more) problems_.pop_back();
     sort_stably(problems_.begin(), problems_.end(),
@@ -196,7 +200,7 @@ class DataText final : public DataFile {
                                       path.empty() ? "" : ": ", problem.message}));
     }
     if (has_more) lines += joined({"\n", printable_line(name_), ": more problems are not shown"});
-    throw Error(lines);
+    return lines;
   }
 
  private:

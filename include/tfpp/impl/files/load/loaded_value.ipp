@@ -21,13 +21,18 @@ TFPP_INLINE const Source& loaded_source(const Document& document, const Diagnost
 
 }  // namespace detail
 
-TFPP_INLINE LoadedValue load_value(const PathText& path) {
-  int error = 0;
-  std::string text = detail::read_file(path, error, detail::Content::text);
-  if (error != 0)
-    detail::fail({path, ": the file cannot be read: ", detail::read_error_text(error)});
-  return LoadedValue({.name = path, .text = std::move(text), .syntax = file_syntax(path)});
+TFPP_INLINE LoadedValue::LoadedValue(const PathText* first, const PathText* end) {
+  if (first == end) throw Error("load_layers needs at least one path");
+  for (const PathText* path = first; path != end; ++path) {
+    int error = 0;
+    std::string text = detail::read_file(*path, error, detail::Content::text);
+    if (error != 0)
+      detail::fail({*path, ": the file cannot be read: ", detail::read_error_text(error)});
+    layers_.push_back({.name = *path, .text = std::move(text), .syntax = file_syntax(*path)});
+  }
 }
+
+TFPP_INLINE LoadedValue load_value(const PathText& path) { return {&path, &path + 1}; }
 
 }  // namespace v1
 }  // namespace tfpp

@@ -3,6 +3,8 @@
 
 #include <tfpp/document.hpp>
 
+#include <cstddef>
+
 /// The parsers of settings. Only a file that includes both load.hpp and structs.hpp can call them,
 /// so the later of the two includes this header.
 namespace tfpp {
@@ -10,17 +12,18 @@ inline namespace v1 {
 namespace detail {
 
 class DataFile;
-class DataText;
+class LayeredData;
 struct MemberNames;
 
-/// Owns a parsed settings file.
+/// Owns a parsed settings file, or the layers of one.
 class OpenData {
  public:
+  /// @param layers the first of `count` files, of which later ones win
   /// @param columns the members of a row, if the file may be a table of structs
   /// @param is_struct whether the whole file is read into a struct
   /// @throws Error if the syntax is invalid.
-  OpenData(const Source& source, bool ignores_unknown_keys, const MemberNames* columns,
-           bool is_struct);
+  OpenData(const Source* layers, std::size_t count, bool ignores_unknown_keys,
+           const MemberNames* columns, bool is_struct);
   OpenData(const OpenData&) = delete;
   OpenData& operator=(const OpenData&) = delete;
   ~OpenData();
@@ -30,7 +33,7 @@ class OpenData {
   void throw_problems() const;
 
  private:
-  DataText* text_;
+  LayeredData* data_;
 };
 
 }  // namespace detail

@@ -3,12 +3,15 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/files/load/data_parser.hpp>
+#include <tfpp/impl/files/load/layered_data.hpp>
 #include <tfpp/impl/files/load/open_data.hpp>
 #include <tfpp/impl/files/load/table_data.hpp>
 #include <tfpp/impl/files/load/yaml_data.hpp>
 
+#include <cstddef>
 #include <memory>
 #include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -39,18 +42,20 @@ inline std::unique_ptr<DataText> parsed_data(const Source& source, bool ignores_
   return is_broken_json && !other->has_value() ? std::move(file) : std::move(other);
 }
 
-TFPP_INLINE OpenData::OpenData(const Source& source, bool ignores_unknown_keys,
+TFPP_INLINE OpenData::OpenData(const Source* layers, std::size_t count, bool ignores_unknown_keys,
                                const MemberNames* columns, bool is_struct) {
-  std::unique_ptr<DataText> file = parsed_data(source, ignores_unknown_keys, columns, is_struct);
-  if (!file->has_value()) file->throw_problems();
-  text_ = file.release();
+  std::vector<std::unique_ptr<DataText>> files(count);
+  // A layer of comments alone is an empty object, which changes nothing.
+  for (std::size_t i = 0; i < count; ++i)
+    files[i] = parsed_data(layers[i], ignores_unknown_keys, columns, is_struct || count > 1);
+  data_ = std::make_unique<LayeredData>(std::move(files)).release();
 }
 
-TFPP_INLINE OpenData::~OpenData() { delete text_; }  // NOLINT(cppcoreguidelines-owning-memory)
+TFPP_INLINE OpenData::~OpenData() { delete data_; }  // NOLINT(cppcoreguidelines-owning-memory)
 
-TFPP_INLINE DataFile& OpenData::file() const noexcept { return *text_; }
+TFPP_INLINE DataFile& OpenData::file() const noexcept { return data_->file(); }
 
-TFPP_INLINE void OpenData::throw_problems() const { text_->throw_problems(); }
+TFPP_INLINE void OpenData::throw_problems() const { data_->throw_problems(); }
 
 }  // namespace detail
 }  // namespace v1

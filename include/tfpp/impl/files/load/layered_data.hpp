@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/files/load/data_text.hpp>
+#include <tfpp/impl/files/load/node_encoder.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Settings files that are merged into one value. Each part of it still belongs to its file, which
+/// reads its scalars and reports its problems.
+class LayeredData final : public DataFile {
+ public:
+  /// @param layers At least one. Later ones win.
+  /// @throws Error if the syntax of one is invalid.
+  explicit LayeredData(std::vector<std::unique_ptr<DataText>> layers) : layers_(std::move(layers)) {
+    if (!std::ranges::all_of(layers_, &DataText::has_value)) throw_problems();
+    if (layers_.size() == 1) return;
+    Parts roots;
+    for (const auto& layer : layers_) roots.push_back({layer.get(), layer->root()});
+    append_merged(std::move(roots));
+  }
+
+  /// Returns what to read from. A single layer needs no merging.
+  [[nodiscard]] DataFile& file() noexcept {
+    if (layers_.size() == 1) return *layers_.front();
+    return *this;
+  }
+
+  [[nodiscard]] ValueRef root() const override { return tape_.cursor<ValueRef>(); }
+  [[nodiscard]] std::optional<Value> reread(const ValueReader& scalar,
+                                            ScalarKind wanted) const override {
+    const Part part = parts_of(scalar.node()).back();
+    return part.layer->reread({part.value, scalar.place()}, wanted);
+  }
+  [[nodiscard]] bool is_full() const override {
+    return std::ranges::any_of(layers_, &DataText::is_full);
+  }
+  void report(ValueRef node, std::string_view problem) override {
+    const Part part = parts_of(node).back();
+    part.layer->report(part.value, problem);
+  }
+  void report_missing(ValueRef object, std::string_view name, std::string_view remedy) override {
+    const Part part = parts_of(object).back();
+    part.layer->report_missing(part.value, name, remedy);
+  }
+  void check_keys(ValueRef object, MemberNames members) override {
+    for (const Part& part : parts_of(object)) part.layer->check_keys(part.value, members);
+  }
+  [[nodiscard]] std::string suggestion(MemberNames names, std::string_view found) const override {
+    return layers_.front()->suggestion(names, found);
+  }
+  void throw_problems() override {
+    std::string lines;
+    for (const auto& layer : layers_)
+      if (const std::string own = layer->problem_lines(); !own.empty())
+        lines.append(lines.empty() ? "" : "\n").append(own);
+    if (!lines.empty()) throw Error(lines);
+  }
+
+ private:
+  /// A value or key in one of the layers.
+  struct Part {
+    DataText* layer = nullptr;
+    ValueRef value{};
+  };
+  using Parts = std::vector<Part>;
+  /// Where the nodes from an offset on come from: one part, or several objects that were merged.
+  struct Origin {
+    std::size_t offset = 0;
+    Parts parts{};
+  };
+
+  /// Returns the depth of the value.
+  std::uint16_t append_merged(Parts parts) {
+    // Anything but an object replaces what is below it, and is replaced by what is above it.
+    auto first = parts.end() - 1;
+    while (first != parts.begin() && first->value.is_object() && (first - 1)->value.is_object())
+      --first;
+    parts.erase(parts.begin(), first);
+    origins_.push_back({tape_.size(), parts});
+    if (parts.size() == 1) {
+      tape_.append(parts.front().value);
+      return parts.front().value.depth();
+    }
+    Parts keys;
+    std::unordered_map<std::string_view, Parts> values;
+    for (const Part& part : parts) {
+      for (const MemberRef member : part.value.members()) {
+        Parts& same = values[member.key.text()];
+        if (same.empty()) keys.push_back({part.layer, member.key});
+        same.push_back({part.layer, member.value});
+      }
+    }
+    NodeEncoder nodes(tape_);
+    const std::size_t object = nodes.open_value(Tag::object, LoadedForm::literal);
+    std::uint16_t depth = 0;
+    for (const Part& key : keys) {
+      append_merged({key});
+      depth = (std::max)(depth, append_merged(std::move(values[key.value.text()])));
+    }
+    nodes.close_value(object, ++depth);
+    return depth;
+  }
+
+  [[nodiscard]] Parts parts_of(ValueRef node) const {
+    const std::size_t offset = tape_.offset_of(node);
+    const Origin& origin = *(std::ranges::upper_bound(origins_, offset, {}, &Origin::offset) - 1);
+    if (origin.offset == offset) return origin.parts;
+    DataText& layer = *origin.parts.front().layer;
+    const std::size_t start = layer.tape().offset_of(origin.parts.front().value);
+    return {{&layer, layer.tape().cursor<ValueRef>(start + offset - origin.offset)}};
+  }
+
+  std::vector<std::unique_ptr<DataText>> layers_;
+  Tape tape_{};
+  /// Sorted by offset.
+  std::vector<Origin> origins_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
