@@ -14,6 +14,7 @@
 #include <tfpp/impl/check/rules/encryption.hpp>
 #include <tfpp/impl/check/rules/evaluation.hpp>
 #include <tfpp/impl/check/rules/features.hpp>
+#include <tfpp/impl/check/rules/ignored_inputs.hpp>
 #include <tfpp/impl/check/rules/likely_mistakes.hpp>
 #include <tfpp/impl/check/rules/lint.hpp>
 #include <tfpp/impl/check/rules/marks.hpp>
@@ -76,6 +77,7 @@ inline RuleSet built_in_rules(const RuleContext& context, bool lint) {
     set.add<BackendSettingCheck>();
     set.add<LikelyMistakeCheck>();
     set.add<ComputedKeyCheck>();
+    set.add<IgnoredInputCheck>();
     set.add<UnusedCheck>();
   }
   // This one revises the findings of all others.
