@@ -64,6 +64,8 @@ inline constexpr Since tofu_object_since{never, {1, 8}};
 inline constexpr Since tofu_files_since{never, {1, 8}};
 /// The backends `artifactory`, `etcd`, `etcdv3`, `manta` and `swift` no longer exist.
 inline constexpr Since removed_backends_since{{1, 3}};
+/// The target of an override may have an instance key.
+inline constexpr Since instance_target_since{{}, {1, 13}};
 /// The target of an override may have `[*]` in place of a key.
 inline constexpr Since wildcard_target_since{never, {1, 13}};
 /// The `s3` backend takes a role only in `assume_role`.

@@ -70,6 +70,23 @@ BOOST_AUTO_TEST_CASE(conditions_refer_to_the_module_under_test) {
   BOOST_TEST(check_condition("state.x == 1") == run_error("Reserved symbol name"));
 }
 
+BOOST_AUTO_TEST_CASE(opentofu_overrides_one_instance_only_since_1_13) {
+  for (const std::string block :
+       {R"("override_resource": {"target": "terraform_data.c[0]"})",
+        R"("override_resource": {"target": "module.m[\"a\"].terraform_data.x"})",
+        R"("override_module": {"target": "module.m[0]"})"}) {
+    for (const std::string& text : {'{' + block + '}', R"({"run": {"r": {)" + block + "}}}"}) {
+      const auto is_refused = [&](const CheckOptions& options) {
+        return tfpp_test::checked({{"main.tf.json", module}, {"a.tftest.json", text}}, options)
+                   .find("with keys is not allowed") != std::string::npos;
+      };
+      BOOST_TEST(is_refused(tfpp_test::for_opentofu(12)), text);
+      BOOST_TEST(!is_refused(tfpp_test::for_opentofu(13)), text);
+      BOOST_TEST(!is_refused(tfpp_test::for_terraform(11)), text);
+    }
+  }
+}
+
 BOOST_AUTO_TEST_CASE(tests_may_have_variables_of_their_own) {
   BOOST_TEST(check_condition("var.w == 1", R"("variables": {"w": 1}, )").empty());
   BOOST_TEST(check_run(R"("variables": {"w": 1},

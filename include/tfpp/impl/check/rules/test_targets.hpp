@@ -2,6 +2,8 @@
 #pragma once
 
 #include <tfpp/grammar/address_words.hpp>
+#include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/grammar/version_text.hpp>
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/module/report.hpp>
 #include <tfpp/impl/language/syntax/address/object_steps.hpp>
@@ -64,6 +66,14 @@ class TestTargetCheck {
                               joined({block.type(), " applies only to ", replaced_by(block),
                                       ", so it cannot target ", text_in(value), "."})},
                              part_of(value));
+      }
+      if (!module_.has(grammar::instance_target_since) &&
+          without_wildcard_keys(text_in(value)).find('[') != std::string::npos) {
+        return problems_.add(
+            {rules::newer_feature, "Instance address with keys is not allowed",
+             grammar::unavailable_text("an override of one instance",
+                                       grammar::instance_target_since, *module_.target())},
+            part_of(value));
       }
       if (!is_known || !module_.is_whole() || exists(target)) return;
       problems_.add({rules::unknown_override_target,
