@@ -18,7 +18,8 @@
 namespace tfpp_command {
 
 /// Returns the lock files at any depth below `roots`, or that of the current directory if `roots`
-/// is empty.
+/// is empty. The lock file of a root that was removed has no configuration next to it, and is
+/// skipped.
 inline std::set<std::string> lock_files_of(const std::string& roots) {
   namespace fs = std::filesystem;
   const std::string name(tfpp::grammar::dependency_lock_file);
@@ -28,7 +29,10 @@ inline std::set<std::string> lock_files_of(const std::string& roots) {
   for (fs::recursive_directory_iterator at(roots), end; at != end; ++at) {
     // Installed modules bring lock files that Terraform does not use.
     if (at->path().filename().string().starts_with('.')) at.disable_recursion_pending();
-    if (at->path().filename() == name && at->is_regular_file()) files.insert(at->path().string());
+    const fs::path lock = at->path().parent_path() / name;
+    if (tfpp::detail::FileName(at->path().filename().string()).is_configuration() &&
+        fs::is_regular_file(lock))
+      files.insert(lock.string());
   }
   return files;
 }
