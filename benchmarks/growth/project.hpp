@@ -82,12 +82,35 @@ inline Seconds save_moves(int count) {
   });
 }
 
+/// Times the saves of resources that are renamed and changed: first without their moves, and then
+/// with them.
+inline Seconds save_changed_renames(int count) {
+  const tfpp::TemporaryDirectory directory;
+  const auto save = [&](const char* name, int size, bool has_moves) {
+    tfpp::Root root("app");
+    for (int i = 0; i < count; ++i) {
+      const auto block =
+          tfpp::Resource("terraform_data", numbered(name, i)).set("input", tfpp::List{i, size});
+      root.add(block);
+      if (has_moves) root.add(tfpp::Moved(numbered("terraform_data.a#", i), block));
+    }
+    tfpp::Project().add(root).save(directory.path(),
+                                   {.moves = tfpp::MoveHistory{}, .refuse_losses = has_moves});
+  };
+  save("a#", -1, false);
+  return timed([&] {
+    save("b#", -2, false);
+    save("b#", -2, true);
+  });
+}
+
 inline Comparisons project_comparisons() {
   return {
       linear("project/plan_linked_instances", plan_linked_instances, 1'000),
       linear("project/plan_chain", plan_chain, 1'500),
       linear("project/plan_mocked_instances", plan_mocked_instances, 2'000),
       linear("project/save_moves", save_moves, 400),
+      linear("project/save_changed_renames", save_changed_renames, 2'000),
   };
 }
 

@@ -58,6 +58,61 @@ BOOST_AUTO_TEST_CASE(a_save_after_a_merge_keeps_the_moves_of_both_branches) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_cherry_pick_drops_the_moves_of_the_commits_that_it_skips) {
+  const Folder ours;
+  const Folder theirs;
+  for (const Folder* each : {&ours, &theirs}) with_names("a", "b").save(each->path(), strict());
+  with_names("a2", "b").save(theirs.path(), strict());
+  with_names("a2", "b2").save(theirs.path(), strict());
+  const Project picked = with_names("a", "b2");
+  ours.write({{"r/moved.tf.json", tfpp_test::read_file(theirs.path() / "r/moved.tf.json")},
+              {"r/main.tf.json", to_json(picked.root("r").document())}});
+  picked.save(ours.path(), strict(true));
+  BOOST_TEST(checks_clean(ours.path() / "r"));
+  BOOST_TEST(keeps_addresses(with_names("a", "b"), load_directory(ours.path() / "r")));
+  BOOST_TEST(picked.is_current(ours.path(), strict()));
+}
+
+BOOST_AUTO_TEST_CASE(two_names_for_one_object_both_lead_to_the_chosen_one) {
+  for (const bool has_other_conflict : {false, true}) {
+    for (const char* chosen : {"a2", "a3"}) {
+      const Branches git;
+      with_names("a3", "b2", 3).save(git.theirs.path(), strict());
+      git.conflict_in("r/moved.tf.json");
+      if (has_other_conflict) git.conflict_in("r/main.tf.json");
+      const Project merged = with_names(chosen, "b2", 3);
+      merged.save(git.ours.path(), strict(true));
+      const LoadedDirectory saved = load_directory(git.ours.path() / "r");
+      BOOST_TEST(checks_clean(saved));
+      for (const char* deployed : {"a", "a2", "a3"})
+        BOOST_TEST(keeps_addresses(with_names(deployed, "b"), saved), deployed << " to " << chosen);
+      BOOST_TEST(merged.is_current(git.ours.path(), strict()));
+      with_names("a4", "b2", 3).save(git.ours.path(), strict());
+      BOOST_TEST(keeps_addresses(with_names("a", "b"), load_directory(git.ours.path() / "r")));
+    }
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_loss_that_comes_with_a_merge_is_blamed_on_the_other_branch) {
+  const Folder ours;
+  with_names("a", "b").save(ours.path(), strict());
+  const Project merged = Project().add(Root("r").add(Resource("t_a", "a").set("n", 1)));
+  ours.write({{"r/main.tf.json", to_json(merged.root("r").document())}});
+  BOOST_TEST(tfpp_test::rejects([&] { return merged.save(ours.path(), strict(true)); },
+                                {"r:t_a.b: another branch has deleted it"}));
+  ProjectOptions accepting = strict(true);
+  accepting.accepted_losses = {"r:t_a.b"};
+  merged.save(ours.path(), accepting);
+  BOOST_TEST(merged.is_current(ours.path(), strict()));
+}
+
+BOOST_AUTO_TEST_CASE(the_commands_leave_nothing_to_the_shell) {
+  const Folder top;
+  top.write({{"a$b's/.tfpp-manifest.json", "<<<<<<< HEAD\n"}});
+  BOOST_TEST(tfpp_test::rejects([&] { return with_names("a", "b").save(top.path() / "a$b's"); },
+                                {"--ours -- '", R"(a$b'\''s/.tfpp-manifest.json')"}));
+}
+
 BOOST_AUTO_TEST_CASE(a_conflict_in_the_manifest_gives_the_commands) {
   const Branches git;
   git.conflict_in(".tfpp-manifest.json");

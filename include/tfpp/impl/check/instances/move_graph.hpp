@@ -96,6 +96,22 @@ class MoveGraph {
                  [](std::size_t, std::size_t, const InstanceAddress&) {});
   }
 
+  /// Like `apply` for a state with one object, but looks only at the statements that take it.
+  [[nodiscard]] InstanceAddress destination_of(InstanceAddress address) const {
+    if (const std::optional<InstanceAddress> next = declarations_.implied_move(address);
+        next && !names_resource(address))
+      address = *next;
+    for (std::size_t first = 0;;) {
+      std::size_t next = order_.size();
+      froms_.for_each_around(address, [&](std::size_t statement) {
+        if (turns_[statement] >= first) next = (std::min)(next, turns_[statement]);
+      });
+      if (next == order_.size()) return address;
+      address = statements_[order_[next]].applied(address);
+      first = next + 1;
+    }
+  }
+
   /// Returns `address`, and then the addresses from which statements lead to it, nearest first.
   [[nodiscard]] std::vector<InstanceAddress> origins_of(const InstanceAddress& address) const {
     constexpr std::size_t most_origins = 200;
@@ -169,6 +185,8 @@ class MoveGraph {
       }
     }
     order_ = later.topological_order();
+    turns_.assign(statements_.size(), order_.size());
+    for (std::size_t turn = 0; turn < order_.size(); ++turn) turns_[order_[turn]] = turn;
     is_in_cycle_.assign(statements_.size(), true);
     for (const std::size_t i : order_) is_in_cycle_[i] = false;
     for (const std::size_t i : earlier.topological_order()) is_in_cycle_[i] = false;
@@ -237,6 +255,8 @@ class MoveGraph {
   AddressTree froms_{};
   AddressTree tos_{};
   std::vector<Digraph::Node> order_{};
+  /// The place of each statement in `order_`, or the size of that if it has none.
+  std::vector<std::size_t> turns_{};
   std::vector<bool> is_in_cycle_{};
 };
 

@@ -3,6 +3,7 @@
 
 #include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
+#include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/project/refactor/root_version.hpp>
 #include <tfpp/impl/project/refactor/symbols.hpp>
@@ -20,6 +21,24 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
+
+/// Calls `visit` with each innermost value of a description, after the keys that lead to it.
+inline void for_each_leaf(std::string_view description,
+                          FunctionRef<void(const std::string&)> visit) {
+  std::vector<std::string> paths(1);
+  bool follows_key = false;
+  for (std::size_t end = 0; (end = description.find_first_of("\x03\x04")) != std::string::npos;) {
+    const bool is_key = description[end] == '\x03';
+    // The first key of an object follows its brace.
+    const std::size_t start = is_key && (description[0] == '{' || description[0] == '[') ? 1 : 0;
+    const std::string text = joined({paths.back(), "\x03", description.substr(start, end - start)});
+    if (is_key) paths.push_back(text);
+    if (!is_key && paths.size() > 1) paths.pop_back();
+    if (!is_key && follows_key) visit(text);
+    follows_key = is_key;
+    description.remove_prefix(end + 1);
+  }
+}
 
 /// Describes blocks independently of how they are written: variables, local values, module outputs
 /// and `each` are replaced with their values, and everything else with a `ValueSymbol`.

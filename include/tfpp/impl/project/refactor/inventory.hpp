@@ -43,6 +43,10 @@ struct InventoryItem {
   bool is_pinned = false;
 
   [[nodiscard]] bool is_object() const { return has_state && !has_key(place, absent_key); }
+  /// Returns the source of a module call.
+  [[nodiscard]] std::string_view source() const {
+    return std::string_view(kind).substr(kind.find(' ') + 1);
+  }
 };
 
 /// Lists the objects of a configuration, and what was left out.

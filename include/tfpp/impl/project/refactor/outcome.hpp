@@ -93,10 +93,8 @@ class MoveOutcome {
     const InventoryItem& old_item = before_.items()[item];
     if (old_item.unknowns != after_.items()[partner].unknowns) return false;
     // The files of a local module can change while its call stays the same.
-    const std::string_view source =
-        std::string_view(old_item.kind).substr(old_item.kind.find(' ') + 1);
     return !old_item.place.is_module() ||
-           (!changes_.contains(item) && !ModuleFolders::is_local(source));
+           (!changes_.contains(item) && !ModuleFolders::is_local(old_item.source()));
   }
 
   /// Describes a fate other than `kept`.

@@ -242,7 +242,10 @@ class PossibleLosses {
     const std::vector<InstanceAddress> places = moves_in(after).apply(before.state());
     std::map<InstanceAddress, const InventoryItem*> declared;
     std::set<InstanceAddress> blocks;
+    AddressTree remote_calls;
     for (const InventoryItem& item : after.items()) {
+      if (item.place.is_module() && !ModuleFolders::is_local(item.source()))
+        remote_calls.add(with_any_keys(item.place));
       declared.emplace(item.place, &item);
       blocks.insert(item.place.without_keys());
       for (std::size_t i = 0; i < item.place.steps.size(); ++i)
@@ -258,7 +261,12 @@ class PossibleLosses {
     for (std::size_t i = 0; i < places.size(); ++i) {
       const InventoryItem& item = before.items()[i];
       if (!item.is_object()) continue;
-      Risk risk = blocks.contains(places[i].without_keys()) ? Risk::changed : Risk::gone;
+      // A call keeps its address if its module is vendored or published.
+      const InstanceAddress any = with_any_keys(places[i]);
+      const bool is_declared = blocks.contains(any.without_keys()) ||
+                               remote_calls.has_around(any) ||
+                               (any.is_module() && after.declarations().instances.has_within(any));
+      Risk risk = is_declared ? Risk::changed : Risk::gone;
       if (after.declarations().forgotten.has_around(places[i])) risk = Risk::forgotten;
       if (const auto heir = declared.find(places[i]); heir != declared.end())
         risk = risk_between(item, *heir->second);

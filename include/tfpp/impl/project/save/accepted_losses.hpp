@@ -7,8 +7,11 @@
 #include <tfpp/project/report.hpp>
 
 #include <algorithm>
+#include <cstddef>
+#include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 /// Applies `ProjectOptions::refuse_losses`.
@@ -45,10 +48,27 @@ inline std::vector<std::string> unaccepted_losses(const ByRoot<std::vector<MoveW
   return lines;
 }
 
-/// Returns the part of a message that lists such lines, with the remedy.
+/// Starts the advice that is the same for all objects of a renamed scope.
+inline constexpr std::string_view scope_advice = "; if its scope was renamed, add ";
+
+/// Returns the part of a message that lists such lines, with the remedy. The objects of a scope
+/// share one line.
 inline std::string refusal_of(const std::vector<std::string>& unaccepted) {
+  const auto advice_in = [](std::string_view line) {
+    return line.substr((std::min)(line.rfind(scope_advice), line.size()));
+  };
+  std::map<std::string_view, std::size_t> counts;
+  for (const std::string& line : unaccepted) ++counts[advice_in(line)];
   std::string out = "Terraform would destroy\n";
-  for (const std::string& line : unaccepted) out += joined({"  ", line, "\n"});
+  for (const std::string_view line : unaccepted) {
+    const std::string_view advice = advice_in(line);
+    const std::size_t count = advice.empty() ? 1 : std::exchange(counts[advice], 0);
+    if (count == 0) continue;
+    out +=
+        joined({"  ", line.substr(0, line.size() - advice.size()),
+                count == 1 ? "" : joined({" (and ", std::to_string(count - 1), " more objects)"}),
+                advice, "\n"});
+  }
   return out +
          "Add a move for each object that you want to keep, and put the other addresses into "
          "ProjectOptions::accepted_losses.";

@@ -134,10 +134,27 @@ class EditRecorder {
     }
     const bool is_statement = block.starts_with("moved.") || block.starts_with("removed.");
     if (is_generated(root) && !is_statement && !now.blocks.contains(block))
-      out_.findings.losses[root].push_back({block, "it was deleted outside a save with moves"});
+      out_.findings.losses[root].push_back(
+          {block,
+           has_foreign_files(root)
+               ? "another branch has deleted it, or someone has edited the generated files; a "
+                 "loss that the other branch accepted must be accepted for this save too"
+               : "it was deleted outside a save with moves"});
     if (is_generated(root)) return out_.findings.moves[root].unknown.push_back({block, reason});
     out_.findings.warnings.push_back(
         joined({"the hand-written root ", root, " may lose ", block, ": ", reason}));
+  }
+
+  /// Returns whether a generated file of `root` is not as the last save here left it.
+  bool has_foreign_files(const std::string& root) {
+    const auto [known, is_new] = foreign_.try_emplace(root);
+    for (const auto& entry : saved_.manifest().files) {
+      if (!is_new || known->second) break;
+      if (folder_of(entry.first) != root) continue;
+      std::optional<std::string> text = read_existing(saved_.path_of(entry.first));
+      known->second = !text || !saved_.manifest().restore_generated(entry.first, *text);
+    }
+    return known->second;
   }
 
   void warn_of_secrets(const std::string& root, const RootDigests& now) {
@@ -174,6 +191,7 @@ class EditRecorder {
   bool has_moves_;
   /// The blocks from which a recorded move starts. A merge brings those of another branch.
   ByRoot<std::set<std::string>> moved_{};
+  ByRoot<bool> foreign_{};
   Recorded<ByRoot<BlockDigests>> out_{};
 };
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/fingerprint.hpp>
+#include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/impl/project/save/history.hpp>
 #include <tfpp/impl/project/save/manifest_version_1.hpp>
@@ -58,10 +59,10 @@ struct Manifest {
       throw Error(
           joined({"cannot read the manifest ", shown,
                   ": it has a merge conflict. These steps keep the moves of both branches:\n",
-                  "  git checkout --ours -- \"", shown, "\"\n",
+                  "  git checkout --ours -- ", shell_quoted(shown), "\n",
                   "  save once with ProjectOptions::overwrite_edits, which resolves the other "
                   "generated files\n",
-                  "  git add -- \"", shown.substr(0, shown.rfind('/')), "\""}));
+                  "  git add -- ", shell_quoted(shown.substr(0, shown.rfind('/')))}));
     }
     if (!json) reject(problems[0].detail);
     const auto version = count_in(json, "version");

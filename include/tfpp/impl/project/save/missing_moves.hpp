@@ -4,67 +4,42 @@
 #include <tfpp/impl/project/refactor/move_finder.hpp>
 #include <tfpp/impl/project/save/accepted_losses.hpp>
 #include <tfpp/impl/project/save/history.hpp>
+#include <tfpp/impl/project/save/rename_advice.hpp>
 
-#include <cstddef>
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
-/// Finds the objects that were renamed and changed at once, and so got no move.
+/// Remembers the objects that were renamed and changed at once, and so got no move.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns advice with the C++ line for a move.
-inline std::string advice_to_move(const SuggestedMove& move) {
-  const auto literal = [](const std::string& address) {
-    return address.find('"') == std::string::npos ? joined({"\"", address, "\""})
-                                                  : joined({"R\"(", address, ")\""});
-  };
-  return joined(
-      {"; if it was renamed, add Moved(", literal(move.from), ", ", literal(move.to), ")"});
-}
-
-/// Returns an item's address as a `moved` block can name it: without keys if any is open.
-inline std::string movable_address(const InventoryItem& item) {
-  return item.is_object() && !has_key(item.place, unknown_key) ? item.address
-                                                               : item.place.without_keys().text();
-}
-
-/// Pairs each object whose address is gone with a new one of its type, preferably one with its key,
-/// and otherwise in order. The two differ in content, so only the user can say whether they are
-/// one.
-/// @return The moves, by the address of the old item.
-inline std::map<std::string, SuggestedMove> likely_renames(const MoveOutcome& outcome) {
-  const ObjectMatching::Side& before = outcome.matching().before();
-  const ObjectMatching::Side& after = outcome.matching().after();
-  std::map<std::string, SuggestedMove> out;
-  std::set<std::size_t> taken;
-  for (const bool needs_key : {true, false}) {
-    const auto group_of = [&](const InventoryItem& item) {
-      return item.kind + (needs_key ? item.place.steps.back().key : "");
-    };
-    std::multimap<std::string, std::size_t> added;
-    for (std::size_t i = 0; i < after.items.size(); ++i)
-      if (after.items[i].has_state && after.partners[i] == ObjectMatching::none &&
-          !taken.contains(i))
-        added.emplace(group_of(after.items[i]), i);
-    for (std::size_t i = 0; i < before.items.size() && !added.empty(); ++i) {
-      const InventoryItem& item = before.items[i];
-      const auto heir = added.lower_bound(group_of(item));
-      if (heir == added.end() || heir->first != group_of(item) ||
-          before.partners[i] != ObjectMatching::none || out.contains(item.address) ||
-          item.is_object() != after.items[heir->second].is_object() ||
-          outcome.fate_of(i).kind != MoveOutcome::Kind::gone)
-        continue;
-      out[item.address] = {movable_address(item), movable_address(after.items[heir->second])};
-      taken.insert(added.extract(heir).mapped());
+/// @throws Error if a move is not valid.
+inline std::vector<MoveStatement> statements_of(const std::vector<RecordedMove>& moves) {
+  std::vector<MoveStatement> statements;
+  statements.reserve(moves.size());
+  for (const RecordedMove& move : moves) {
+    const auto from = InstanceAddress::parse(move.from);
+    const auto to = InstanceAddress::parse(move.to);
+    if (!from || !to || from->is_module() != to->is_module()) {
+      fail({"cannot read the manifest ", manifest_file, ": the move from \"",
+            text::printable(move.from), "\" to \"", text::printable(move.to),
+            "\" is not valid. Restore the file, or delete this entry."});
     }
+    statements.push_back(MoveStatement::written(*from, *to));
   }
-  return out;
+  return statements;
+}
+
+/// Returns the statements of a root itself, followed by the recorded ones.
+inline std::vector<MoveStatement> all_statements(const Inventory& after,
+                                                 const std::vector<RecordedMove>& moves) {
+  std::vector<MoveStatement> all = after.declarations().moves;
+  for (MoveStatement& one : statements_of(moves)) all.push_back(std::move(one));
+  return all;
 }
 
 /// Says what becomes of an earlier address in a version of a root, with all its moves.
@@ -79,7 +54,7 @@ class AddressFates {
   /// Returns the address to which the moves take an object.
   [[nodiscard]] std::string destination_of(const std::string& address) const {
     const std::optional<InstanceAddress> parsed = InstanceAddress::parse(address);
-    return parsed ? graph_.apply({*parsed}).front().text() : address;
+    return parsed ? graph_.destination_of(*parsed).text() : address;
   }
 
   /// Returns whether the object ends up at a declared address.
@@ -120,7 +95,7 @@ struct LossRecord {
   /// @param former The path of `root` before this save.
   /// @param moves All statements of `after`, with the recorded ones.
   void update(const std::string& root, const std::string& former, const Inventory& after,
-              std::vector<MoveStatement> moves, const std::map<std::string, SuggestedMove>& renames,
+              std::vector<MoveStatement> moves, const RenameAdvice& renames,
               MoveSuggestions& news) {
     std::vector<MoveWarning>& losses = by_root[root];
     if (news.lost.empty() && missing_moves.empty() && losses.empty()) return;
@@ -134,18 +109,22 @@ struct LossRecord {
     for (RecordedMove& move : missing_moves) {
       if (move.root != former) continue;
       move.root = root;
-      move.to = renames.contains(move.to) ? renames.at(move.to).to : fates.destination_of(move.to);
+      const LikelyRename* const further = renames.find(move.to);
+      move.to = further != nullptr ? further->to : fates.destination_of(move.to);
       earlier.push_back(
-          {move.from, joined({"an earlier save dropped its address", advice_to_move(move),
-                              ", and otherwise list it in accepted_losses or raise the version"})});
+          {move.from,
+           joined({"an earlier save dropped its address", advice_to_move(move.from, move.to),
+                   ", and otherwise list it in accepted_losses or raise the version"})});
     }
+    for (MoveWarning& object : losses)
+      if (const LikelyRename* const rename = renames.find(object.address))
+        object.reason += renames.for_rename(*rename);
     for (MoveWarning& object : news.lost) {
-      const auto rename = renames.find(object.address);
-      if (rename == renames.end() || accepts_loss(options, root, object.address)) continue;
-      object.reason += advice_to_move(rename->second);
-      missing_moves.push_back({{rename->second.from, rename->second.to, "same type"},
-                               root,
-                               version_of_new_moves(options)});
+      const LikelyRename* const rename = renames.find(object.address);
+      if (rename == nullptr) continue;
+      object.reason += renames.for_rename(*rename);
+      missing_moves.push_back(
+          {{rename->from, rename->to, "same type"}, root, version_of_new_moves(options)});
     }
     news.lost.insert(news.lost.end(), earlier.begin(), earlier.end());
     losses.insert(losses.end(), news.lost.begin(), news.lost.end());

@@ -5,6 +5,7 @@
 #include <tfpp/impl/project/refactor/move_finder.hpp>
 #include <tfpp/impl/project/refactor/skipped_versions.hpp>
 #include <tfpp/impl/project/save/accepted_losses.hpp>
+#include <tfpp/impl/project/save/merged_moves.hpp>
 #include <tfpp/impl/project/save/missing_moves.hpp>
 #include <tfpp/impl/project/save/state_succession.hpp>
 
@@ -155,22 +156,6 @@ class MoveRecorder {
     std::erase_if(moves, [&](const RecordedMove& move) { return move.version < oldest; });
   }
 
-  static std::vector<MoveStatement> statements_of(const std::vector<RecordedMove>& moves) {
-    std::vector<MoveStatement> statements;
-    statements.reserve(moves.size());
-    for (const RecordedMove& move : moves) {
-      const auto from = InstanceAddress::parse(move.from);
-      const auto to = InstanceAddress::parse(move.to);
-      if (!from || !to || from->is_module() != to->is_module()) {
-        fail({"cannot read the manifest ", manifest_file, ": the move from \"",
-              text::printable(move.from), "\" to \"", text::printable(move.to),
-              "\" is not valid. Restore the file, or delete this entry."});
-      }
-      statements.push_back(MoveStatement::written(*from, *to));
-    }
-    return statements;
-  }
-
   static std::vector<MoveStatement> without(std::vector<MoveStatement> moves,
                                             const std::vector<MoveStatement>& others) {
     const std::set<MoveStatement> known(others.begin(), others.end());
@@ -212,79 +197,89 @@ class MoveRecorder {
     if (options_.moves && !previous && !previous.files().empty() && !manifest_.files.empty())
       news.diagnostics = before_.files().located(errors_of(previous));
 
-    const std::vector<MoveStatement> written = without(before.declarations().moves, known);
+    const Statements past = carry_over(root, known, before, after, finder, moves, news);
+    RenameAdvice renames;
+    if (options_.moves && old) {
+      const PossibleLosses losses(last, next, statements_of(moves));
+      losses.add_to(news);
+      report_skipped_versions(last, next, before, after, past, deleted_in(root, former), moves,
+                              news);
+      report_losses(root, losses, after, news);
+      renames = RenameAdvice(LikelyRenames::of(finder.outcome(), [&](const std::string& address) {
+        return accepts_loss(options_, root, address);
+      }));
+    }
+    lost_.update(root, former, after, all_statements(after, moves), renames, news);
+    return news;
+  }
+
+  /// The statements of the saved version of a root.
+  struct Statements {
+    /// Those that were recorded, with those that have expired or come from another branch.
+    std::vector<MoveStatement> known{};
+    /// The recorded ones that this branch still wants.
+    std::vector<MoveStatement> earlier{};
+    /// Those that the program wrote itself.
+    std::vector<MoveStatement> written{};
+  };
+
+  /// Fits the recorded `moves` to the new version, and adds the new ones.
+  Statements carry_over(const std::string& root, const std::vector<MoveStatement>& known,
+                        const Inventory& before, const Inventory& after, const MoveFinder& finder,
+                        std::vector<RecordedMove>& moves, MoveSuggestions& news) const {
     std::vector<RecordedMove> merged = moves;
     std::erase_if(merged, [](const RecordedMove& move) { return !move.is_merged; });
     std::erase_if(moves, [](const RecordedMove& move) { return move.is_merged; });
-    const std::vector<MoveStatement> earlier = statements_of(moves);
-    const EarlierMoves carried(earlier, written, before, after, finder);
-    news.refused.insert(news.refused.end(), carried.refused().begin(), carried.refused().end());
-    moves = records_of(root, moves, carried, news.moves);
-    if (!merged.empty()) add_merged(merged, after, moves, news);
-    if (!options_.moves || !old) {
-      lost_.update(root, former, after, all_statements(after, moves), {}, news);
-      return news;
-    }
-    const PossibleLosses losses(last, next, statements_of(moves));
-    losses.add_to(news);
+    Statements past{known, statements_of(moves), without(before.declarations().moves, known)};
+    const auto fit = [&](const EarlierMoves& carried, const std::vector<SuggestedMove>& added) {
+      news.refused.insert(news.refused.end(), carried.refused().begin(), carried.refused().end());
+      moves = records_of(root, moves, carried, added);
+    };
+    fit({past.earlier, past.written, before, after, finder}, news.moves);
+    if (merged.empty()) return past;
+    add_merged(merged, after, moves, news);
+    // The other branch did not know this version, so Terraform may reject its moves here.
+    fit({statements_of(moves), after.declarations().moves, after, after,
+         MoveFinder(after, after, {false, MoveGraph::Implied::ignored})},
+        {});
+    const AddressFates fates(after, all_statements(after, moves));
+    std::erase_if(news.lost, [&](const MoveWarning& one) {
+      return fates.destination_of(one.address) != one.address && fates.is_kept(one.address);
+    });
+    return past;
+  }
 
+  /// Reports what is safe only for a state that has the previous version.
+  static void report_skipped_versions(const RootVersion& last, const RootVersion& next,
+                                      const Inventory& before, const Inventory& after,
+                                      const Statements& past, const Deletions& deleted,
+                                      const std::vector<RecordedMove>& moves,
+                                      MoveSuggestions& news) {
     const std::vector<MoveStatement>& own = after.declarations().moves;
     std::vector<MoveStatement> added = statements_of(moves);
-    std::vector<MoveStatement> dropped = without(written, own);
-    if (!dropped.empty()) report_removed_moves(before, written, after, added, news);
+    std::vector<MoveStatement> dropped = without(past.written, own);
+    if (!dropped.empty()) report_removed_moves(before, past.written, after, added, news);
     // Narrower moves cover only the keys that the files give.
-    for (const MoveStatement& move : without(earlier, added)) dropped.push_back(move);
+    for (const MoveStatement& move : without(past.earlier, added)) dropped.push_back(move);
     if (!dropped.empty()) {
       const Deployment any;
-      std::vector<MoveStatement> all = written;
-      all.insert(all.end(), earlier.begin(), earlier.end());
+      std::vector<MoveStatement> all = past.written;
+      all.insert(all.end(), past.earlier.begin(), past.earlier.end());
       report_removed_moves(Inventory(last, &any), std::move(all), Inventory(next, &any), added,
                            news);
     }
     added.insert(added.end(), own.begin(), own.end());
-    added = without(without(std::move(added), known), written);
+    added = without(without(std::move(added), past.known), past.written);
     report_removed_forgets(before.declarations(), after.declarations(), added, dropped, news);
-    report_reused_addresses(deleted_in(root, former), added, news);
+    report_reused_addresses(deleted, added, news);
+  }
+
+  void report_losses(const std::string& root, const PossibleLosses& losses, const Inventory& after,
+                     const MoveSuggestions& news) {
     record_deletions(root, losses, after, news);
     for (const PossibleLosses::Entry* entry : losses.missing_from({.lost = news.lost}))
       if (entry->risk == PossibleLosses::Risk::gone)
         lost_.by_root[root].push_back({entry->item.address, entry->reason()});
-    lost_.update(root, former, after, all_statements(after, moves),
-                 likely_renames(finder.outcome()), news);
-    return news;
-  }
-
-  /// Returns the statements of a root itself, followed by the recorded ones.
-  static std::vector<MoveStatement> all_statements(const Inventory& after,
-                                                   const std::vector<RecordedMove>& moves) {
-    std::vector<MoveStatement> all = after.declarations().moves;
-    for (MoveStatement& one : statements_of(moves)) all.push_back(std::move(one));
-    return all;
-  }
-
-  /// Adds the moves of another branch to `moves`, which ends with this save's `news`. The folder
-  /// may still have the files of our branch, so the comparison may have seen the same renames
-  /// again.
-  static void add_merged(const std::vector<RecordedMove>& merged, const Inventory& after,
-                         std::vector<RecordedMove>& moves, MoveSuggestions& news) {
-    const AddressFates theirs(after, all_statements(after, merged));
-    const auto is_moved = [&](const std::string& from) {
-      return theirs.destination_of(from) != from;
-    };
-    const auto is_repeated = [&](const SuggestedMove& move) {
-      return theirs.destination_of(move.from) == move.to;
-    };
-    const auto first_new = static_cast<std::ptrdiff_t>(moves.size() - news.moves.size());
-    moves.erase(std::remove_if(moves.begin() + first_new, moves.end(), is_repeated), moves.end());
-    std::erase_if(news.moves, is_repeated);
-    std::erase_if(news.lost, [&](const MoveWarning& one) {
-      return is_moved(one.address) && theirs.is_kept(one.address);
-    });
-    moves.insert(moves.begin() + first_new, merged.begin(), merged.end());
-    // Two branches may have given one object different names.
-    for (MoveWarning& move :
-         MoveOutcome::rejected_in({after.declarations(), all_statements(after, moves)}))
-      news.unknown.push_back(std::move(move));
   }
 
   Deletions& deleted_in(const std::string& root, const std::string& former) {

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/files/convert/cpp_text.hpp>
+#include <tfpp/impl/project/refactor/likely_renames.hpp>
+#include <tfpp/impl/project/save/accepted_losses.hpp>
+
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Returns advice with the C++ line for a move, or without one if `to` is empty.
+inline std::string advice_to_move(const std::string& from, const std::string& to) {
+  if (to.empty()) return "; if it was renamed, add a move";
+  const auto literal = [](const std::string& address) {
+    return address.find('"') == std::string::npos ? joined({"\"", address, "\""})
+                                                  : cpp::raw_literal(address);
+  };
+  return joined({"; if it was renamed, add Moved(", literal(from), ", ", literal(to), ")"});
+}
+
+/// Words the likely renames of one root, with one line for those that a renamed scope explains.
+class RenameAdvice {
+ public:
+  explicit RenameAdvice(std::map<std::string, LikelyRename> renames = {})
+      : renames_(std::move(renames)) {
+    std::map<Scopes, std::set<std::string>> blocks;
+    for (const auto& [address, rename] : renames_)
+      if (const auto scopes = scopes_of(rename)) blocks[*scopes].insert(block_address_of(address));
+    for (const auto& [scopes, all] : blocks)
+      if (all.size() > 1) scopes_.insert(scopes);
+    // The line would be wrong for a block of the scope that has gone elsewhere.
+    for (const auto& [address, rename] : renames_) {
+      const std::optional<Scopes> own = scopes_of(rename);
+      const auto from = InstanceAddress::parse(rename.to.empty() ? "" : rename.from);
+      for (const InstanceAddress::Step& step : from.value_or(InstanceAddress()).steps) {
+        const std::string name = name_in(step);
+        for (std::size_t end = 0; (end = name.find('_', end + 1)) != std::string::npos;) {
+          const auto scope = scopes_.find(name.substr(0, end));
+          if (scope != scopes_.end() && own != Scopes(*scope)) scopes_.erase(scope);
+        }
+      }
+    }
+  }
+
+  /// Returns the rename of the old item at `address`, or null.
+  [[nodiscard]] const LikelyRename* find(const std::string& address) const {
+    const auto found = renames_.find(address);
+    return found == renames_.end() ? nullptr : &found->second;
+  }
+
+  /// Returns the text to append to the reason for a loss.
+  [[nodiscard]] std::string for_rename(const LikelyRename& rename) const {
+    if (const auto own = scopes_of(rename); own && scopes_.contains(own->first))
+      return joined(
+          {scope_advice, "project.move_scope(\"", own->first, "\", \"", own->second, "\")"});
+    if (!rename.to.empty()) return advice_to_move(rename.from, rename.to);
+    std::string out = "; it may have become";
+    for (const std::string& one : rename.candidates)
+      out.append(&one == &rename.candidates.front() ? " " : " or ").append(one);
+    return out + ", but the arguments do not show that";
+  }
+
+ private:
+  using Scopes = std::pair<std::string, std::string>;
+
+  /// Returns the two prefixes if the addresses differ in nothing else.
+  static std::optional<Scopes> scopes_of(const LikelyRename& rename) {
+    const auto from = InstanceAddress::parse(rename.from);
+    const auto to = InstanceAddress::parse(rename.to);
+    if (!from || !to || from->steps.size() != to->steps.size()) return std::nullopt;
+    std::optional<Scopes> out;
+    for (std::size_t i = 0; i < from->steps.size(); ++i) {
+      if (from->steps[i].key != to->steps[i].key) return std::nullopt;
+      if (from->steps[i].name == to->steps[i].name) continue;
+      const std::optional<Scopes> own = prefixes_of(name_in(from->steps[i]), name_in(to->steps[i]));
+      if (!own || (out && out != own)) return std::nullopt;
+      out = own;
+    }
+    return out;
+  }
+
+  /// Returns what precedes the longest common end that starts with an underscore.
+  static std::optional<Scopes> prefixes_of(const std::string& from, const std::string& to) {
+    for (std::size_t end = 0; (end = from.find('_', end + 1)) != std::string::npos;) {
+      const std::size_t rest = from.size() - end;
+      if (to.size() > rest && to.ends_with(std::string_view(from).substr(end)))
+        return Scopes(from.substr(0, end), to.substr(0, to.size() - rest));
+    }
+    return std::nullopt;
+  }
+
+  static std::string name_in(const InstanceAddress::Step& step) {
+    return step.name.substr(step.name.rfind('.') + 1);
+  }
+
+  std::map<std::string, LikelyRename> renames_;
+  /// The new name of each scope that explains several renames, and contradicts none.
+  std::map<std::string, std::string> scopes_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "support/folder_contents.hpp"
+#include "support/written.hpp"
+#include <tfpp/project.hpp>
+#include <tfpp/scope.hpp>
+#include <tfpp/testing.hpp>
+#include <tfpp/tfpp.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <string>
+#include <vector>
+
+namespace rename_advice_tests {
+
+using namespace tfpp;
+using tfpp_test::says;
+using Folder = tfpp_test::ScratchDirectory;
+
+ProjectOptions strict() { return {.moves = MoveHistory{}, .refuse_losses = true}; }
+
+/// Returns why the save is refused, or nothing.
+std::string refusal(const Project& project, const Folder& out,
+                    const ProjectOptions& options = strict()) {
+  try {
+    project.save(out.path(), options);
+    return {};
+  } catch (const Error& error) {
+    return error.what();
+  }
+}
+
+template <class... Blocks>
+Project with(const Blocks&... blocks) {
+  return Project().add(Root("r").add(blocks...));
+}
+
+std::string advice(const Project& before, const Project& after,
+                   const ProjectOptions& options = strict()) {
+  const Folder out;
+  before.save(out.path(), strict());
+  return refusal(after, out, options);
+}
+
+bool lacks(const std::string& text, const char* part) {
+  return text.find(part) == std::string::npos;
+}
+
+Resource certificate(const std::string& label, const std::string& name, int days) {
+  return Resource("t_a", label).set("triggers", {{"name", name}, {"days", days}});
+}
+
+/// A component whose name is in all its arguments.
+Project scoped(const std::string& name, const char* first = "a", const char* second = "b") {
+  const auto net = Resource("t_net", "main").set("name", name);
+  const auto part = [&](const char* label, int zone) {
+    return Resource("t_subnet", label)
+        .set("net", net.attr("id"))
+        .set("name", name + label)
+        .set("zone", zone);
+  };
+  LocalModule queue("modules/queue");
+  Scope(queue, name)
+      .add(Resource("t_queue", "in").set("name", name + "-in"),
+           Resource("t_queue", "out").set("name", name + "-out"));
+  Project project;
+  for (const char* env : {"dev", "prod"}) {
+    Root root(env);
+    Scope(root, name)
+        .add(net, part(first, 1), part(second, 2), root.call("jobs", queue),
+             Resource("t_host", "web").count(2).set("name", name));
+    project.add(root);
+  }
+  return project.add(queue);
+}
+
+BOOST_AUTO_TEST_SUITE(rename_advice)
+
+BOOST_AUTO_TEST_CASE(blocks_are_paired_by_the_arguments_that_they_share) {
+  BOOST_TEST(says(advice(with(certificate("api", "x", 30), certificate("web", "y", 30)),
+                         with(certificate("front", "y", 60), certificate("orders", "x", 60))),
+                  {R"(Moved("t_a.api", "t_a.orders"))", R"(Moved("t_a.web", "t_a.front"))"}));
+}
+
+BOOST_AUTO_TEST_CASE(many_blocks_are_paired_in_any_order) {
+  std::vector<Resource> before;
+  std::vector<Resource> after;
+  for (int i = 0; i < 80; ++i) {
+    before.push_back(certificate("a" + std::to_string(i), std::to_string(i), 30).set("same", 1));
+    after.push_back(
+        certificate("b" + std::to_string(i), std::to_string(79 - i), 60).set("same", 1));
+  }
+  const std::string text = advice(with(before), with(after));
+  for (int i = 0; i < 80; ++i)
+    BOOST_TEST(says(text, {"Moved(\"t_a.a" + std::to_string(i) + "\", \"t_a.b" +
+                           std::to_string(79 - i) + '"'}));
+}
+
+BOOST_AUTO_TEST_CASE(without_a_clearly_best_pair_the_candidates_are_named) {
+  const Project before = with(certificate("api", "x", 30), certificate("web", "y", 30));
+  const std::string text =
+      advice(before, with(certificate("front", "v", 30), certificate("orders", "w", 30)));
+  BOOST_TEST((says(text, {"t_a.front or t_a.orders"}) && lacks(text, "Moved(")), text);
+  const Project one = with(certificate("orders", "w", 30));
+  BOOST_TEST(lacks(advice(before, one), "Moved("));
+  ProjectOptions without_web = strict();
+  without_web.accepted_losses = {"t_a.web"};
+  BOOST_TEST(says(advice(before, one, without_web), {R"(Moved("t_a.api", "t_a.orders"))"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_loss_without_a_line_is_repeated_too) {
+  const Folder out;
+  const Project after = with(certificate("c", "v", 1), certificate("d", "w", 1));
+  with(certificate("a", "x", 1), certificate("b", "y", 1)).save(out.path(), strict());
+  after.save(out.path(), {.moves = MoveHistory{}});
+  BOOST_TEST(says(refusal(after, out), {"t_a.a: an earlier save dropped its address"}));
+}
+
+BOOST_AUTO_TEST_CASE(the_line_compiles_for_any_key) {
+  const auto keyed = [](const char* label, int size) {
+    return with(Resource("t_a", label).for_each(List{"team (eu)", "b"}).set("size", size));
+  };
+  BOOST_TEST(says(advice(keyed("a", 1), keyed("b", 2)),
+                  {R"x(Moved(R"tf1(t_a.a["team (eu)"])tf1", R"tf1(t_a.b["team (eu)"])tf1"))x"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_renamed_scope_takes_one_line_for_all_roots) {
+  const Folder out;
+  scoped("blue").save(out.path(), strict());
+  const std::string text = refusal(scoped("green"), out);
+  const std::string line = R"(project.move_scope("blue", "green"))";
+  BOOST_TEST((says(text, {line}) && text.find(line) == text.rfind(line) && lacks(text, "Moved(")),
+             text);
+  BOOST_TEST(refusal(scoped("green").move_scope("blue", "green"), out) == "");
+  const Project again = scoped("red").move_scope("blue", "green").move_scope("green", "red");
+  BOOST_TEST(refusal(again, out) == "");
+  BOOST_TEST(again.is_current(out.path(), strict()));
+  BOOST_TEST(testing::checks_clean(again));
+  // A state may have skipped the second name.
+  const Folder skipped;
+  scoped("blue").save(skipped.path(), strict());
+  BOOST_TEST(refusal(again, skipped) == "");
+}
+
+BOOST_AUTO_TEST_CASE(the_line_for_a_scope_is_not_advised_if_its_blocks_have_swapped_names) {
+  const std::string text = advice(scoped("blue"), scoped("green", "b", "a"));
+  BOOST_TEST(says(text, {R"(Moved("t_subnet.blue_a", "t_subnet.green_b"))"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_moved_scope_gives_only_moves_that_terraform_accepts) {
+  Project project =
+      with(Resource("t_a", "green_a"), Resource("t_a", "blue_a"), Resource("t_a", "greenhouse"),
+           Resource("t_a", "green_b"), Moved("t_a.green_old", "t_a.green_b"));
+  project.move_scope("blue", "green").move_scope("green", "blue");
+  BOOST_TEST(testing::checks_clean(project));
+  BOOST_TEST(testing::keeps_addresses(with(Resource("t_a", "blue_b")), project));
+  BOOST_TEST(testing::keeps_addresses(with(Resource("t_a", "blue_old")), project));
+  BOOST_TEST(tfpp_test::rejects([&] { project.move_scope("a b", "c"); }, {"two different names"}));
+}
+
+BOOST_AUTO_TEST_CASE(vendoring_or_publishing_a_module_is_no_loss) {
+  const auto copy = LocalModule("modules/net").add(Resource("t_vpc", "v"));
+  Root root("r");
+  const Project vendored = Project().add(root.add(root.call("net", copy)), copy);
+  const Project remote = with(Module("net").source("acme/net/aws").version("1.0.0"));
+  const Folder out;
+  remote.save(out.path(), strict());
+  for (const Project* next : {&vendored, &remote}) {
+    const std::string report = next->save(out.path(), strict()).text();
+    BOOST_TEST((says(report, {"cannot be compared"}) && lacks(report, "no longer declared")),
+               report);
+    BOOST_TEST(next->is_current(out.path(), strict()));
+  }
+  BOOST_TEST(says(advice(vendored, with(Module("net").source("./missing"))), {"would destroy"}));
+  BOOST_TEST(says(advice(remote, with(Module("other").source("acme/dns/aws"))), {"would destroy"}));
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace rename_advice_tests
