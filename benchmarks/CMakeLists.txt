@@ -68,5 +68,8 @@ target_link_libraries(growth PRIVATE tfpp::compiled)
 tfpp_add_benchmark(project_save project_save.cpp)
 target_link_libraries(project_save PRIVATE tfpp::compiled)
 
+tfpp_add_benchmark(project_modules project_modules.cpp)
+target_link_libraries(project_modules PRIVATE tfpp::compiled $<TARGET_NAME_IF_EXISTS:tfpp_functions>)
+
 tfpp_add_benchmark(judge_policies policies/judge_policies.cpp)
 target_link_libraries(judge_policies PRIVATE tfpp::compiled $<TARGET_NAME_IF_EXISTS:tfpp_functions>)

@@ -317,6 +317,7 @@ tfpp_add_test(check RANDOM
   impl/check/rules/encryption.test.cpp
   impl/check/rules/evaluation.test.cpp
   impl/check/rules/features.test.cpp
+  impl/check/rules/ignored_inputs.test.cpp
   impl/check/rules/imports.test.cpp
   impl/check/rules/likely_mistakes.test.cpp
   impl/check/rules/lint.test.cpp
@@ -392,7 +393,9 @@ tfpp_add_test(project RANDOM
   impl/project/save/move_recorder.test.cpp
   impl/project/save/moved_file.test.cpp
   impl/project/save/missing_moves.test.cpp
+  impl/project/save/rename_advice.test.cpp
   impl/project/save/block_digests.test.cpp
+  impl/project/installed_modules.test.cpp
   impl/project/states/root_state.test.cpp
   laws/states.test.cpp
   impl/project/plan/offline_planner.test.cpp
@@ -429,6 +432,7 @@ tfpp_add_test(project RANDOM
   source_map.test.cpp
   structs.test.cpp
   structs/formats.test.cpp
+  structs/layers.test.cpp
   structs/settings.test.cpp
   testing/blocks.test.cpp
   testing/diagnostics.test.cpp

@@ -86,6 +86,8 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
     resource "aws_subnet" "a" {
       cidr_block = "10.0.1.0/24"
       tags       = { Name = "a" }
+
+      map_public_ip_on_launch = true
     }
     data "aws_iam_policy_document" "admin" {
       statement { actions = ["s3:*"] }
@@ -128,6 +130,7 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
                     with("statement", contains(superset({{"actions", contains("s3:*")}})))));
   TFPP_REJECTS(all(plan, creates("aws_*").having("tags"), with("tags.Owner")));
   TFPP_REJECTS(all(doc, providers("aws"), with("default_tags.tags.Owner")));
+  TFPP_REJECTS(none(plan, creates("aws_subnet"), with("map_public_ip_on_launch", true)));
   TFPP_REJECTS(none(removal, destroys("aws_db_*")));
   TFPP_REJECTS(keeps_addresses(doc, Document(), resources("aws_db_*")));
 #undef TFPP_REJECTS

@@ -92,7 +92,8 @@ struct CheckOptions {
   /// Custom rules to apply in addition to the built-in rules.
   std::vector<CheckRule> rules{};
   /// The document's directory, used to find local and installed modules. If empty, called modules
-  /// are not checked, and get a note. A `LoadedDirectory` uses its own path instead.
+  /// are not checked, and get a note. A `LoadedDirectory` uses its own path instead. For a project
+  /// or a root, this is the folder in which the project is saved.
   std::string TFPP_RENAMED(directory, folder){};
   /// Whether to warn about likely mistakes that Terraform accepts.
   bool lint = false;

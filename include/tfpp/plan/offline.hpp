@@ -24,7 +24,8 @@ struct OfflineOptions {
   /// The value of `terraform.workspace`. A name that Terraform refuses fails the plan.
   std::string workspace = "default";
   /// For a document, the directory in which it is saved: that of its local and installed modules,
-  /// and of the files that it reads. Other configuration files there are not read.
+  /// and of the files that it reads. Other configuration files there are not read. For a project or
+  /// a root, the folder in which the project is saved, which has the installed modules.
   std::string directory{};
 };
 

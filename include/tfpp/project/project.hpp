@@ -65,6 +65,25 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
   /// `ProjectFolder::copy`.
   Project& copy(std::string_view path, const PathText& source) TFPP_LIFETIMEBOUND;
 
+  /// Names the `folder` in which the project is saved. Checks, plans and predicates then use the
+  /// modules that `terraform init` has installed in each root there. This call saves nothing.
+  ///
+  ///     BOOST_TEST(creates(plan_offline(project.saved_in("out")), "module.vpc.aws_vpc.this"));
+  ///
+  /// @throws Error if `folder` is empty.
+  Project& saved_in(const PathText& folder) TFPP_LIFETIMEBOUND;
+
+  /// Says that the `Scope` called `to` was called `from`. Each resource and module call whose name
+  /// starts with `to` and an underscore gets a `moved` block, in `moved_scopes.tf.json` of its
+  /// folder. Keep the call until every state has been applied.
+  ///
+  ///     project.move_scope("blue", "green");  // aws_lb.blue_web moves to aws_lb.green_web
+  ///
+  /// @throws Error if a name is not an identifier, or if both are the same.
+  Project& move_scope(std::string_view from, std::string_view to,
+                      const std::source_location& where = std::source_location::current())
+      TFPP_LIFETIMEBOUND;
+
   /// Returns the roots in the order in which they were added.
   [[nodiscard]] const std::vector<Root>& roots() const noexcept TFPP_LIFETIMEBOUND {
     return roots_;
@@ -172,7 +191,8 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
 ///
 ///     if (const Diagnostics found = check(project); found.has_errors()) std::cerr << found;
 ///
-/// It works on a copy in a temporary directory. `options.directory` is ignored.
+/// It works on a copy in a temporary directory, with the installed modules of the saved project.
+/// `options.directory` names that folder, and otherwise `Project::saved_in` does.
 /// @throws Error if the project cannot be saved, or if the options name an unknown rule.
 [[nodiscard]] Diagnostics check(const Project& project, const CheckOptions& options = {});
 
@@ -195,7 +215,7 @@ class ProjectPlans : public std::map<std::string, Plan> {
 
 /// Plans each root without Terraform; see `plan_offline` in <tfpp/plan.hpp>. Returns the plans by
 /// path. A root gets the known outputs of the roots that it reads. Each variable and each mock in
-/// `options` must fit at least one root.
+/// `options` must fit at least one root. Installed modules are found as `check` finds them.
 ///
 ///     creates(plan_offline(project, {.schemas = &schemas}).at("network"), "aws_vpc.main")
 ///

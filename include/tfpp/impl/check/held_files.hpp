@@ -23,6 +23,12 @@ inline std::string folder_of(const std::string& path) {
   return slash == std::string::npos ? "." : path.substr(0, slash);
 }
 
+/// Returns the directory of `root` in a project that is saved in `folder`, or nothing without one.
+inline std::string saved_directory_of(const std::string& folder, const std::string& root) {
+  if (folder.empty() || root == ".") return folder;
+  return folder + (folder.ends_with('/') ? "" : "/") + root;
+}
+
 /// The files of a `Holder`. Paths are relative to the project.
 struct HeldFiles {
   /// The folders under test. The others count if one of these calls them.
@@ -36,6 +42,8 @@ struct HeldFiles {
   bool is_project = false;
   /// The schemas that it was conformed or loaded with, or null. `stage` keeps them alive.
   const Schemas* schemas = nullptr;
+  /// The folder that `Project::saved_in` has named, or nothing.
+  std::string saved_in{};
   /// Checks the holder, which must still exist.
   std::function<Diagnostics(const CheckOptions&)> check{};
   /// Loads the first of `folders` from a temporary copy, which lasts as long as `copy`.

@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/graph.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
+#include <tfpp/impl/project/scope_moves.hpp>
 #include <tfpp/impl/project/states/remote_state.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/source_map.hpp>
@@ -31,6 +32,7 @@ namespace detail {
 /// The files that a project writes into its roots by itself.
 inline constexpr std::string_view remote_state_file = "remote_state.tf.json";
 inline constexpr std::string_view shared_outputs_file = "shared_outputs.tf.json";
+inline constexpr std::string_view moved_scopes_file = "moved_scopes.tf.json";
 inline constexpr std::string_view moved_file = "moved.tf.json";
 inline constexpr std::string_view journal_file = ".tfpp-journal";
 
@@ -93,15 +95,19 @@ class Assembly {
     add_backends(roots);
     for (const Root& root : roots) add_remote_states(root.content());
     add_requested_outputs(roots);
+    for (const LocalModule& module : modules) add_scope_moves(module.content(), own.moved_scopes);
+    for (const Root& root : roots) add_scope_moves(root.content(), own.moved_scopes);
   }
 
   /// Assembles a folder without those that it calls and reads.
-  explicit Assembly(const FolderContent& folder) {
+  explicit Assembly(const FolderContent& folder) : order_{folder.path} {
     for (const FolderLink& call : folder.calls) modules_.insert(call.path);
     add_folder(folder);
   }
 
   [[nodiscard]] const std::vector<std::string>& order() const noexcept { return order_; }
+  /// Returns the folder that `Project::saved_in` has named, or nothing.
+  [[nodiscard]] const std::string& saved_in() const noexcept { return saved_in_; }
   /// Returns whether a file was added to the project itself, and not to a root or module.
   [[nodiscard]] bool is_loose(const std::string& path) const { return loose_.contains(path); }
   [[nodiscard]] bool has_module(const std::string& path) const { return modules_.contains(path); }
@@ -200,6 +206,7 @@ class Assembly {
 
   void add_folder(const FolderContent& folder) {
     if (schemas_ == nullptr) schemas_ = folder.schemas;
+    if (saved_in_.empty()) saved_in_ = folder.saved_in;
     for (const FolderLink& call : folder.calls) {
       if (modules_.contains(call.path)) continue;
       fail({folder.path, " (", to_text(call.where), ") calls the module ", call.path,
@@ -252,6 +259,12 @@ class Assembly {
       add_document(path_in(reader.path, remote_state_file), std::move(document));
   }
 
+  void add_scope_moves(const FolderContent& folder, const std::vector<MovedScope>& scopes) {
+    if (scopes.empty()) return;
+    Document moves = ScopeMoves(configuration_of(folder, target_)).for_all(scopes);
+    if (!moves.empty()) add_document(path_in(folder.path, moved_scopes_file), std::move(moves));
+  }
+
   void add_requested_outputs(const std::vector<Root>& roots) {
     // For each root that is read, its own files and then the requested outputs.
     std::map<std::string_view, std::vector<Document>> declared;
@@ -284,6 +297,7 @@ class Assembly {
   std::vector<std::string> order_{};
   std::optional<Target> target_{};
   std::shared_ptr<const Schemas> schemas_{};
+  std::string saved_in_{};
   std::list<FolderContent> completed_{};
   std::vector<RootBackend> backends_{};
   std::map<std::string_view, const RootBackend*> roots_{};

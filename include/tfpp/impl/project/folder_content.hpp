@@ -38,6 +38,13 @@ struct FolderLink {
   std::string name{};
 };
 
+/// The names of a scope before and after `Project::move_scope`.
+struct MovedScope {
+  std::string from{};
+  std::string to{};
+  std::source_location where{};
+};
+
 /// What roots and local modules consist of. File names are relative to `path`.
 struct FolderContent {
   std::string path{};
@@ -55,6 +62,10 @@ struct FolderContent {
   std::set<std::string, std::less<>> withdrawn{};
   /// The schemas that `conform` has given to the folder, or null.
   std::shared_ptr<const Schemas> schemas{};
+  /// The folder that `Project::saved_in` has named, or nothing.
+  std::string saved_in{};
+  /// Only a project's own folder has these.
+  std::vector<MovedScope> moved_scopes{};
   /// Each `FolderEdit` in progress.
   Watched edits{};
   /// What the predicates have worked out.

@@ -23,7 +23,7 @@ struct ComparedFolder {
     const LoadedDirectory loaded = staging.load_folder(folder.path);
     if (!loaded)
       throw Error(joined({"cannot compare ", folder.path, ", which has errors:\n",
-                          staging.located(loaded.diagnostics()).text()}));
+                          staging.located(loaded.diagnostics(), folder.path).text()}));
     configuration = *loaded;
     for (const auto& [path, file] : staging.files())
       others[path.substr(path_in(folder.path, "").size())] = file.text;

@@ -18,8 +18,11 @@ namespace detail {
 class LoneFolder {
  public:
   /// @param folder Must outlive this object.
-  LoneFolder(const FolderContent& folder, const WriteOptions& options)
-      : folder_(folder), assembly_(with_stand_ins(folder)), staging_(assembly_, options) {}
+  /// @param directory The option of that name.
+  LoneFolder(const FolderContent& folder, const WriteOptions& options, const std::string& directory)
+      : folder_(folder),
+        assembly_(with_stand_ins(folder)),
+        staging_(assembly_, options, {assembly_, directory}) {}
   LoneFolder(const LoneFolder&) = delete;
   LoneFolder& operator=(const LoneFolder&) = delete;
   ~LoneFolder() = default;
@@ -28,7 +31,7 @@ class LoneFolder {
     Diagnostics out;
     const LoadedDirectory module = staging_.load_folder(folder_.path);
     const Diagnostics found = check(module, assembly_.with_own_schemas(options));
-    for (Diagnostic& diagnostic : staging_.located(found).with_notes()) {
+    for (Diagnostic& diagnostic : staging_.located(found, folder_.path).with_notes()) {
       if (!misses_called_module(diagnostic, *module)) out.add(std::move(diagnostic));
     }
     ProjectRules own;

@@ -45,14 +45,32 @@ TFPP_INLINE Project& Project::copy(std::string_view path,
   return *this;
 }
 
+TFPP_INLINE Project& Project::saved_in(const PathText& folder) TFPP_LIFETIMEBOUND {
+  if (folder.empty()) throw Error("saved_in needs a folder; write \".\" for the current one");
+  own_.own_content().saved_in = folder;
+  for (Root& root : roots_) root.own_content().saved_in = folder;
+  for (LocalModule& module : modules_) module.own_content().saved_in = folder;
+  return *this;
+}
+
+TFPP_INLINE Project& Project::move_scope(std::string_view from, std::string_view to,
+                                         const std::source_location& where) TFPP_LIFETIMEBOUND {
+  if (!detail::text::is_identifier(from) || !detail::text::is_identifier(to) || from == to) {
+    detail::fail({"cannot move the scope \"", from, "\" to \"", to,
+                  "\": expected two different names, as Scope takes them"});
+  }
+  own_.own_content().moved_scopes.push_back({std::string(from), std::string(to), where});
+  return *this;
+}
+
 TFPP_INLINE void Project::add_folder(const Root& root) {
   claim(root.content());
-  roots_.push_back(root);
+  roots_.emplace_back(root).own_content().saved_in = own_.content().saved_in;
 }
 
 TFPP_INLINE void Project::add_folder(const LocalModule& module) {
   claim(module.content());
-  modules_.push_back(module);
+  modules_.emplace_back(module).own_content().saved_in = own_.content().saved_in;
 }
 
 TFPP_INLINE void Project::claim(const detail::FolderContent& folder) {
@@ -93,6 +111,7 @@ inline void present_assembly(Assembly assembled, HeldFiles& files) {
     return staging->load_folder(files.folders.front());
   };
   files.schemas = assembly.schemas_for(nullptr);
+  files.saved_in = assembly.saved_in();
   files.documents = assembly.documents();
   for (const auto& [path, file] : assembly.files()) files.texts.emplace(path, file.text);
 }
@@ -107,10 +126,11 @@ TFPP_INLINE void present_folder(const FolderContent& folder, HeldFiles& files) {
 
 TFPP_INLINE const Memo& stamp_folder(const FolderContent& folder, Stamp& stamp) {
   stamp.add(folder.path);
+  stamp.add(folder.saved_in);
   stamp.add(folder.edits);
   stamp.add(folder.schemas.get(), 0);
-  for (const std::size_t size :
-       {folder.calls.size(), folder.reads.size(), folder.requests.size(), folder.withdrawn.size()})
+  for (const std::size_t size : {folder.calls.size(), folder.reads.size(), folder.requests.size(),
+                                 folder.withdrawn.size(), folder.moved_scopes.size()})
     stamp.add(&folder, size);
   for (const auto& [name, document] : folder.documents) {
     stamp.add(name);
@@ -124,7 +144,8 @@ TFPP_INLINE const Memo& stamp_folder(const FolderContent& folder, Stamp& stamp) 
 }
 
 TFPP_INLINE Diagnostics check_alone(const FolderContent& folder, const CheckOptions& options) {
-  return LoneFolder(folder, {.target = options.target}).checked(options);
+  return LoneFolder(folder, {.target = options.target}, options.TFPP_RENAMED(directory, folder))
+      .checked(options);
 }
 
 TFPP_INLINE void conform_folder(FolderContent& folder, const Schemas& schemas) {

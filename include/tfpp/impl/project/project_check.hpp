@@ -168,7 +168,8 @@ inline Diagnostics check_project(const Assembly& assembly, const FolderContent& 
                                  const std::vector<Root>& roots,
                                  const std::vector<LocalModule>& modules,
                                  const CheckOptions& options) {
-  Staging staging(assembly, {.target = options.target});
+  Staging staging(assembly, {.target = options.target},
+                  {assembly, options.TFPP_RENAMED(directory, folder)});
   std::map<std::string, LoadedDirectory> loaded;
   for (const Root& root : roots) loaded.emplace(root.path(), staging.load_folder(root.path()));
   Diagnostics out = enabled(check_as_a_whole(assembly, own_files, roots, modules), options);
@@ -192,7 +193,8 @@ inline Diagnostics check_project(const Assembly& assembly, const FolderContent& 
     own.rules.push_back(
         root_output_rule(rules::null_root_output, path, read, check_output_is_stored));
     // Several roots may call one module.
-    for (const Diagnostic& diagnostic : staging.located(check(directory, own)).with_notes()) {
+    for (const Diagnostic& diagnostic :
+         staging.located(check(directory, own), folder.path).with_notes()) {
       if (reported.insert(diagnostic.text()).second) out.add(diagnostic);
     }
   };

@@ -4,6 +4,7 @@
 #include <tfpp/impl/files/places/built_lines.hpp>
 #include <tfpp/impl/project/assembly.hpp>
 #include <tfpp/impl/project/folder_access.hpp>
+#include <tfpp/impl/project/installed_modules.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/temporary_directory.hpp>
 
@@ -21,8 +22,11 @@ namespace detail {
 class Staging {
  public:
   /// @param assembly Must outlive this object.
-  Staging(const Assembly& assembly, const WriteOptions& options)
-      : assembly_(assembly), files_(assembly.render(options)), target_(options.target) {
+  Staging(const Assembly& assembly, const WriteOptions& options, InstalledModules installed = {})
+      : assembly_(assembly),
+        files_(assembly.render(options)),
+        target_(options.target),
+        installed_(std::move(installed)) {
     for (const auto& [path, content] : files_) write_project_file(prefix_ + path, content);
   }
 
@@ -31,16 +35,16 @@ class Staging {
   [[nodiscard]] LoadedDirectory load_folder(const std::string& path) const {
     const std::string directory = path == "." ? prefix_ : prefix_ + path;
     make_parent_directories(directory + "/.");
+    installed_.lend(path, prefix_);
     return load_directory(directory, {.target = target_});
   }
 
   /// Makes paths relative to the project, and adds the C++ lines.
-  [[nodiscard]] Diagnostics located(const Diagnostics& diagnostics) {
+  /// @param root The folder that was checked or planned.
+  [[nodiscard]] Diagnostics located(const Diagnostics& diagnostics, const std::string& root) {
     Diagnostics out;
     for (Diagnostic diagnostic : diagnostics.with_notes()) {
-      // `init` cannot have run in this copy.
-      if (diagnostic.violates(rules::uninstalled_module))
-        diagnostic.detail += " Then check that directory instead of the project.";
+      installed_.advise(diagnostic, root);
       if (diagnostic.violates(rules::unreadable_module))
         diagnostic.detail +=
             " To use a hand-written module where it is, add LocalModule(PATH).copy(\".\", "
@@ -80,6 +84,7 @@ class Staging {
   const Assembly& assembly_;
   FileContents files_;
   std::optional<Target> target_;
+  InstalledModules installed_;
   TemporaryDirectory directory_{};
   std::string prefix_ = PathText(directory_.path().lexically_normal()) + '/';
   std::map<std::string, std::unique_ptr<Lines>> lines_{};

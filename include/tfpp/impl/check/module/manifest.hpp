@@ -17,6 +17,10 @@ class ModuleManifest {
   /// Reads the manifest of the root module in `root`. A missing or damaged one lists nothing.
   explicit ModuleManifest(const std::string& root);
 
+  /// Returns the folder with the manifest and the modules: absolute, or relative to the root
+  /// module.
+  static std::string folder();
+
   /// Where a call's module is installed.
   struct Found {
     /// Relative to the root module; empty if the module is not installed.

@@ -18,10 +18,13 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-TFPP_INLINE ModuleManifest::ModuleManifest(const std::string& root) {
+TFPP_INLINE std::string ModuleManifest::folder() {
   const char* const data = std::getenv("TF_DATA_DIR");  // NOLINT(concurrency-mt-unsafe)
-  const std::string name =
-      joined({data == nullptr || *data == '\0' ? ".terraform" : data, "/modules/modules.json"});
+  return joined({data == nullptr || *data == '\0' ? ".terraform" : data, "/modules"});
+}
+
+TFPP_INLINE ModuleManifest::ModuleManifest(const std::string& root) {
+  const std::string name = folder() + "/modules.json";
   const std::string problem =
       read(filesystem_path(name).has_root_path() ? name : joined({root, "/", name}));
   if (problem.empty()) return;

@@ -7,6 +7,7 @@
 #include <tfpp/impl/check/module/child_modules.hpp>
 #include <tfpp/impl/check/module/dependency_graph.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/impl/check/module/install_advice.hpp>
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/module/overrides.hpp>
 #include <tfpp/impl/check/rules/module_source.hpp>
@@ -292,8 +293,7 @@ class UncheckedCallCheck : public RuleCheck {
     const std::string remedy =
         module_.folder().empty()
             ? "Check the directory that it is saved in, or set CheckOptions::directory."
-            : joined({"Run \"", module_.is_for_opentofu() ? "tofu" : "terraform",
-                      " init\" in the root module's directory."});
+            : advice_to_init(module_.is_for_opentofu());
     Finding finding(rules::uninstalled_module,
                     joined({"The call \"", one.call.label(0), "\" was not checked, because ",
                             one.reason, ". ", remedy}));

@@ -2,9 +2,12 @@
 #pragma once
 
 #include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/impl/check/module/install_advice.hpp>
 #include <tfpp/impl/check/module/null_search.hpp>
+#include <tfpp/impl/check/module/source_address.hpp>
 #include <tfpp/impl/check/testing/block_index.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
+#include <tfpp/impl/language/syntax/version_constraint.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -21,8 +24,8 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The local modules that a directory calls, at any depth. Each is read and searched once, however
-/// often it is called.
+/// The local and installed modules that a directory calls, at any depth. Each is read and searched
+/// once, however often it is called.
 class ModuleTree {
  public:
   struct TreeNode {
@@ -30,6 +33,10 @@ class ModuleTree {
     TestedModule scope{&**directory};
     /// The first way to the module: `module.a.module.b.`
     std::string prefix{};
+    /// The same, as the keys of installed modules start: `a.b.`
+    std::string key{};
+    /// Whether it is part of the project under test, and not on the disk.
+    bool is_held = false;
     /// The number of ways to the module.
     std::uint64_t calls = 0;
     /// One element for each `module` block that was followed.
@@ -39,16 +46,20 @@ class ModuleTree {
 
   /// @param held has the modules; if it is null, they are read from the disk
   explicit ModuleTree(const LoadedDirectory& root, const HeldSubject* held = nullptr)
-      : held_(held), values_(root.files()) {
-    if (held == nullptr) {
+      : held_(held),
+        values_(root.files()),
+        on_disk_(held == nullptr ? root.path()
+                                 : saved_directory_of(held->files().saved_in, root.path())) {
+    if (held == nullptr || !on_disk_.empty()) {
       // Only the settings of the root are needed to load its modules.
       Document settings;
       DocumentAccess::source(settings).schemas = DocumentAccess::source(*root).schemas;
-      const LoadedDirectory& empty = settings_.emplace(root.path(), std::move(settings),
+      const LoadedDirectory& empty = settings_.emplace(on_disk_, std::move(settings),
                                                        std::vector<LoadedFile>(), Diagnostics());
       folders_.emplace(root_.emplace(checked_module(empty, target_of(root))));
     }
-    TreeNode& top = nodes_.emplace_back(TreeNode{.directory = &root, .calls = 1});
+    TreeNode& top =
+        nodes_.emplace_back(TreeNode{.directory = &root, .is_held = held != nullptr, .calls = 1});
     top.scope.files = &values_;
     visit(top, 0);
     // A module is finished before each of its callers.
@@ -122,14 +133,21 @@ class ModuleTree {
   std::string follow(TreeNode& caller, const BlockView& call, std::string_view address,
                      std::size_t depth) {
     const std::string source = call.get("source").try_as<std::string>().value_or("");
-    // The source is not shown, because a URL may hold credentials.
-    if (caller.directory->path().empty() || !ModuleFolders::is_local(source))
-      return "its source is not a local directory";
     const std::string& from = caller.directory->path();
-    const std::string path = held_ != nullptr ? HeldSubject::path_of(from, source)
-                                              : ModuleFolders::path_of(from, source);
-    const HeldSubject::Folder* const held = held_ != nullptr ? held_->find(path) : nullptr;
-    if (held_ != nullptr && held == nullptr)
+    const std::string key = joined({caller.key, call.label(0)});
+    const bool is_local = ModuleFolders::is_local(source);
+    // The source is not shown, because a URL may hold credentials.
+    if (from.empty() || (!is_local && !is_remote_source(source)))
+      return "its source is not a local directory";
+    const bool is_held = is_local && caller.is_held;
+    std::string path;
+    if (is_local) {
+      path = is_held ? HeldSubject::path_of(from, source) : ModuleFolders::path_of(from, source);
+    } else if (std::string problem = find_installed(key, call, path); !problem.empty()) {
+      return problem;
+    }
+    const HeldSubject::Folder* const held = is_held ? held_->find(path) : nullptr;
+    if (is_held && held == nullptr)
       return joined({path, " is not part of the subject; add both to a Project, and test that"});
     const ModuleFolder* const read = held != nullptr ? nullptr : folders_->find(path);
     if (held == nullptr && read == nullptr) return joined({"there is no directory ", path});
@@ -143,8 +161,10 @@ class ModuleTree {
     if (std::string problem = held != nullptr ? held->problem : problem_of(*read); !problem.empty())
       return problem;
     if (depth == most_depth) return "modules are nested more than 100 deep";
-    TreeNode& child =
-        nodes_.emplace_back(TreeNode{.directory = folder, .prefix = joined({address, "."})});
+    TreeNode& child = nodes_.emplace_back(TreeNode{.directory = folder,
+                                                   .prefix = joined({address, "."}),
+                                                   .key = key + '.',
+                                                   .is_held = is_held});
     known_.emplace(folder, &child);
     caller.children.push_back(&child);
     caller.scope.add_call(call, child.scope);
@@ -152,8 +172,29 @@ class ModuleTree {
     return {};
   }
 
+  /// Sets `path` to the directory of a remote module, or returns why there is none.
+  std::string find_installed(const std::string& key, const BlockView& call, std::string& path) {
+    std::string reason = "its module is not installed";
+    if (!on_disk_.empty()) {
+      if (!manifest_) manifest_.emplace(on_disk_);
+      const std::string_view version = text_in(call.get("version"));
+      ModuleManifest::Found found = manifest_->find(key, text_in(call.get("source")),
+                                                    is_version_constraint(version) ? version : "");
+      if (!found.directory.empty()) path = ModuleFolders::path_of(on_disk_, found.directory);
+      if (!path.empty() && folders_->find(path) != nullptr) return {};
+      if (path.empty()) reason = std::move(found.reason);
+    }
+    const bool is_for_opentofu = root_ && root_->is_for_opentofu();
+    return joined({"its source is not a local directory, and ", reason, ". ",
+                   held_ != nullptr ? advice_to_install(is_for_opentofu, root().path(), on_disk_)
+                                    : "Run: " + install_command(is_for_opentofu, on_disk_)});
+  }
+
   const HeldSubject* held_;
   RootValues values_;
+  /// The directory in which `init` has run for the root, or nothing.
+  std::string on_disk_;
+  std::optional<ModuleManifest> manifest_{};
   std::optional<LoadedDirectory> settings_{};
   std::optional<CheckedModule> root_{};
   std::optional<ModuleFolders> folders_{};

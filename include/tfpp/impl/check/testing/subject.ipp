@@ -44,6 +44,9 @@ TFPP_INLINE Subject::Subject(Held /*tag*/,
   document_ = &held_->blocks();
   problem_ = held_->problem();
   read_modules_ = [](const Subject& self) {
+    // Modules may have been installed since the last predicate.
+    if (!self.held_->files().saved_in.empty())
+      return std::make_shared<const detail::ModuleTrees>(*self.held_);
     return detail::recall<detail::ModuleTrees>(self.held_->memo(), {}, *self.held_);
   };
 }

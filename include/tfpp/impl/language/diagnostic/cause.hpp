@@ -23,6 +23,8 @@ enum class Cause : std::uint8_t {
   // Why a plan leaves a block out.
   unknown_instances,
   unread_module,
+  /// A remote module is left out, because `init` has not installed it.
+  uninstalled_module,
   late_instances,  ///< Terraform may not know them either.
   late_reads,      ///< Likewise for a data source, which a plan does not list.
 };

@@ -18,13 +18,13 @@ namespace tfpp {
 inline namespace v1 {
 
 TFPP_INLINE Plan detail::plan_alone(const FolderContent& folder, const OfflineOptions& options) {
-  LoneFolder lone(folder, {.target = options.target});
+  LoneFolder lone(folder, {.target = options.target}, options.directory);
   const OfflineOptions own = lone.assembly().with_own_schemas(options);
   OfflineSession session(own, /*is_staged=*/true);
   if (!folder.calls.empty()) session.allow_missing_modules();
   Plan plan = session.plan(lone.staging().load_folder(folder.path));
   for (Diagnostic& diagnostic :
-       lone.staging().located(std::exchange(plan.diagnostics, {})).with_notes()) {
+       lone.staging().located(std::exchange(plan.diagnostics, {}), folder.path).with_notes()) {
     if (!folder.calls.empty() && diagnostic.cause == Cause::unread_module)
       diagnostic.detail += " For a LocalModule, plan a Project that has it.";
     plan.diagnostics.add(std::move(diagnostic));
@@ -43,7 +43,7 @@ TFPP_INLINE ProjectPlans::operator Plan() const { return detail::combined_plan(*
 
 TFPP_INLINE ProjectPlans plan_offline(const Project& project, const OfflineOptions& options) {
   const detail::Assembly assembly = detail::assembly_of(project, options.target);
-  detail::Staging staging(assembly, {.target = options.target});
+  detail::Staging staging(assembly, {.target = options.target}, {assembly, options.directory});
   std::map<std::string_view, const detail::FolderContent*> roots;
   for (const Root& root : project.roots()) roots.emplace(root.content().path, &root.content());
   const OfflineOptions own = assembly.with_own_schemas(options);
@@ -64,7 +64,7 @@ TFPP_INLINE ProjectPlans plan_offline(const Project& project, const OfflineOptio
     session.expect_secrets(!secrets.empty());
     Plan& plan = plans[root] = session.plan(staging.load_folder(root), read);
     plan.read_secrets = std::move(secrets);
-    plan.diagnostics = staging.located(plan.diagnostics);
+    plan.diagnostics = staging.located(plan.diagnostics, root);
     states.emplace(root, session.last_state(root));
   }
   for (auto& entry : plans) session.judge_options(entry.second);

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/check/instances/move_findings.hpp>
 #include <tfpp/impl/check/instances/triggers.hpp>
+#include <tfpp/impl/check/module/install_advice.hpp>
 #include <tfpp/impl/check/rules/given_values.hpp>
 #include <tfpp/impl/files/load/file_selection.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
@@ -146,11 +147,30 @@ class OfflinePlanner {
     if (is_left_out && block.module.depth == InstanceTree::deepest_call) {
       plan_.findings.refuse("Modules are nested more than 128 deep", block.site());
     } else if (is_left_out) {
-      leave_out(block,
-                "Its source is not a local or installed module that loads without errors. Run "
-                "terraform init, or use Mocks::module.",
-                Cause::unread_module);
+      leave_out_module(block);
     }
+  }
+
+  void leave_out_module(const BlockInstances& block) {
+    const CheckedModule& caller = block.module.facts.module;
+    if (caller.folder().empty()) {
+      return leave_out(block,
+                       "A document has no directory in which to find its modules. Plan the loaded "
+                       "directory, set OfflineOptions::directory, or use Mocks::module.",
+                       Cause::unread_module);
+    }
+    const std::string& reason =
+        plan_.folders().locate(caller, block.block, text_in(block.block.get("source"))).reason;
+    if (reason.empty()) {
+      return leave_out(block,
+                       "Its source is not a module that loads without errors. Correct it, or use "
+                       "Mocks::module.",
+                       Cause::unread_module);
+    }
+    leave_out(block,
+              joined({"Unless you use Mocks::module, it cannot be read, because ", reason, ". ",
+                      advice_to_init(caller.is_for_opentofu())}),
+              Cause::uninstalled_module);
   }
 
   /// Only a caller or a test can supply the `configuration_aliases` of a root module.

@@ -120,10 +120,11 @@ class OfflineSession {
            joined({"OfflineOptions::workspace is ", quoted_text(options_.workspace),
                    ", but a name needs to be safe in a URL. Use letters, digits, - and _."})}));
     }
-    if (!options_.directory.empty() && !has_document_) {
-      Diagnostic warning = to_diagnostic({rules::unplanned, "Unused option",
-                                          "OfflineOptions::directory has no effect, because only a "
-                                          "document needs it. Remove it."});
+    if (!options_.directory.empty() && !has_document_ && !inputs_.is_staged) {
+      Diagnostic warning =
+          to_diagnostic({rules::unplanned, "Unused option",
+                         "OfflineOptions::directory has no effect, because a loaded "
+                         "directory has its own. Remove it."});
       warning.severity = Severity::warning;
       problems.add(std::move(warning));
     }

@@ -159,8 +159,12 @@ class ChangeSearch {
   // What may be missing.
 
   [[nodiscard]] std::string left_out() const {
+    std::string gaps;
+    for (const auto& [root, plan] : plans_)
+      if (const std::string text = left_out_changes(*plan, selector_, root); !text.empty())
+        gaps.append(gaps.empty() ? "" : "\n  ").append(text);
+    if (!gaps.empty()) return gaps;
     for (const auto& [root, plan] : plans_) {
-      if (std::string text = left_out_changes(*plan, selector_); !text.empty()) return text;
       for (const std::string& module : plan->mocked_modules) {
         if (!selector_.selects_outputs && pattern_.names_module(module))
           return joined({module, " is mocked, so nothing in it is planned"});

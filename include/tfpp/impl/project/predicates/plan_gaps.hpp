@@ -42,34 +42,48 @@ inline bool lacks_attribute(const Plan& plan, std::string_view address,
 }
 
 /// Says what an incomplete plan leaves out. Returns an empty string if none of it `is_relevant`.
-inline std::string left_out_text(const Plan& plan,
-                                 FunctionRef<bool(std::string_view)> is_relevant) {
+/// @param root The name of its root among several, or nothing.
+inline std::string left_out_text(const Plan& plan, FunctionRef<bool(std::string_view)> is_relevant,
+                                 std::string_view root = {}) {
   if (plan.is_complete) return {};
   if (plan.left_out.empty())
     return "the plan is incomplete, because of -target, -exclude or deferred changes";
+  // The roots of a combined plan may have the same addresses.
+  std::set<std::string_view> seen;
   std::vector<std::string> relevant;
   for (const std::string& address : plan.left_out)
-    if (is_relevant(address)) relevant.push_back(address);
+    if (is_relevant(address) && seen.insert(address).second) relevant.push_back(address);
   if (relevant.empty()) return {};
-  std::string out =
-      joined({"the plan leaves out ", first_few(relevant), "; its diagnostics say why"});
+  std::string out = joined({"the plan", root.empty() ? "" : " of ", text::printable(root),
+                            " leaves out ", first_few(relevant), "; its diagnostics say why"});
+  constexpr std::size_t most_reasons = 10;
+  std::size_t reasons = 0;
   for (const Diagnostic& diagnostic : plan.diagnostics) {
-    if (diagnostic.address == relevant.front() &&
-        (diagnostic.cause == Cause::unknown_instances ||
-         diagnostic.cause == Cause::late_instances || diagnostic.cause == Cause::unread_module))
-      out.append("\n  ").append(diagnostic.detail);
+    const Cause cause = diagnostic.cause;
+    const bool explains =
+        cause == Cause::uninstalled_module
+            ? seen.contains(diagnostic.address)
+            : diagnostic.address == relevant.front() &&
+                  (cause == Cause::unknown_instances || cause == Cause::late_instances ||
+                   cause == Cause::unread_module);
+    if (explains && reasons++ < most_reasons) out.append("\n  ").append(diagnostic.detail);
   }
   return out;
 }
 
 /// Says what the plan leaves out that `selector` might select. Returns an empty string if nothing.
-inline std::string left_out_changes(const Plan& plan, const testing::ChangeSelector& selector) {
+inline std::string left_out_changes(const Plan& plan, const testing::ChangeSelector& selector,
+                                    std::string_view root = {}) {
   const AddressPattern pattern(selector.pattern);
   // Only offline plans name what they leave out. They have all outputs, and only create.
-  return left_out_text(plan, [&](std::string_view address) {
-    return !selector.selects_outputs && selector.action == ChangeAction::create &&
-           pattern.may_select_in(address) && !lacks_attribute(plan, address, selector.attribute);
-  });
+  return left_out_text(
+      plan,
+      [&](std::string_view address) {
+        return !selector.selects_outputs && selector.action == ChangeAction::create &&
+               pattern.may_select_in(address) &&
+               !lacks_attribute(plan, address, selector.attribute);
+      },
+      root);
 }
 
 /// Says which modules the plan leaves out. Returns an empty string if none.

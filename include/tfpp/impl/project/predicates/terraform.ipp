@@ -3,6 +3,8 @@
 
 #include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/check/held_files.hpp>
+#include <tfpp/impl/project/folder_content.hpp>
 #include <tfpp/impl/project/refactor/root_version.hpp>
 #include <tfpp/predicates/terraform.hpp>
 
@@ -77,6 +79,12 @@ class TerraformTrial {
                       error);
       if (name == ".terraform" && fs::is_directory(entry.path() / "providers"))
         installed_ = {entry.path() / "providers"};
+      // With a copy of the installed modules, `init` need not download them.
+      if (name == ".terraform" && fs::is_directory(entry.path() / "modules") && !error) {
+        fs::create_directory(directory_.path() / name, error);
+        fs::copy(entry.path() / "modules", directory_.path() / name / "modules",
+                 fs::copy_options::recursive | fs::copy_options::copy_symlinks, error);
+      }
     }
     if (error) fail({"cannot use the files of ", folder, ": ", error.message()});
   }
@@ -140,8 +148,9 @@ TFPP_INLINE testing::TerraformVerdict validate_roots(const Project& project,
   for (const std::string& root : project.in_order()) {
     std::filesystem::create_directories(scratch.path() / root);
     // A new root has no folder until the first save.
-    const std::string original = joined({options.directory, "/", root});
-    const bool is_saved = !options.directory.empty() && std::filesystem::exists(original);
+    const std::string original = saved_directory_of(
+        options.directory.empty() ? project.own_files().saved_in : options.directory, root);
+    const bool is_saved = !original.empty() && std::filesystem::exists(original);
     TerraformTrial trial(
         with_documents(WorkingDirectory::in_scratch(*program, scratch, root), project, root),
         is_saved ? original : "", options.run);
