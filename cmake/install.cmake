@@ -33,6 +33,7 @@ install(FILES
   cmake/tfppCompiled.cmake
   cmake/tfppFunctions.cmake
   cmake/tfppGenerate.cmake
+  cmake/tfppModules.cmake
   cmake/tfppPrebuilt.cmake
   ${CMAKE_CURRENT_BINARY_DIR}/tfppConfig.cmake
   ${CMAKE_CURRENT_BINARY_DIR}/tfppConfigVersion.cmake

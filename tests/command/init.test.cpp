@@ -102,6 +102,11 @@ BOOST_AUTO_TEST_CASE(a_module_that_needs_another_provider_version_is_checked_wit
       check(requiring("~> 2.0"), "--schemas providers.tfpp-schemas legacy").ends_with("\n1\n"));
 }
 
+BOOST_AUTO_TEST_CASE(the_readme_quotes_the_path_of_the_program) {
+  const std::string out = run("tfpp init p --program '/opt/my tools/tofu' && cat p/README.md").out;
+  BOOST_TEST(has(out, "\"/opt/my tools/tofu\" init"), out);
+}
+
 BOOST_AUTO_TEST_CASE(the_host_and_the_program_that_the_user_wrote_are_kept) {
   const std::string source = "registry.terraform.io/hashicorp/random";
   const std::string out = run("tfpp init p --schemas new.json --program tofu --provider " + source +

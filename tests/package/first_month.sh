@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
 # first_month.sh PREFIX PROGRAM: a team's project with git, a real provider, and terraform or tofu. It is started,
-# applied, given another environment, renamed, merged and upgraded, and no resource is ever destroyed.
+# applied, given another environment, renamed, merged and upgraded. It calls a registry module and a Git module, upgrades
+# one and vendors the other. No resource is ever destroyed.
 set -euo pipefail
 source_dir=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 source "$source_dir/tests/readme/fences.sh"
@@ -29,7 +30,7 @@ publish() {
 
 in_each_root() {
   local root
-  for root in terraform/*/; do "$program" -chdir="$root" "$@" -no-color; done
+  for root in terraform/*/main.tf.json; do "$program" -chdir="${root%/*}" "$@" -no-color; done
 }
 
 # deploy COUNT: applies all roots, which must create so many resources and destroy none.
@@ -48,8 +49,8 @@ refreshed() { cmake --build build --target refresh_schemas 2>&1; }
 
 echo '== start and apply'
 publish 3.1.0
-tfpp init infra --env dev --env prod --provider hashicorp/random --program "$program"
-cd infra
+tfpp init 'infra#1' --env dev --env prod --provider hashicorp/random --program "$program"
+cd 'infra#1'
 git init -qb main
 cmake -S . -B build -G Ninja
 cmake --build build
@@ -105,7 +106,81 @@ commit merge
 deploy 0
 passes_tests
 
-echo '== upgrade the provider'
+echo '== cherry-pick a rename without the one before it'
+git switch -qc renames
+edit 's/"sales"/"shop"/'
+edit 's/"site"/"www"/'
+git switch -q main
+! git cherry-pick renames || fail 'the commit was meant to conflict'
+git checkout main -- settings.json
+sed -i 's/"site"/"www"/' settings.json
+if ! build/generate --overwrite-edits 2>"$work/log"; then
+  eval "$(grep 'git checkout' "$work/log")"
+  build/generate --overwrite-edits
+fi
+commit pick
+deploy 0
+
+echo '== call a registry module and a Git module'
+# release NAME VERSION SIZE: tags a module with one resource.
+release() {
+  git init -q "$work/$1"
+  printf 'variable "name" {}\nresource "terraform_data" "this" {\n  input = { name = var.name, size = %s }\n}\n' "$3" \
+    >"$work/$1/main.tf"
+  (cd "$work/$1" && commit "$2" && git tag "v$2")
+}
+release net 1.0.0 1
+release dns 1.0.0 1
+coproc registry { "$source_dir/tests/package/module_registry.py" "$work/net"; }
+read -r port <&"${registry[0]}"
+printf 'host "registry.example.test" {\n  services = { "modules.v1" = "http://127.0.0.1:%s/v1/modules/" }\n}\n' "$port" \
+  >>"$work/mirror.tfrc"
+add_line() { sed -i "s|^  return root;|  $1\n&|" configuration.hpp; }
+add_line 'root.add(Module("net").source("registry.example.test/acme/net/aws").version("1.0.0").set("name", env));'
+add_line "root.add(Module(\"dns\").source(\"git::file://$work/dns?ref=v1.0.0\").set(\"name\", env));"
+add_line 'Scope(root, "blue").add(service("blue", 2000), service("cache", 2001));'
+cat >>configuration.test.cpp <<'END'
+
+BOOST_AUTO_TEST_CASE(the_modules_are_small) {
+  BOOST_TEST(all(plan(settings()), creates("module.*.terraform_data.this"), with("input.size", at_most(2))));
+}
+END
+rebuild() { cmake --build build --target generate tests; }
+rebuild
+build/generate
+[[ $(build/tests 2>&1) == *'terraform/dev get'* ]] || fail 'the tests do not say how to install the modules'
+cmake --build build --target install_modules
+[[ $(build/generate 2>&1) != *note* ]] || fail 'an installed module is reported'
+build/tests
+deploy 12
+commit modules
+
+echo '== upgrade one module, vendor the other, and rename a component'
+release net 1.1.0 3
+cp -R terraform/dev/.terraform/modules/dns dns && rm -rf dns/.git
+sed -i -e 's/version("1.0.0")/version("1.1.0")/' -e 's/"blue", 2000), service("cache", 2001/"blue", 3000), service("cache", 3001/' \
+  -e 's/Scope(root, "blue")/Scope(root, "green")/' \
+  -e 's|Module("dns").source([^)]*)|root.call("dns", LocalModule("modules/dns"))|' \
+  -e 's|^  tfpp::Project project;|&\n  project.add(tfpp::LocalModule("modules/dns").copy(".", PROJECT_DIRECTORY "/dns"));|' configuration.hpp
+cmake --build build --target generate
+! build/generate 2>"$work/log" || fail 'a loss was saved'
+line=$(grep -o 'project.move_scope(.*)' "$work/log")
+[[ $line == 'project.move_scope("blue", "green")' ]] || fail "$(<"$work/log")"
+sed -i "s/^  return project;/  $line;\n&/" configuration.hpp
+rebuild
+build/generate
+[[ $(build/tests 2>&1) == *'1.0.0 does not satisfy'* ]] || fail 'an old module went unnoticed'
+cmake --build build --target install_modules
+[[ $(build/tests 2>&1) == *'expected a number <= 2, found 3'* ]] || fail 'the guard misses the new version'
+sed -i 's/at_most(2)/at_most(3)/' configuration.test.cpp
+cmake --build build
+deploy 0
+commit vendor
+
+echo '== remove an environment, and upgrade the provider'
+sed -i '/"test"/d' settings.json
+build/generate
+[[ -f terraform/test/.terraform.lock.hcl ]] || fail 'the lock file was meant to stay'
 publish 3.2.0
 [[ $(refreshed) == *'random 3.1.0'* ]] || fail 'the schemas ignore the lock files'
 "$program" -chdir=terraform/dev init -upgrade >/dev/null

@@ -87,6 +87,8 @@ inline tfpp::Root root_of(const std::string& env, const Environment& given) {
 
 inline tfpp::Project configuration(const Settings& environments) {
   tfpp::Project project;
+  // Checks and tests find the installed modules of each root there.
+  project.saved_in(output_folder);
   for (const auto& [env, given] : environments) project.add(root_of(env, given));
 ?  infra::require_used_providers(project);
 ?  project = conform(project, schemas());
@@ -131,7 +133,11 @@ using namespace tfpp::testing;
 static tfpp::Plan plan(const Settings& given) { return plan_offline(configuration(given)); }
 
 BOOST_AUTO_TEST_CASE(the_configuration_is_valid) {
-  BOOST_TEST(checks_clean(configuration(settings()), check_options()));
+  tfpp::CheckOptions options = check_options();
+  // A note says what was not checked, such as a module that the target install_modules has
+  // not installed.
+  options.fail_on_notes = true;
+  BOOST_TEST(checks_clean(configuration(settings()), options));
 }
 
 // If this fails, run build/generate, and commit what it writes.
@@ -140,15 +146,15 @@ BOOST_AUTO_TEST_CASE(the_generated_files_are_current) {
 }
 
 BOOST_AUTO_TEST_CASE(a_service_gets_the_prefix_of_its_environment) {
-  BOOST_TEST(creates(plan({{"test", {.services = {{"api", 8080}}}}}), "terraform_data.api",
-                     with("input.prefix", "acme-test"), with("input.port", 8080)));
+  BOOST_TEST(creates(plan({{"@first@", {.services = {{"api", 8080}}}}}), "terraform_data.api",
+                     with("input.prefix", "acme-@first@"), with("input.port", 8080)));
 }
 
 BOOST_AUTO_TEST_CASE(no_service_uses_a_privileged_port) {
   const auto privileged = with("input.port", less_than(1024));
   BOOST_TEST(none(plan(settings()), creates("terraform_data"), privileged));
-  // Try each guard on something that it must find.
-  BOOST_TEST(has(plan({{"test", {.services = {{"ssh", 22}}}}}), creates("terraform_data"), privileged));
+  // Try each guard on something that it must find. Only a saved root has installed modules.
+  BOOST_TEST(has(plan({{"@first@", {.services = {{"ssh", 22}}}}}), creates("terraform_data"), privileged));
 }
 )file"},
 };

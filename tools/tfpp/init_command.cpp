@@ -4,6 +4,7 @@
 #include "environments_template.hpp"
 #include "generate/providers.hpp"
 #include "project_template.hpp"
+#include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/base/text/ascii_case.hpp>
 #include <tfpp/impl/files/convert/cpp_names.hpp>
 #include <tfpp/version.hpp>
@@ -115,6 +116,7 @@ void add_environments(Parts& parts, const std::vector<std::string>& names) {
   parts["holder"] = "root";
   parts["in_each_root"] = " in each root";
   parts["output"] = "output_folder";
+  parts["cmake_output"] = "terraform";
   parts["roots"] = " --roots terraform";
 }
 
@@ -146,11 +148,13 @@ Exit init(const std::string& directory, const SchemaSources& sources,
   const bool has_providers = !sources.empty();
   Parts parts{{"version", std::string(tfpp::version.substr(0, tfpp::version.rfind('.')))},
               {"schemas", project_schemas_file},
-              {"command", sources.program},
+              {"command", tfpp::detail::shell_word(sources.program)},
+              {"cmake_output", "."},
               {"holder", "doc"},
               {"output", "PROJECT_DIRECTORY"}};
   if (sources.program != "terraform") {
     parts["program"] = " --program " + cmake_argument(sources.program);
+    parts["cmake_program"] = " PROGRAM " + cmake_argument(sources.program);
     parts["program_literal"] = tfpp_generate::string_literal(sources.program);
   }
   if (!environments.empty()) add_environments(parts, environments);

@@ -27,11 +27,16 @@ project(infra LANGUAGES CXX)
 find_package(tfpp @version@ REQUIRED)
 add_library(configuration INTERFACE)
 target_link_libraries(configuration INTERFACE tfpp::compiled)
-target_compile_definitions(configuration INTERFACE PROJECT_DIRECTORY="${PROJECT_SOURCE_DIR}")
+# CMake drops a definition that has a number sign, so that is written as an escape.
+string(REPLACE "#" "\\043" project_directory "${PROJECT_SOURCE_DIR}")
+target_compile_definitions(configuration INTERFACE "PROJECT_DIRECTORY=\"${project_directory}\"")
 # Lets settings be YAML, and lets checks and plans run functions such as regex and sha256.
 if(TARGET tfpp::functions)
   target_link_libraries(configuration INTERFACE tfpp::functions)
 endif()
+
+# Downloads the registry and Git modules of the generated files, for checks and tests.
+tfpp_install_modules(install_modules DIRECTORY @cmake_output@@cmake_program@)
 ?
 ?# To add a provider, change this list, build the target refresh_schemas, and commit the schemas.
 ?# That target keeps the versions that Terraform has locked; README.md says how to upgrade.
@@ -108,6 +113,7 @@ add_test(NAME tests COMMAND tests)
 
     cmake -S . -B build && cmake --build build
     build/generate
+    cmake --build build --target install_modules    # after you add or upgrade a remote module
     ctest --test-dir build --output-on-failure
 ^    @command@ init && @command@ apply
 +    cd terraform/@first@ && @command@ init && @command@ apply
@@ -200,7 +206,8 @@ static tfpp::Plan plan(const Settings& given) {
 
 BOOST_AUTO_TEST_CASE(the_configuration_is_valid) {
   tfpp::CheckOptions options = check_options();
-  // A note says what was not checked, such as a module that `terraform init` has not installed.
+  // A note says what was not checked, such as a module that the target install_modules has
+  // not installed.
   options.fail_on_notes = true;
   BOOST_TEST(checks_clean(configuration(settings()), options));
 }
