@@ -12,6 +12,10 @@ function(tfpp_install_modules name)
   if(NOT DEFINED arg_DIRECTORY OR arg_UNPARSED_ARGUMENTS OR arg_KEYWORDS_MISSING_VALUES)
     message(FATAL_ERROR "tfpp_install_modules(${name}): expected DIRECTORY FOLDER [PROGRAM tofu]")
   endif()
+  if(CMAKE_CURRENT_BINARY_DIR MATCHES "#")
+    message(STATUS "There is no target ${name}, because CMake refuses one in a build folder whose path has a number sign")
+    return()
+  endif()
   cmake_path(ABSOLUTE_PATH arg_DIRECTORY NORMALIZE)
   add_custom_target(${name}
     COMMAND ${CMAKE_COMMAND} "-DFOLDER=${arg_DIRECTORY}" "-DPROGRAM=${arg_PROGRAM}" -P ${CMAKE_CURRENT_FUNCTION_LIST_FILE}

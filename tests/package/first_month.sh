@@ -49,8 +49,8 @@ refreshed() { cmake --build build --target refresh_schemas 2>&1; }
 
 echo '== start and apply'
 publish 3.1.0
-tfpp init 'infra#1' --env dev --env prod --provider hashicorp/random --program "$program"
-cd 'infra#1'
+tfpp init infra --env dev --env prod --provider hashicorp/random --program "$program"
+cd infra
 git init -qb main
 cmake -S . -B build -G Ninja
 cmake --build build

@@ -18,6 +18,11 @@ grep -q 'configuration.hpp:[0-9]*: error' log
 grep -q 'Did you mean "prefix"?' log
 grep -q 'configuration.hpp:[0-9]*: warning: .*reference-in-text' log
 
+# CMake treats a number sign in a definition and in a build folder specially.
+tfpp init 'a#b' >/dev/null
+cmake -S 'a#b' -B 'a#b/build' -G Ninja >/dev/null
+grep -q 'PROJECT_DIRECTORY=' 'a#b/build/build.ninja'
+
 cd infra
 build/generate main.tf
 [[ $(<main.tf) == "$shown" ]] || { echo 'main.tf is not what docs/start.md shows'; exit 1; }
