@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: BSL-1.0
-"""Lays out an example and the registry modules that it calls as `terraform init` does, but from checkouts.
+"""Lays out a root and the remote modules that it calls as `terraform init` does, but from checkouts.
 
-Blocks are found by their layout, so the files must be formatted as `terraform fmt` leaves them.
+Blocks are found by their layout: a block starts and ends in the first column, and its arguments are indented alike.
 """
 import operator
 import os
@@ -13,6 +13,8 @@ from pathlib import Path
 from examples import Example, write_json
 
 REGISTRY_SOURCE = re.compile(r"(?:registry\.terraform\.io/)?([\w-]+)/([\w-]+)/(\w+)(?://(.*))?")
+GITHUB_SOURCE = re.compile(r"(github\.com/|(?:git::)?git@github\.com:|git::(?:https://|ssh://git@)github\.com/)"
+                           r"([\w-]+/[\w.-]+?)(\.git)?(?://([^?]*))?(?:\?ref=(\w[\w./+-]*))?")
 COMPARISONS = {"": operator.eq, "=": operator.eq, "!=": operator.ne, ">": operator.gt, ">=": operator.ge,
                "<": operator.lt, "<=": operator.le}
 
@@ -32,7 +34,9 @@ def blocks(folder: Path, kind: str) -> Iterator[tuple[list[str], str]]:
 
 def argument(body: str, name: str) -> str:
     """Returns the first line of an argument's expression without quotes, or nothing."""
-    found = re.search(rf'^  {name} *= *(?:"([^"\n]*)"|(.*))', body, re.M)
+    first = re.search(r'^([ \t]*)[\w-]+ *[={"]', body, re.M)
+    indent = first[1] if first else ""
+    found = re.search(rf'^{indent}{name} *= *(?:"([^"\n]*)"|(.*))', body, re.M)
     return found[1] or found[2] or "" if found else ""
 
 
@@ -61,11 +65,14 @@ class Checkouts:
             raise NotRecorded(f"{repository}: {done.stderr.decode().strip()}")
         return done.stdout
 
-    def release(self, repository: str, constraints: str) -> str:
-        """Returns the newest tag that fits. Later tags than the listed commit do not count, so the choice lasts."""
+    def commit(self, repository: str) -> str:
         if repository not in self.commits:
             raise NotRecorded(f"the list has no commit for {repository}")
-        tags = self.git(repository, "tag", "--merged", self.commits[repository]).decode().split()
+        return self.commits[repository]
+
+    def release(self, repository: str, constraints: str) -> str:
+        """Returns the newest tag that fits. Later tags than the listed commit do not count, so the choice lasts."""
+        tags = self.git(repository, "tag", "--merged", self.commit(repository)).decode().split()
         versions = {tuple(map(int, tag.lstrip("v").split("."))): tag
                     for tag in tags if re.fullmatch(r"v?\d+\.\d+\.\d+", tag)}
         fitting = [version for version in versions if allows(constraints, version)]
@@ -92,32 +99,66 @@ class Checkouts:
                 (to / name).write_bytes(contents[start:at - 1])
 
 
-def install(checkouts: Checkouts, example: Example, tree: Path) -> list[Path]:
-    """Writes the example's repository to `tree`, and returns the folders of all modules that the example uses."""
-    checkouts.export(example.repository, checkouts.commits[example.repository], tree)
-    root = tree / example.folder
+def git_address(github: re.Match[str]) -> str:
+    """Returns a source as modules.json has it, where the shorthands for GitHub are written out."""
+    host, repository, suffix, folder, ref = github.groups("")
+    if host == "github.com/":
+        host, suffix = "git::https://github.com/", ".git"
+    elif host.endswith(":"):
+        host = "git::ssh://git@github.com/"
+    return host + repository + suffix + (folder and f"//{folder}") + (ref and f"?ref={ref}")
+
+
+def install_package(checkouts: Checkouts, root: Path, key: str, body: str) -> dict[str, str]:
+    """Writes the remote module that a `module` block calls, and returns its record for modules.json."""
+    source = argument(body, "source")
+    package = Path(".terraform/modules", key)
+    if registry := REGISTRY_SOURCE.fullmatch(source):
+        repository = f"{registry[1]}/terraform-{registry[3]}-{registry[2]}"
+        tag = checkouts.release(repository, argument(body, "version"))
+        checkouts.export(repository, tag, root / package)
+        return {"Key": key, "Source": f"registry.terraform.io/{source[registry.start(1):]}",
+                "Version": tag.lstrip("v"), "Dir": str(package / (registry[4] or ""))}
+    if github := GITHUB_SOURCE.fullmatch(source):
+        checkouts.export(github[2], github[5] or checkouts.commit(github[2]), root / package)
+        return {"Key": key, "Source": git_address(github), "Dir": str(package / (github[4] or ""))}
+    raise NotRecorded(f"the source {source!r} is not local, in the public registry or on GitHub")
+
+
+def install_modules(checkouts: Checkouts, root: Path) -> tuple[list[Path], list[str]]:
+    """Does the work of `terraform get`. Returns the folders of the modules, and a message for each that is missing."""
     records = [{"Key": "", "Source": "", "Dir": "."}]
+    missing = []
     for caller in records:
         for (name,), body in blocks(root / caller["Dir"], "module"):
             source = argument(body, "source")
             key = f"{caller['Key']}.{name}".lstrip(".")
             if source.startswith(("./", "../")):
+                if not (root / caller["Dir"] / source).is_dir():
+                    missing.append(f"module.{key}: there is no folder {source}; Git submodules are not checked out")
+                    continue
                 clean = os.path.normpath(source)
                 records.append({"Key": key, "Source": clean if clean.startswith("../") else f"./{clean}",
                                 "Dir": os.path.normpath(os.path.join(caller["Dir"], source))})
-            elif registry := REGISTRY_SOURCE.fullmatch(source):
-                repository = f"{registry[1]}/terraform-{registry[3]}-{registry[2]}"
-                tag = checkouts.release(repository, argument(body, "version"))
-                package = Path(".terraform/modules", key)
-                checkouts.export(repository, tag, root / package)
-                records.append({"Key": key, "Source": f"registry.terraform.io/{source[registry.start(1):]}",
-                                "Version": tag.lstrip("v"), "Dir": str(package / (registry[4] or ""))})
-            else:
-                raise NotRecorded(f"module.{key} has the source {source!r}, which is neither local nor in the registry")
+                continue
+            try:
+                records.append(install_package(checkouts, root, key, body))
+            except NotRecorded as reason:
+                missing.append(f"module.{key}: {reason}")
     (root / ".terraform/modules").mkdir(parents=True, exist_ok=True)
     write_json(root / ".terraform/modules/modules.json", {"Modules": records})
+    return sorted({(root / record["Dir"]).resolve() for record in records}), missing
+
+
+def install(checkouts: Checkouts, example: Example, tree: Path) -> list[Path]:
+    """Writes the example's repository to `tree`, and returns the folders of all modules that the example uses."""
+    checkouts.export(example.repository, checkouts.commits[example.repository], tree)
+    root = tree / example.folder
+    folders, missing = install_modules(checkouts, root)
+    if missing:
+        raise NotRecorded(missing[0])
     if example.var_file:
         (root / "example.auto.tfvars").write_bytes((root / example.var_file).read_bytes())
     if example.variables:
         write_json(root / "list.auto.tfvars.json", example.variables)
-    return sorted({(root / record["Dir"]).resolve() for record in records})
+    return folders
