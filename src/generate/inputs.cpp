@@ -161,6 +161,8 @@ tfpp::detail::ModuleInterface Inputs::module() {
 std::string Inputs::make_rule(const std::string& target) const {
   std::string rule = escaped_for_make(target) + ':';
   for (const std::string& path : read_) rule.append(" \\\n  ").append(escaped_for_make(path));
+  // CMake drops a rule without prerequisites, and Ninja then runs the command in every build.
+  if (read_.empty()) rule.append(" ").append(escaped_for_make(options_.depfile));
   return rule + '\n';
 }
 
