@@ -130,7 +130,7 @@ int main(int argc, char** argv) {
 
 using namespace tfpp::testing;
 
-static tfpp::Plan plan(const Settings& given) { return plan_offline(configuration(given)); }
+static auto plan(const Settings& given) { return plan_offline(configuration(given)); }
 
 BOOST_AUTO_TEST_CASE(the_configuration_is_valid) {
   tfpp::CheckOptions options = check_options();

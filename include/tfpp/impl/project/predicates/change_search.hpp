@@ -71,7 +71,13 @@ class ChangeSearch {
         object.size() == 3 && object[0].name == grammar::data_block.name &&
         (selector_.action == ChangeAction::read || selector_.action == ChangeAction::no_op);
     const bool is_too_long = pattern_.has_longer_object() && !is_of_data;
-    if (selector_.selects_outputs || !(is_too_long || pattern_.is_malformed())) return {};
+    if (selector_.selects_outputs) return {};
+    if (const std::size_t colon = selector_.pattern.find(':'); colon < selector_.pattern.find('['))
+      return joined(
+          {"cannot tell, because a pattern names no root; to test one root, pass "
+           "plan_offline(project).at(\"",
+           selector_.pattern.substr(0, colon), "\")"});
+    if (!is_too_long && !pattern_.is_malformed()) return {};
     return joined({"cannot tell, because \"", selector_.pattern,
                    "\" is not a type, or the address of a managed resource or a module",
                    is_too_long ? "; for a data source, use data_sources"

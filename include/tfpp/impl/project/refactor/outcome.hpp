@@ -43,7 +43,8 @@ class MoveOutcome {
       "another object; read the plan, or give each variable that it depends on a value in "
       "terraform.tfvars in both versions";
   static constexpr std::string_view unread_reason =
-      "a module was not read, because it is not a local directory that loads without errors";
+      "a module was not read, because tfpp compares only the contents of local modules that load "
+      "without errors";
 
   /// `before` and `after` must outlive this object.
   /// @param graph The `moved` blocks of the new version.
@@ -153,7 +154,8 @@ class MoveOutcome {
     }
     if (old_item.trigger && new_item.trigger && old_item.trigger != new_item.trigger)
       return {Kind::replaced, "its triggers_replace has changed"};
-    if (old_item.place.is_module()) return {Kind::unknown, std::string(unread_reason)};
+    if (old_item.place.is_module())
+      return {Kind::unknown, joined({unread_reason, "; read the plan for what it destroys"})};
     if (has_key(old_item.place, unknown_key)) return {Kind::unknown, std::string(unknown_reason)};
     return {};
   }
