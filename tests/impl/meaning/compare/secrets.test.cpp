@@ -65,6 +65,78 @@ BOOST_AUTO_TEST_CASE(a_comment_is_hidden_only_in_the_blocks_around_a_secret) {
   BOOST_TEST(shows("resource t r {\ntoken = \"x\"\nrule {\n# Rule ~.\nn = 1\n}\n}"));
 }
 
+/// Returns a resource whose argument is a heredoc.
+std::string with_text(const std::string& text) {
+  return "resource t r {\nv = <<EOT\n" + text + "\nEOT\n}";
+}
+
+BOOST_AUTO_TEST_CASE(a_name_and_value_pair_counts_in_text_and_in_either_order) {
+  for (const char* text : {R"([{"name": "DB_PASSWORD", "value": "~"}])",
+                           "[{\n\"value\": \"a}~\",\n\"name\": \"API_KEY\"\n}]",
+                           "env:\n  - name: A\n    value: b\n  - value: ~\n    name: TOKEN"})
+    BOOST_TEST(!shows(with_text(text)), text);
+  BOOST_TEST(
+      !shows(R"(resource t r { v = jsonencode([{ value = "~", name = "${var.a}_PASSWORD" }]) })"));
+  BOOST_TEST(!shows("resource t r {\nname = \"/${var.env}/db_password\"\nvalue = \"~\"\n}"));
+  BOOST_TEST(shows(with_text(
+      "[{\"name\": \"TOKEN\", \"value\": \"a\"},\n{\"name\": \"PORT\", \"value\": \"~\"}]")));
+}
+
+BOOST_AUTO_TEST_CASE(common_shapes_of_credentials_are_hidden) {
+  for (const char* body :
+       {R"(DB_PASS = "~")", R"(Authorization = "Basic ~")", R"(v = "Bearer ~")",
+        R"(shared_key = "~")", R"(plaintext_value = "~")", R"(v = "register --token ~")",
+        R"(v = "Uid=app;Pwd={~};")", R"(v = "User Id=app;Password=$a~;")",
+        R"(set_sensitive { value = "~" })"})
+    BOOST_TEST(!shows(std::string("resource t r {\n") + body + "\n}"), body);
+  for (const char* body :
+       {R"(bypass = "~")", R"(authorization = "~")", R"(shard_key = "~")", R"(v = "TOKEN=`cat ~`")",
+        R"(secret_key_ref { secret = "~" })", R"(token_validity_units { access_token = "~" })"})
+    BOOST_TEST(shows(std::string("resource t r {\n") + body + "\n}"), body);
+}
+
+BOOST_AUTO_TEST_CASE(a_login_command_hides_only_its_environment_and_credential_flags) {
+  const auto exec = [](const std::string& body) {
+    return "provider p {\nexec {\n" + body + "\n}\n}\n";
+  };
+  BOOST_TEST(shows(exec(R"(args = ["get-token", "--region", local.r])") + R"(locals { r = "~" })"));
+  BOOST_TEST(shows(exec("command = \"~\"\nenv = { A = \"a\" }")));
+  BOOST_TEST(!shows(exec(R"(args = ["--client-secret", local.r])") + R"(locals { r = "~" })"));
+  BOOST_TEST(!shows(exec(R"(args = concat(["--client-secret", "~"], var.more))")));
+  BOOST_TEST(!shows(exec(R"(env = { A = "~" })")));
+  BOOST_TEST(!shows("provider p { exec = local.e }\nlocals { e = { env = { A = \"~\" } } }"));
+}
+
+BOOST_AUTO_TEST_CASE(all_lines_of_a_secret_are_hidden_and_no_others) {
+  for (const std::string secret :
+       {"password: a@", "password: |\n  a\n\n  b@", "TOKEN=\"a\nb@\"",
+        "url: pg://${lookup(var.m, \"a\")}:a@b@h",
+        "-----BEGIN RSA PRIVATE KEY-----\na@\n-----END RSA PRIVATE KEY-----",
+        "login --token \\\n  a@", "token: a\nSECRET=$(cat <<E\nb@\nE\n)", "token: a\nssh_key: b@",
+        "token: a\ncredentials:\n  pin: b@"}) {
+    const auto with = [&](char digit) {
+      return std::string(secret).replace(secret.find('@'), 1, 1, digit);
+    };
+    BOOST_TEST(shows(with_text(with('0') + "\ntag: v~")), secret);
+    BOOST_TEST(!shows(with_text(with('~') + "\ntag: v")), secret);
+  }
+  BOOST_TEST(!shows("resource t r { password = \"tag: ~\\ntoken: a\\n\" }"));
+}
+
+BOOST_AUTO_TEST_CASE(a_hidden_line_still_shows_that_it_has_changed) {
+  const auto text = [](const char* before, const char* after) {
+    return diff(*load(with_text(before), {.name = "main.tf"}),
+                *load(with_text(after), {.name = "main.tf"}))
+        .text();
+  };
+  BOOST_TEST(
+      text("a: 1\ntoken: x", "a: 1\ntoken: y")
+          .ends_with(
+              "- line 2: (sensitive value), old\n        + line 2: (sensitive value), new\n"));
+  BOOST_TEST(text("a: 1\ntoken: quince", "a: 1\nother: quince").find("quince") ==
+             std::string::npos);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace compare_secrets_tests

@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
+#include <tfpp/impl/language/diagnostic/password_settings.hpp>
 #include <tfpp/impl/language/grammar/credential_names.hpp>
 
 #include <algorithm>
@@ -51,7 +52,7 @@ inline std::string_view password_in_url(std::string_view source) noexcept {
     if (colon != npos && url.find('@') != npos && host.find_first_of("$[") == npos &&
         host.find_first_not_of("0123456789", colon + 1) != npos)
       return url.substr(0, url.rfind('@'));
-    for (const std::string_view name : {"password=", "pwd=", "secret=", "token=", "sshkey="})
+    for (const std::string_view name : credential_parameters)
       if (const std::size_t start = url.find(name); start != npos)
         return url.substr(start, url.find_first_of("&;\\", start) - start);
   }
@@ -67,28 +68,10 @@ inline std::string_view password_for_driver(std::string_view source) noexcept {
   return source.substr(0, end == std::string_view::npos ? 0 : end);
 }
 
-/// Returns the first value that `source` gives to a credential, as `Server=db;Password=x`, a
-/// script's `TOKEN="x"` and YAML's `password: x` do; or an empty view. A variable such as `$x` is
-/// no value.
-inline std::string_view password_in_settings(std::string_view source) {
-  std::string_view value;
-  const auto gets_password = [&](std::string_view name) {
-    const std::string_view rest = text_after(name, source);
-    const std::string_view sign = rest.substr(0, rest.find_first_not_of("\\\"' =:"));
-    // The colons of an ARN assign nothing.
-    if (sign.find_first_of("=:") == std::string_view::npos || sign == ":" ||
-        !names_credential(name))
-      return false;
-    value = rest.substr(0, rest.find_first_of("\\\"' ;&\r\n", sign.size())).substr(sign.size());
-    return !value.empty() && value.find_first_of("$({[") != 0;
-  };
-  return has_name(source, gets_password) ? value : std::string_view();
-}
-
 /// Returns whether `source` has a password in a URL, a connection string or a setting.
 inline bool has_password(std::string_view source) {
   return !password_in_url(source).empty() || !password_for_driver(source).empty() ||
-         !password_in_settings(source).empty();
+         !PasswordSettings::in(source).empty();
 }
 
 /// Returns whether text that cannot be parsed has a sign of a secret: the word `sensitive` or

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/text/ascii_case.hpp>
 #include <tfpp/impl/base/text/misspelling.hpp>
 
 #include <cstddef>
@@ -26,37 +27,31 @@ struct CredentialName {
   CredentialScope scope = CredentialScope::anywhere;
 };
 
-inline constexpr CredentialName credential_names[] = {{"accesskey"},
-                                                      {"accountkey"},
-                                                      {"apikey"},
-                                                      {"appkey"},
-                                                      {"clientkey"},
-                                                      {"connstr"},
-                                                      {"credentials"},
-                                                      {"passphrase"},
-                                                      {"passwd"},
-                                                      {"password"},
-                                                      {"privatekey"},
-                                                      {"privatekeypem"},
-                                                      {"pwd"},
-                                                      {"secret"},
-                                                      {"secretbinary"},
-                                                      {"secretdata"},
-                                                      {"secretkey"},
-                                                      {"secretstring"},
-                                                      {"sharedaccesssignature"},
-                                                      {"token"},
-                                                      {"customerkey"},
-                                                      {"customerprovidedkey"},
-                                                      {"encryptionkey"},
-                                                      {"httpauth"},
-                                                      {"clientcertificate", CredentialScope::login},
-                                                      {"exec", CredentialScope::login},
-                                                      {"headers", CredentialScope::login},
-                                                      {"secretid", CredentialScope::login},
-                                                      {"auth", CredentialScope::provider},
-                                                      {"key", CredentialScope::provider},
-                                                      {"pass", CredentialScope::provider}};
+// clang-format off
+inline constexpr CredentialName credential_names[] = {
+    {"accesskey"}, {"accountkey"}, {"adminkey"}, {"apikey"}, {"appkey"}, {"authkey"}, {"clientkey"},
+    {"connectionstring"}, {"connstr"}, {"credentials"}, {"customerkey"}, {"customerprovidedkey"},
+    {"encryptionkey"}, {"httpauth"}, {"licensekey"}, {"masterkey"}, {"passphrase"}, {"passwd"},
+    {"password"}, {"plaintext"}, {"plaintextvalue"}, {"privatekey"}, {"privatekeypem"}, {"pwd"},
+    {"secret"}, {"secretbinary"}, {"secretdata"}, {"secretkey"}, {"secretstring"}, {"secretvalue"},
+    {"setsensitive"}, {"sharedaccesssignature"}, {"sharedkey"}, {"signingkey"}, {"token"},
+    {"clientcertificate", CredentialScope::login}, {"headers", CredentialScope::login},
+    {"secretid", CredentialScope::login},
+    {"auth", CredentialScope::provider}, {"key", CredentialScope::provider},
+    {"pass", CredentialScope::provider}};
+// clang-format on
+
+/// Endings that count anywhere, but only as they are written here. `bypass` is no credential, and
+/// an argument `authorization` chooses a method.
+inline constexpr std::string_view exact_credential_endings[] = {
+    "Authorization", "AUTHORIZATION", "_pass", "-pass", "_PASS", "Pass"};
+
+/// Common names that only look like credentials, in lower case and without separators.
+inline constexpr std::string_view harmless_names[] = {"creationtoken", "proxypass", "shardkey"};
+
+/// How a password starts in the query of a URL.
+inline constexpr std::string_view credential_parameters[] = {
+    "password=", "pwd=", "secret=", "token=", "sshkey="};
 
 /// Returns whether `name` ends like a credential in any case and word style, as `DB_PASSWORD`,
 /// `adminPassword` and the write-only `password_wo` do. A misspelling such as `tokne` counts.
@@ -65,14 +60,54 @@ inline bool names_credential(std::string_view name,
   constexpr std::size_t shortest_misspelled = 5;
   const std::string letters =
       letters_of(name.substr(0, name.size() - (name.ends_with("_wo") ? 3 : 0)));
-  // AWS uses this one to make a request repeatable.
-  if (letters == "creationtoken") return false;
+  for (const std::string_view harmless : harmless_names)
+    if (letters == harmless) return false;
   for (const auto& [ending, needed] : credential_names) {
     if (needed > scope) continue;
-    if (letters.ends_with(ending) ||
-        (ending.size() >= shortest_misspelled && is_slip_in_word(letters, ending, 0)))
+    const bool may_be_slip = ending.size() >= shortest_misspelled &&
+                             letters.size() + 1 >= ending.size() &&
+                             letters.size() <= ending.size() + 1;
+    if (letters.ends_with(ending) || (may_be_slip && is_slip_in_word(letters, ending, 0)))
       return true;
   }
+  for (const std::string_view ending : exact_credential_endings)
+    if (name.ends_with(ending)) return true;
+  return false;
+}
+
+/// Returns whether a nested block of this type is secret as a whole. In a resource, a block such as
+/// `secret` only says where to find one.
+inline bool names_credential_block(std::string_view type, CredentialScope scope) {
+  return (scope != CredentialScope::anywhere || type.ends_with("_sensitive")) &&
+         names_credential(type, scope);
+}
+
+/// Returns whether the members of `holder` only refer to credentials, as in
+/// `secret_key_ref { secret = "db" }` and `token_validity_units { access_token = "hours" }`.
+inline bool only_refers_to_credentials(std::string_view holder) noexcept {
+  return holder.ends_with("key_ref") || holder.ends_with("KeyRef") || holder.ends_with("_units");
+}
+
+/// Returns whether `word` is a flag such as `--client-secret`, so that the next word is secret.
+inline bool is_credential_flag(std::string_view word,
+                               CredentialScope scope = CredentialScope::anywhere) {
+  return word.starts_with('-') && word.find_first_of("= ") == std::string_view::npos &&
+         names_credential(word, scope);
+}
+
+/// Returns whether a variable of this name in a script may hold a secret, although it is not named
+/// like a credential.
+inline bool names_secret_in_script(std::string_view name) noexcept {
+  return name.starts_with("TF_VAR_") || name.starts_with("TF_TOKEN_") || name.ends_with("_KEY");
+}
+
+/// Returns whether a header, variable or parameter in the settings of a backend may hold a secret.
+/// That decides what a reader of the state copies, so these words must not change.
+inline bool names_secret_in_backend(std::string_view name) {
+  const std::string lower = in_lowercase(name);
+  for (const std::string_view word :
+       {"auth", "cookie", "credential", "key", "pass", "secret", "token"})
+    if (lower.find(word) != std::string::npos) return true;
   return false;
 }
 

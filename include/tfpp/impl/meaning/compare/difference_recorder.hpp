@@ -23,6 +23,7 @@ class CompactText {
   static std::string of(const Fragment& fragment);
 
   static std::string of(const PlainArray<std::string_view>& strings);
+  static std::string quoted(std::string_view text);
 };
 
 /// A comparison listener that records each difference with its address and path.
@@ -46,10 +47,12 @@ class DifferenceRecorder {
   std::size_t enter_index(std::size_t index);
   void leave(std::size_t mark) { path_.resize(mark); }
 
-  void added(const Fragment& fragment) { record(ChangeKind::added, {}, text_of(fragment)); }
-  void removed(const Fragment& fragment) { record(ChangeKind::removed, text_of(fragment), {}); }
+  void added(const Fragment& fragment) { record_screened(ChangeKind::added, nullptr, &fragment); }
+  void removed(const Fragment& fragment) {
+    record_screened(ChangeKind::removed, &fragment, nullptr);
+  }
   void changed(const Fragment& before, const Fragment& after) {
-    record(ChangeKind::changed, text_of(before, after), text_of(after, before));
+    record_screened(ChangeKind::changed, &before, &after);
   }
   /// Records that the documents have different file kinds.
   void changed_kind(std::string_view before, std::string_view after);
@@ -64,8 +67,8 @@ class DifferenceRecorder {
   }
 
  private:
-  /// Returns `hidden_text` if `fragment`, or its `other` version, has a secret.
-  [[nodiscard]] std::string text_of(const Fragment& fragment, const Fragment& other = {}) const;
+  /// Records two versions, of which one may be null. A secret in either hides both, or their lines.
+  void record_screened(ChangeKind kind, const Fragment* before, const Fragment* after);
   void record(ChangeKind kind, std::string before, std::string after);
 
   const SecretNodes& secret_;

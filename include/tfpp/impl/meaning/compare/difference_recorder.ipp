@@ -2,14 +2,17 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/text/json_string.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/document/view/path.hpp>
 #include <tfpp/impl/document/write/json_writer.hpp>
 #include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/meaning/compare/difference_recorder.hpp>
+#include <tfpp/impl/meaning/compare/secret_lines.hpp>
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -53,6 +56,12 @@ TFPP_INLINE std::string CompactText::of(const PlainArray<std::string_view>& stri
   StringOutput out(64);
   JsonValueWriter json(out, {.layout = Layout::compact});
   json.write_array(strings, [&](std::string_view text) { json.quote(text); });
+  return out.take();
+}
+
+TFPP_INLINE std::string CompactText::quoted(std::string_view text) {
+  StringOutput out(64);
+  JsonValueWriter(out, {.layout = Layout::compact}).quote(text);
   return out.take();
 }
 
@@ -101,12 +110,37 @@ TFPP_INLINE void DifferenceRecorder::changed_kind(std::string_view before, std::
   path_.clear();
 }
 
-TFPP_INLINE std::string DifferenceRecorder::text_of(const Fragment& fragment,
-                                                    const Fragment& other) const {
-  const bool is_secret = fragment.kind == Fragment::Kind::comments
-                             ? secret_.commented.contains(address_)
-                             : secret_.are_in(fragment.at) || secret_.are_in(other.at);
-  return is_secret ? std::string(hidden_text) : CompactText::of(fragment);
+TFPP_INLINE void DifferenceRecorder::record_screened(ChangeKind kind, const Fragment* before,
+                                                     const Fragment* after) {
+  const auto is_secret = [&](const Fragment* one) {
+    return one != nullptr &&
+           (one->kind == Fragment::Kind::comments ? secret_.commented.contains(address_)
+                                                  : secret_.are_in(one->at));
+  };
+  const auto json_of = [](const Fragment* one) {
+    return one == nullptr ? std::string() : CompactText::of(*one);
+  };
+  if (!is_secret(before) && !is_secret(after)) return record(kind, json_of(before), json_of(after));
+
+  bool has_lines = true;
+  const auto text_of = [&](const Fragment* one) {
+    if (one == nullptr) return std::string();
+    const bool is_text = one->kind == Fragment::Kind::value && !one->at.as_value().is_compound() &&
+                         !secret_.is_wholly_secret(one->at);
+    const std::string json = is_text ? json_of(one) : "";
+    has_lines = has_lines && json.starts_with('"');
+    return has_lines ? decode_json_string(json) : std::string();
+  };
+  const std::pair texts(text_of(before), text_of(after));
+  const auto lines = has_lines ? without_secret_lines(texts.first, texts.second,
+                                                      {is_secret(before), is_secret(after)})
+                               : std::nullopt;
+  const auto shown = [&](const Fragment* one, bool is_after) {
+    if (one == nullptr) return std::string();
+    return lines ? CompactText::quoted(is_after ? lines->second : lines->first)
+                 : std::string(hidden_text);
+  };
+  record(kind, shown(before, false), shown(after, true));
 }
 
 TFPP_INLINE void DifferenceRecorder::record(ChangeKind kind, std::string before,

@@ -33,11 +33,11 @@ inline void hide_moved_strings(const Secrets::Candidates& from, const Secrets::C
   };
   std::set<std::string> moved;
   for (const Secrets::Candidate& one : from)
-    if (secret.nodes.contains(one.node) && !text_of(one).empty()) moved.insert(text_of(one));
+    if (secret.is_wholly_secret(one.node) && !text_of(one).empty()) moved.insert(text_of(one));
   for (const Secrets::Candidate& one : to)
-    if (secret.nodes.contains(one.node)) moved.erase(text_of(one));
+    if (secret.is_wholly_secret(one.node)) moved.erase(text_of(one));
   for (const Secrets::Candidate& one : to)
-    if (moved.contains(text_of(one))) secret.nodes.insert(one.node);
+    if (moved.contains(text_of(one))) secret.hide_wholly(one.node);
 }
 
 /// If a secret local value of `from` is missing in `to`, hides those that are new there. One of
@@ -47,7 +47,7 @@ inline void hide_renamed_locals(const Document& from, const Document& to, Secret
   for (const ArgumentView& local : from.locals())
     is_missing = is_missing || (secret.nodes.contains(local.value.node()) && !to.local(local.name));
   for (const ArgumentView& local : to.locals())
-    if (is_missing && !from.local(local.name)) secret.nodes.insert(local.value.node());
+    if (is_missing && !from.local(local.name)) secret.hide_wholly(local.value.node());
 }
 
 /// Lists the changes between two documents without their secrets.

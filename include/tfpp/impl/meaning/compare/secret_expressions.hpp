@@ -39,6 +39,10 @@ class SecretExpressions {
     PlainArray<Part> literals{};
     /// Whether the block itself has made any value secret.
     bool has_marks = false;
+    /// Whether one of `literals` has a password in its text.
+    bool has_password = false;
+    /// If not null, gets each whole string.
+    std::vector<std::pair<Part, std::string>>* strings = nullptr;
   };
 
   /// @param graph Must outlive this object.
@@ -68,22 +72,39 @@ class SecretExpressions {
     context.has_marks = true;
   }
 
-  /// Adds a string or a number, which is secret if it has a password.
+  /// Adds a string or a number, and notes whether it has a password.
   Part add_literal(std::string_view text, Context& context) {
     const Part part = add_piece(text, context);
+    if (context.strings != nullptr) context.strings->emplace_back(part, text);
     if (has_password(text)) {
-      mark(part, context);
+      context.has_password = context.has_marks = true;
       graph_.note_login(part);
     }
     return part;
   }
 
+  /// What the object or block around a member says about it.
+  struct Holder {
+    /// The argument, key or block type.
+    std::string_view name{};
+    /// How its member `name` ends, as in `{ name = "API_KEY", value = "x" }`.
+    std::string_view entry_name{};
+  };
+
   /// Links a member to its object, and marks it if it is a credential.
-  /// @param entry_name The object's own `name`, as in `{ name = "API_KEY", value = "x" }`.
-  void add_member(Part object, std::string_view key, Part value, std::string_view entry_name,
+  void add_member(Part object, std::string_view key, Part value, const Holder& holder,
                   Context& context) {
     graph_.link(object, Role::member, value, {std::string(key)});
-    if (names_credential(key == "value" ? entry_name : key, context.scope)) mark(value, context);
+    mark_environment(key, value, context);
+    if (!only_refers_to_credentials(holder.name) &&
+        names_credential(key == "value" || key == "Value" ? holder.entry_name : key, context.scope))
+      mark(value, context);
+  }
+
+  /// Marks the `env` of a login command, if `value` is one.
+  void mark_environment(std::string_view name, Part value, const Context& context) {
+    if (name == "exec" && context.scope != CredentialScope::anywhere)
+      graph_.mark(wrap(Role::source, value, {"env"}));
   }
 
   Part add(const SyntaxNode& node, Context& context) {
@@ -168,8 +189,12 @@ class SecretExpressions {
       graph_.link(part, Role::operand, add(*++node.begin(), context));
     bool is_condition =
         node.kind() == SyntaxKind::conditional || node.kind() == SyntaxKind::template_if;
+    bool follows_flag = false;
     for (const SyntaxNode child : node) {
       const Part own = add(child, context);
+      if (follows_flag) mark(own, context);
+      follows_flag = node.kind() == SyntaxKind::tuple && child.kind() == SyntaxKind::text &&
+                     is_credential_flag(child.text(), context.scope);
       if (!std::exchange(is_condition, false))
         graph_.link(part, node.kind() == SyntaxKind::tuple ? Role::element : Role::source, own);
     }
@@ -178,12 +203,18 @@ class SecretExpressions {
 
   Part add_object(const SyntaxNode& node, Context& context) {
     const Part part = graph_.add();
-    std::string_view entry_name;
+    Holder holder;
     for (SyntaxNode::Iterator at = node.begin(); at != node.end(); ++at) {
       const std::string key = key_of(*at);
       const SyntaxNode value = *++at;
-      if (key == "name") entry_name = value.text();
-      add_member(part, key, add(value, context), entry_name, context);
+      if (key != "name" && key != "Name") continue;
+      holder.entry_name = value.text();
+      if (value.kind() == SyntaxKind::template_text)
+        for (const SyntaxNode piece : value) holder.entry_name = piece.text();
+    }
+    for (SyntaxNode::Iterator at = node.begin(); at != node.end(); ++at) {
+      const std::string key = key_of(*at);
+      add_member(part, key, add(*++at, context), holder, context);
     }
     return part;
   }
@@ -208,25 +239,30 @@ class SecretExpressions {
   Part add_concatenation(const SyntaxNode& pieces, Context& context) {
     const Part part = graph_.add();
     std::string text;
+    // For each character, the expression that yields it, or else the whole string.
     PlainArray<Part> owners;
     for (const SyntaxNode piece : pieces) {
       const bool is_text = piece.kind() == SyntaxKind::text;
       const Part own = is_text ? add_piece(piece.text(), context) : add(piece, context);
       graph_.link(part, Role::operand, own);
       text += is_text ? piece.text() : "x";
-      while (owners.size() < text.size()) owners.push_back(own);
+      while (owners.size() < text.size()) owners.push_back(is_text ? part : own);
     }
-    using Search = std::string_view (*)(std::string_view);
-    for (const Search search :
-         {Search(password_in_url), Search(password_for_driver), password_in_settings}) {
+    PasswordSettings::Values passwords = PasswordSettings::in(text);
+    for (const auto search : {password_in_url, password_for_driver}) {
       for (std::string_view rest = text, found; !(found = search(rest)).empty();) {
         rest = text_after(found, rest);
-        const std::string_view password =
-            search == password_in_settings ? found : found.substr(found.find_first_of(":=") + 1);
-        for (const char& c : password)
-          mark(owners[static_cast<std::size_t>(&c - text.data())], context);
-        if (password != "x") graph_.note_login(part);
+        passwords.push_back(found.substr(found.find_first_of(":=") + 1));
       }
+    }
+    for (const std::string_view password : passwords) {
+      for (const char& c : password) {
+        const Part owner = owners[static_cast<std::size_t>(&c - text.data())];
+        if (owner != part) graph_.mark(owner);
+        context.has_password = context.has_password || owner == part;
+        context.has_marks = true;
+      }
+      if (password != "x") graph_.note_login(part);
     }
     return part;
   }

@@ -38,11 +38,16 @@ class Secrets {
     bool is_comment;
     /// For a comment, the innermost block around it.
     BlockRef body{};
+    /// Whether this stands only for the passwords in a text.
+    bool is_for_passwords = false;
   };
   /// They are valid as long as their document is. This object does not refer to the document.
   using Candidates = PlainArray<Candidate>;
 
-  Secrets() { graph_.mark(always_); }
+  /// @param keeps_strings Whether `strings` will be called.
+  explicit Secrets(bool keeps_strings = false) : keeps_strings_(keeps_strings) {
+    graph_.mark(always_);
+  }
   Secrets(const Secrets&) = delete;
   Secrets& operator=(const Secrets&) = delete;
 
@@ -84,8 +89,12 @@ class Secrets {
     for (const Candidate& one : candidates) {
       // One secret member does not make the keys of its object secret.
       const bool is_compound = !one.is_comment && one.node.as_value().is_compound();
-      if (is_compound ? graph_.is_secret(one.part) : graph_.is_reached(one.part))
-        found.nodes.insert(one.node);
+      if (!(is_compound ? graph_.is_secret(one.part) : graph_.is_reached(one.part))) continue;
+      if (!one.is_for_passwords) {
+        found.hide_wholly(one.node);
+      } else if (found.nodes.insert(one.node).second) {
+        found.with_password.insert(one.node);
+      }
     }
     for (const Candidate& one : candidates) {
       if (!one.is_comment || (!found.nodes.contains(one.node) && !found.are_in(one.body))) continue;
@@ -93,6 +102,14 @@ class Secrets {
       found.commented.insert(one.block ? BlockView(one.block).address() : std::string());
     }
     return found;
+  }
+
+  /// Returns the strings that are secret as a whole. They are valid until the next `add`.
+  [[nodiscard]] std::vector<std::string_view> strings() const {
+    std::vector<std::string_view> out;
+    for (const auto& [part, text] : strings_)
+      if (graph_.is_reached(part)) out.emplace_back(text);
+    return out;
   }
 
   /// Returns whether any block marks a value, even one that is not a literal.
@@ -117,7 +134,8 @@ class Secrets {
 
   void start_block(BlockRef block, const SecretExpressions::TemplateTest* is_secret_template) {
     block_ = body_ = block;
-    context_ = {.is_secret_template = is_secret_template};
+    context_ = {.is_secret_template = is_secret_template,
+                .strings = keeps_strings_ ? &strings_ : nullptr};
     comments_ = graph_.add();
     sensitive_.clear();
   }
@@ -226,7 +244,7 @@ class Secrets {
     if (repeats) bind(iterator, body.get("for_each"));
     const bool is_call = body.row() == grammar::module_block;
     const bool is_local_call = is_call && text_of(body.get("source")).starts_with('.');
-    const std::string_view entry_name = text_of(body.get("name"));
+    const SecretExpressions::Holder holder{body.type(), name_in(body.get("name"))};
     for (const ArgumentView& argument : body.arguments()) {
       if (repeats && argument.name == "for_each") continue;
       if (is_call ? grammar::find_argument(body.row(), argument.name) == nullptr
@@ -235,7 +253,7 @@ class Secrets {
         continue;
       }
       const Part value = add_value(argument.name, argument.value);
-      expressions_.add_member(part, argument.name, value, entry_name, context_);
+      expressions_.add_member(part, argument.name, value, holder, context_);
       if (body.row() == grammar::locals_block) define(joined({"local.", argument.name}), value);
     }
     for (const BlockView& nested : body.blocks()) {
@@ -246,9 +264,8 @@ class Secrets {
                                 {std::string(grammar::dynamic_content_block.name)});
       const std::string type(is_dynamic ? nested.label(0) : nested.type());
       graph_.link(part, Role::member, expressions_.wrap(Role::element, own), {type});
-      // In a resource, a block such as `secret` only says where to find one.
-      if (context_.scope != CredentialScope::anywhere && names_credential(type, context_.scope))
-        expressions_.mark(own, context_);
+      expressions_.mark_environment(type, own, context_);
+      if (names_credential_block(type, context_.scope)) expressions_.mark(own, context_);
     }
     for (const CommentRef comment : body.node().items().comments()) add_comment(comment);
     if (repeats) context_.names.pop_back();
@@ -272,6 +289,11 @@ class Secrets {
     return value && value.node().is_text() ? value.node().text() : std::string_view();
   }
 
+  /// Returns a string, or the source of a template, whose end may name a credential.
+  static std::string_view name_in(const ValueReader& value) noexcept {
+    return value && value.node().is_template() ? value.node().text() : text_of(value);
+  }
+
   /// @param name The argument or key that has the value.
   Part add_value(std::string_view name, const ValueReader& value) {
     const Part part = value.node().is_compound() ? add_compound(name, value) : add_scalar(value);
@@ -281,19 +303,24 @@ class Secrets {
 
   Part add_compound(std::string_view name, const ValueReader& value) {
     const Part part = graph_.add();
-    for (const ValueReader element : value)
-      graph_.link(part, Role::element, add_value(name, element));
+    bool follows_flag = false;
+    for (const ValueReader element : value) {
+      const Part own = add_value(name, element);
+      graph_.link(part, Role::element, own);
+      if (std::exchange(follows_flag, is_credential_flag(text_of(element), context_.scope)))
+        expressions_.mark(own, context_);
+    }
     if (!value.is_object() || value.empty()) return part;
     add_candidate(value.node(), part);
     // JSON that was loaded without schemas stores a nested `dynamic` block as an object.
     const bool repeats = value["for_each"] && value[grammar::dynamic_content_block.name];
     if (repeats) bind(iterator_of(value.node(), name), value["for_each"]);
-    const std::string_view entry_name = text_of(value["name"]);
+    const SecretExpressions::Holder holder{name, name_in(value[value["name"] ? "name" : "Name"])};
     for (const ObjectMember& member : value.members()) {
       if (member.name == comment_property) add_comment(member.value.node());
       if (repeats && member.name == "for_each") continue;
       expressions_.add_member(part, member.key.is_expr() ? SecretGraph::any_key : member.name,
-                              add_value(member.name, member.value), entry_name, context_);
+                              add_value(member.name, member.value), holder, context_);
       if (has_password(member.name)) expressions_.mark(part, context_);
     }
     if (repeats) context_.names.pop_back();
@@ -305,24 +332,34 @@ class Secrets {
     if (value.is_expr())
       return add_parsed(node, node.is_text() || node.is_template() ? parse_template(node.text())
                                                                    : parse_expression(node.text()));
-    return with_literals(
-        node, expressions_.add_literal(value.kind() == ValueKind::number ? "0" : text_of(value),
-                                       context_));
+    return with_literals(node, /*is_text=*/true,
+                         expressions_.add_literal(
+                             value.kind() == ValueKind::number ? "0" : text_of(value), context_));
   }
 
   Part add_parsed(ValueRef node, const ParsedSyntax& parsed) {
     if (!parsed.ok() && mentions_secret(node.text())) add_candidate(node, always_);
-    return with_literals(node, parsed.ok() ? expressions_.add(parsed.tree().root(), context_)
-                                           : expressions_.add_literal(node.text(), context_));
+    if (!parsed.ok())
+      return with_literals(node, /*is_text=*/false,
+                           expressions_.add_literal(node.text(), context_));
+    const SyntaxNode root = parsed.tree().root();
+    const bool is_text =
+        root.kind() == SyntaxKind::text || root.kind() == SyntaxKind::template_text;
+    return with_literals(node, is_text, expressions_.add(root, context_));
   }
 
   /// Notes that the literals since the last call are written in `node`, and returns `part`.
-  Part with_literals(ValueRef node, Part part) {
+  /// @param is_text Whether its lines are those of its value, so that they can be hidden singly.
+  Part with_literals(ValueRef node, bool is_text, Part part) {
+    if (std::exchange(context_.has_password, false))
+      candidates_.push_back({node, always_, block_, false, {}, is_text});
     for (const Part literal : context_.literals) add_candidate(node, literal);
     context_.literals.clear();
     return part;
   }
 
+  bool keeps_strings_;
+  std::vector<std::pair<Part, std::string>> strings_{};
   SecretGraph graph_{};
   SecretExpressions expressions_{graph_};
   /// A part that is secret from the start.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/text/line_diff.hpp>
+#include <tfpp/impl/meaning/compare/secret_lines.hpp>
 #include <tfpp/impl/project/assembly.hpp>
 #include <tfpp/impl/project/copied_files.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
@@ -58,13 +59,18 @@ class FileDifferences {
   std::string by_line(const std::string& before, const std::string& after) {
     const text::LineDiff lines(before, after);
     std::string out;
-    const auto add = [&](std::string_view sign, std::string_view line) {
-      out +=
-          joined({sign, secrets_.may_show(line) ? text::without_newline(line) : hidden_text, "\n"});
+    const auto add = [&](std::string_view sign, const text::Lines& all, const SecretLines& secret,
+                         text::LineRange range) {
+      for (std::size_t at = range.begin; at < range.end; ++at) {
+        const bool is_shown = !secret.has(at) && secrets_.may_show(all[at]);
+        out += joined({sign, is_shown ? text::without_newline(all[at]) : hidden_text, "\n"});
+      }
     };
+    const SecretLines old_secrets(before);
+    const SecretLines new_secrets(after);
     for (const auto& [removed, added] : lines.changes()) {
-      for (std::size_t at = removed.begin; at < removed.end; ++at) add("- ", lines.before()[at]);
-      for (std::size_t at = added.begin; at < added.end; ++at) add("+ ", lines.after()[at]);
+      add("- ", lines.before(), old_secrets, removed);
+      add("+ ", lines.after(), new_secrets, added);
     }
     return out;
   }

@@ -78,8 +78,7 @@ class FolderSecrets {
   /// Returns whether a message may show a line of any other file, such as a script.
   bool may_show(std::string_view line) {
     const auto is_secret = [&](std::string_view name) {
-      return name.starts_with("TF_VAR_") || name.starts_with("TF_TOKEN_") ||
-             name.ends_with("_KEY") || secrets_.has_secret_variable(name);
+      return names_secret_in_script(name) || secrets_.has_secret_variable(name);
     };
     return !secrets().has_secret_file() && !mentions_secret(line) && !has_name(line, is_secret);
   }

@@ -5,6 +5,7 @@
 
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/text/ascii_case.hpp>
+#include <tfpp/impl/language/grammar/credential_names.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -16,15 +17,6 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-/// Returns whether the name of a header, variable or parameter suggests that it holds a secret.
-inline bool names_secret(std::string_view name) {
-  const std::string lower = in_lowercase(name);
-  for (const std::string_view word :
-       {"auth", "cookie", "credential", "key", "pass", "secret", "token"})
-    if (lower.find(word) != std::string::npos) return true;
-  return false;
-}
 
 /// The parts of `scheme://user@host/path?query`. The scheme is optional.
 struct UrlParts {
@@ -129,7 +121,7 @@ class PostgresConnection {
       }
       std::string& value = values_[std::string(pair.substr(0, equals))] = pair.substr(equals + 1);
       std::erase(value, '\'');
-      may_hold_secret_ = may_hold_secret_ || names_secret(pair.substr(0, equals));
+      may_hold_secret_ = may_hold_secret_ || names_secret_in_backend(pair.substr(0, equals));
     }
   }
 

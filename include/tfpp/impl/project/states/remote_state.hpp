@@ -89,7 +89,7 @@ class RemoteState {
     Object members;
     for (const ObjectMember& member : value.members()) {
       if (member.key.is_expr()) reject({"a key in its setting ", name, " is an expression"});
-      if ((name == "env" || name == "headers") && names_secret(member.name)) {
+      if ((name == "env" || name == "headers") && names_secret_in_backend(member.name)) {
         omit(joined({name, ".", member.name}));
       } else if (member.name != comment_property) {
         members.set(member.name, value_of(name, member.value));

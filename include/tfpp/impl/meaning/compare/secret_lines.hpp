@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/text/line_diff.hpp>
+#include <tfpp/impl/language/diagnostic/secrets.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The lines of a text that have a password, or are part of one. It refers to the text.
+class SecretLines {
+ public:
+  explicit SecretLines(std::string_view text) : text_(text), lines_(text::lines_of(text)) {
+    is_secret_.resize(lines_.size());
+    add_passwords(text, PasswordSettings::in(text));
+  }
+
+  /// Also hides the lines that may have a secret of another kind, and reads the text as a template.
+  SecretLines& with_suspects() {
+    const std::string plain = without_interpolations(text_);
+    add_passwords(plain, PasswordSettings::in(plain));
+    for (const std::string_view value : PasswordSettings::suspected_in(plain)) hide(plain, value);
+    return *this;
+  }
+
+  /// Also hides the lines that repeat a password of `other`, whose name may have changed.
+  void add_copies_from(const SecretLines& other) {
+    for (std::size_t i = 0; i < lines_.size(); ++i) {
+      for (const std::string_view word : words_in(lines_[i]))
+        if (other.words_.contains(word)) is_secret_[i] = true;
+    }
+  }
+
+  [[nodiscard]] bool has(std::size_t line) const { return is_secret_[line]; }
+  /// Returns whether there is a line to hide and a line to show.
+  [[nodiscard]] bool is_partial() const {
+    const auto count = static_cast<std::size_t>(std::ranges::count(is_secret_, true));
+    return count != 0 && count != lines_.size();
+  }
+
+  /// Returns the text with `hidden_text` in place of each secret line.
+  /// @param changed The hidden lines that get `note`, so that a diff still shows them.
+  [[nodiscard]] std::string hidden(const std::vector<text::LineRange>& changed = {},
+                                   std::string_view note = {}) const {
+    std::string out;
+    auto range = changed.begin();
+    for (std::size_t i = 0; i < lines_.size(); ++i) {
+      while (range != changed.end() && range->end <= i) ++range;
+      if (!is_secret_[i]) {
+        out += lines_[i];
+        continue;
+      }
+      out += hidden_text;
+      if (range != changed.end() && range->begin <= i) out += note;
+      if (lines_[i].ends_with('\n')) out += '\n';
+    }
+    return out;
+  }
+
+ private:
+  /// Returns a text of the same size and lines, with letters in place of each `${...}`.
+  static std::string without_interpolations(std::string_view text) {
+    std::string out(text);
+    std::size_t depth = 0;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+      if (text[i] == '\n') depth = 0;
+      if (depth == 0 && !text.substr(i).starts_with("${")) continue;
+      out[i] = 'x';
+      if (depth == 0) out[++i] = 'x';
+      if (text[i] == '{') ++depth;
+      if (text[i] == '}') --depth;
+    }
+    return out;
+  }
+
+  static std::vector<std::string_view> words_in(std::string_view text) {
+    constexpr std::string_view separators = " \t\r\n\\\"'=:;,&@";
+    std::vector<std::string_view> words;
+    for (std::size_t at = 0; (at = text.find_first_not_of(separators, at)) < text.size();) {
+      words.push_back(text.substr(at, text.find_first_of(separators, at) - at));
+      at += words.back().size();
+    }
+    return words;
+  }
+
+  /// @param text This object's text, or one like it. The `values` are views of it.
+  void add_passwords(std::string_view text, PasswordSettings::Values values) {
+    for (const std::string_view line : text::lines_of(text)) {
+      for (const std::string_view login : {password_in_url(line), password_for_driver(line)})
+        if (!login.empty()) values.push_back(login.substr(login.find_first_of(":=") + 1));
+    }
+    for (const std::string_view value : values) {
+      hide(text, value);
+      if (text.data() != text_.data()) continue;
+      // The other words of a value may be ordinary ones.
+      for (const std::string_view line : text::lines_of(value))
+        if (const auto words = words_in(line); words.size() == 1 && words.front().size() > 2)
+          words_.insert(words.front());
+    }
+  }
+
+  void hide(std::string_view text, std::string_view value) {
+    const char* const begin = text_.data() + (value.data() - text.data());
+    const auto ends_before = [&](std::string_view line) {
+      return line.data() + line.size() <= begin;
+    };
+    auto line = std::ranges::partition_point(lines_, ends_before);
+    for (bool is_first = true; line != lines_.end() && (std::exchange(is_first, false) ||
+                                                        line->data() < begin + value.size());
+         ++line)
+      is_secret_[static_cast<std::size_t>(line - lines_.begin())] = true;
+  }
+
+  std::string_view text_;
+  text::Lines lines_;
+  std::vector<bool> is_secret_{};
+  std::set<std::string_view> words_{};
+};
+
+/// Returns two versions of a text without their secret lines. Returns nothing if one that has a
+/// password must be hidden whole.
+/// @param has_password Whether each of them has one.
+inline std::optional<std::pair<std::string, std::string>> without_secret_lines(
+    std::string_view before, std::string_view after, std::pair<bool, bool> has_password) {
+  SecretLines old_lines(before);
+  SecretLines new_lines(after);
+  const std::pair is_partial(old_lines.with_suspects().is_partial(),
+                             new_lines.with_suspects().is_partial());
+  if ((has_password.first && !is_partial.first) || (has_password.second && !is_partial.second))
+    return std::nullopt;
+  old_lines.add_copies_from(new_lines);
+  new_lines.add_copies_from(old_lines);
+  if (before.empty() || after.empty()) return std::pair(old_lines.hidden(), new_lines.hidden());
+  std::vector<text::LineRange> removed;
+  std::vector<text::LineRange> added;
+  const text::LineDiff difference(before, after);
+  for (const text::LineChange& change : difference.changes()) {
+    removed.push_back(change.removed);
+    added.push_back(change.added);
+  }
+  return std::pair(old_lines.hidden(removed, ", old"), new_lines.hidden(added, ", new"));
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
