@@ -149,6 +149,8 @@ class EvaluationScope {
                                detail::FunctionRef<void(std::string_view)> /*use*/) {}
   /// Internal. Returns the absolute path in which Terraform runs, or "" if it is unknown.
   virtual std::string known_working_directory() { return {}; }
+  /// Internal. Returns true if a template with unknown parts should keep its known ones for guards.
+  [[nodiscard]] virtual bool keeps_text_parts() const { return false; }
 };
 
 /// The result of evaluating an expression.

@@ -153,6 +153,13 @@ class EvaluatedValue {
   /// Internal. Returns a copy of an unknown string with that content, unless it is very large.
   [[nodiscard]] EvaluatedValue with_json_content(const EvaluatedValue& content) const;
 
+  /// Internal. Returns a tuple with the parts of an unknown string, or null. Known strings and
+  /// unknown values take turns, and the first and the last are known.
+  [[nodiscard]] const EvaluatedValue* text_parts() const noexcept TFPP_LIFETIMEBOUND;
+  /// Internal. Returns a copy of an unknown string with those parts, unless they are very large.
+  [[nodiscard]] EvaluatedValue with_text_parts(const EvaluatedValue& parts) const;
+  /// Internal. Returns the `json_content` or the `text_parts`, or null.
+  [[nodiscard]] const EvaluatedValue* known_content() const noexcept TFPP_LIFETIMEBOUND;
   /// Internal. Returns true for an unknown attribute that its resource does not set, and for
   /// unchanged copies of it.
   [[nodiscard]] bool is_left_to_provider() const noexcept { return is_left_to_provider_; }
@@ -208,11 +215,11 @@ class EvaluatedValue {
  private:
   enum class State : std::uint8_t { unknown, null, known };
   struct Items;
-  struct JsonText;
+  struct PartialText;
   static constexpr std::uint16_t no_bound = 0xFFFF;
   using Data =
       std::variant<std::monostate, bool, EvaluatedNumber, std::shared_ptr<const std::string>,
-                   std::shared_ptr<const Items>, std::shared_ptr<const JsonText>>;
+                   std::shared_ptr<const Items>, std::shared_ptr<const PartialText>>;
 
   EvaluatedValue(EvaluatedType type, State state, Data data)
       : type_(std::move(type)), state_(state), data_(std::move(data)) {}
@@ -221,6 +228,7 @@ class EvaluatedValue {
   [[nodiscard]] const Items& items() const noexcept;
   [[nodiscard]] std::size_t own_weight() const noexcept;
   [[nodiscard]] EvaluatedValue settled() const;
+  [[nodiscard]] EvaluatedValue with_content(const EvaluatedValue& content, bool is_json) const;
 
   EvaluatedType type_{};
   State state_ = State::unknown;
@@ -254,10 +262,12 @@ struct EvaluatedValue::Items {
   std::size_t depth = 1;
 };
 
-/// Internal. What is known about the JSON text of a value with unknown parts.
-struct EvaluatedValue::JsonText {
+/// Internal. What is known about an unknown string, beyond what Terraform knows.
+struct EvaluatedValue::PartialText {
   std::string prefix{};
   EvaluatedValue content{};
+  /// Whether the string is the JSON text of `content`, and not its joined elements.
+  bool is_json = false;
 };
 
 /// Evaluates `a == b` as Terraform does. Any two nulls are equal; other values of different types

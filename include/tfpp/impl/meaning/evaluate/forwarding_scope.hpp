@@ -37,6 +37,7 @@ class ForwardingScope : public EvaluationScope {
     outer_.with_large_file(path, use);
   }
   std::string known_working_directory() override { return outer_.known_working_directory(); }
+  [[nodiscard]] bool keeps_text_parts() const override { return outer_.keeps_text_parts(); }
   std::optional<grammar::Product> product() override { return outer_.product(); }
   std::optional<grammar::Target> target() override { return outer_.target(); }
   void lacks_library(std::string_view operation) override { outer_.lacks_library(operation); }

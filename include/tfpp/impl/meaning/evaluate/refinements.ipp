@@ -35,8 +35,8 @@ TFPP_INLINE EvaluatedValue EvaluatedValue::starting_with(std::string_view text) 
 }
 
 TFPP_INLINE std::string_view EvaluatedValue::known_prefix() const noexcept {
-  if (const auto* json = std::get_if<std::shared_ptr<const JsonText>>(&data_))
-    return (*json)->prefix;
+  if (const auto* partial = std::get_if<std::shared_ptr<const PartialText>>(&data_))
+    return (*partial)->prefix;
   const auto* text = std::get_if<std::shared_ptr<const std::string>>(&data_);
   return text == nullptr ? std::string_view() : std::string_view(**text);
 }

@@ -3,9 +3,12 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/meaning/evaluate/evaluator.hpp>
+#include <tfpp/impl/meaning/evaluate/text_parts.hpp>
 
 #include <cstddef>
+#include <optional>
 #include <string>
+#include <utility>
 
 /// Evaluates templates.
 namespace tfpp {
@@ -23,6 +26,11 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::template_text(const SyntaxNode& node) 
   bool is_known = true;
   EvaluatedMarks marks = EvaluatedMarks::none;
   std::uint32_t origin = 0;
+  std::optional<TextParts> parts;
+  const auto add_unknown = [&](const EvaluatedValue& piece) {
+    if (std::exchange(is_known, false) && scope_.keeps_text_parts()) parts.emplace().add(text);
+    if (parts) parts->add(piece);
+  };
   for (const SyntaxNode part : node) {
     const EvaluatedValue piece = value(part);
     if (piece.is_null()) {
@@ -32,7 +40,7 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::template_text(const SyntaxNode& node) 
     marks = marks | piece.marks();
     if (!piece.is_known()) {
       origin = is_known || origin == piece.origin() ? piece.origin() : 0;
-      is_known = false;
+      add_unknown(piece);
       continue;
     }
     const Converted converted_piece = converted(piece, EvaluatedType::string());
@@ -40,12 +48,15 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::template_text(const SyntaxNode& node) 
       report(part, rules::invalid_interpolation, converted_piece.problem->about("The value"));
     } else if (!converted_piece.value.is_known() ||
                !budget_.spend(cost::string + cost::of_text(converted_piece.value.as_string()))) {
-      is_known = false;
+      add_unknown({});
     } else if (is_known && problems_.size() == before) {
       text += converted_piece.value.as_string();
+    } else if (parts) {
+      parts->add(converted_piece.value);
     }
   }
   EvaluatedValue result = text_or_unknown(is_known, text).with_marks(marks);
+  if (parts && budget_.spend(parts->weight())) result = parts->kept_in(result);
   result.set_origin(origin);
   return result;
 }
@@ -62,8 +73,13 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::template_loop(const SyntaxNode& node) 
   }
   // Terraform keeps neither a prefix of a loop nor the marks of its pieces.
   if (!is_known) text.clear();
-  return text_or_unknown(is_known, text)
-      .with_marks(texts.is_wholly_known() ? texts.deep_marks() : texts.marks());
+  const EvaluatedValue result =
+      text_or_unknown(is_known, text)
+          .with_marks(texts.is_wholly_known() ? texts.deep_marks() : texts.marks());
+  if (is_known || !scope_.keeps_text_parts()) return result;
+  TextParts parts;
+  for (const EvaluatedValue& piece : texts.elements()) parts.add(piece);
+  return budget_.spend(parts.weight()) ? parts.kept_in(result) : result;
 }
 
 }  // namespace detail

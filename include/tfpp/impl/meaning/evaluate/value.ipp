@@ -67,27 +67,47 @@ TFPP_INLINE const EvaluatedValue::Items& EvaluatedValue::items() const noexcept 
   return items == nullptr ? detail::lasting_empty<Items>() : **items;
 }
 
+TFPP_INLINE const EvaluatedValue* EvaluatedValue::known_content() const noexcept
+    TFPP_LIFETIMEBOUND {
+  const auto* text = std::get_if<std::shared_ptr<const PartialText>>(&data_);
+  return text == nullptr ? nullptr : &(*text)->content;
+}
+
 TFPP_INLINE const EvaluatedValue* EvaluatedValue::json_content() const noexcept TFPP_LIFETIMEBOUND {
-  const auto* json = std::get_if<std::shared_ptr<const JsonText>>(&data_);
-  return json == nullptr ? nullptr : &(*json)->content;
+  const auto* text = std::get_if<std::shared_ptr<const PartialText>>(&data_);
+  return text != nullptr && (*text)->is_json ? &(*text)->content : nullptr;
+}
+
+TFPP_INLINE const EvaluatedValue* EvaluatedValue::text_parts() const noexcept TFPP_LIFETIMEBOUND {
+  return json_content() == nullptr ? known_content() : nullptr;
 }
 
 TFPP_INLINE EvaluatedValue EvaluatedValue::with_json_content(const EvaluatedValue& content) const {
+  return with_content(content, /*is_json=*/true);
+}
+
+TFPP_INLINE EvaluatedValue EvaluatedValue::with_text_parts(const EvaluatedValue& parts) const {
+  return with_content(parts, /*is_json=*/false);
+}
+
+TFPP_INLINE EvaluatedValue EvaluatedValue::with_content(const EvaluatedValue& content,
+                                                        bool is_json) const {
   // The content counts towards the limits of each value that holds the string, so it must stay far
   // below them.
   if (content.depth() > max_depth / 4 || content.weight() > max_weight / 1024) return *this;
   EvaluatedValue out = *this;
-  out.data_ = std::make_shared<const JsonText>(JsonText{std::string(known_prefix()), content});
+  out.data_ = std::make_shared<const PartialText>(
+      PartialText{std::string(known_prefix()), content, is_json});
   return out;
 }
 
 TFPP_INLINE std::size_t EvaluatedValue::depth() const noexcept {
-  if (const EvaluatedValue* const content = json_content()) return content->depth();
+  if (const EvaluatedValue* const content = known_content()) return content->depth();
   return (std::max)(type_.depth(), items().depth);
 }
 
 TFPP_INLINE std::size_t EvaluatedValue::own_weight() const noexcept {
-  if (const EvaluatedValue* const content = json_content()) return content->weight();
+  if (const EvaluatedValue* const content = known_content()) return content->weight();
   if (const auto* held = std::get_if<EvaluatedNumber>(&data_))
     return 1 + detail::Numbers::cost(*held);
   const auto* text = std::get_if<std::shared_ptr<const std::string>>(&data_);

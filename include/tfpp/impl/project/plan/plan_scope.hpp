@@ -61,6 +61,7 @@ class PlanScope final : public InstanceScope {
     return result;
   }
 
+  [[nodiscard]] bool keeps_text_parts() const override { return true; }
   bool hides_values() override { return has_secret_ || plan_.inputs.reads_secrets; }
 
   /// Reports a problem with an argument.

@@ -40,7 +40,8 @@ inline CallResult one_string(const FunctionCall& call) {
   const std::string_view given = call[0].as_string();
   const std::size_t first_verb = given.find('%');
   if (!call.budget().spend(call[0].weight()) || first_verb == std::string_view::npos) return {};
-  return known(EvaluatedValue::starting_with(given.substr(0, first_verb)));
+  return known(Formatter(call).with_known_parts(
+      EvaluatedValue::starting_with(given.substr(0, first_verb)), call.arguments));
 }
 
 /// Returns true if `formatlist` takes one element of the argument for each string.
@@ -69,8 +70,9 @@ inline CallResult strings_for(const FunctionCall& call, std::size_t count) {
     if (one.problem)
       return fail(joined({"for element ", std::to_string(element), ", ", one.problem->message}));
     lacks_library = lacks_library || one.lacks_library;
-    results.push_back(
-        one.value.value_or(EvaluatedValue::unknown(EvaluatedType::string()).never_null()));
+    const EvaluatedValue result =
+        one.value.value_or(EvaluatedValue::unknown(EvaluatedType::string()).never_null());
+    results.push_back(is_known ? result : Formatter(call).with_known_parts(result, row));
   }
   return {EvaluatedValue::list(EvaluatedType::string(), std::move(results)), {}, lacks_library};
 }

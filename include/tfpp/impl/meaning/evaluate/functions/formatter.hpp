@@ -7,6 +7,7 @@
 #include <tfpp/impl/meaning/evaluate/functions/format_verb.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/json_text.hpp>
 #include <tfpp/impl/meaning/evaluate/number_format.hpp>
+#include <tfpp/impl/meaning/evaluate/text_parts.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -26,7 +27,7 @@ class Formatter {
  public:
   explicit Formatter(const FunctionCall& call) noexcept : call_(call) {}
 
-  /// @param arguments the format string and the values, all wholly known
+  /// @param arguments the format string and the values. The result is right only if all are known.
   CallResult format(const std::vector<EvaluatedValue>& arguments) {
     if (!call_.budget().spend(arguments.front().weight() + arguments.size())) return {};
     std::string_view rest = arguments.front().as_string();
@@ -49,6 +50,15 @@ class Formatter {
       return fail("no verb of the format string uses this value; remove it or add a verb",
                   used + 1);
     return write(rest) ? known_string(out_) : CallResult();
+  }
+
+  /// Returns the `unknown` result of a call with the parts that are known, if the scope keeps them.
+  /// @param arguments the format string, which is known, and the values
+  EvaluatedValue with_known_parts(const EvaluatedValue& unknown,
+                                  const std::vector<EvaluatedValue>& arguments) {
+    if (!call_.evaluator.scope().keeps_text_parts() || !format(arguments).value) return unknown;
+    parts_.add(out_);
+    return call_.budget().spend(parts_.weight()) ? parts_.kept_in(unknown) : unknown;
   }
 
  private:
@@ -88,6 +98,13 @@ class Formatter {
     }
     const EvaluatedValue& given = arguments[static_cast<std::size_t>(position)];
     if (!call_.budget().spend(given.weight())) return false;
+    if (!given.is_wholly_known()) {
+      const bool is_copied = !given.is_known() && verb.is_one_of("sv") && verb.width() == 0 &&
+                             !verb.precision() && !verb.has_flag('#');
+      parts_.add(std::exchange(out_, {}));
+      parts_.add(is_copied ? given : EvaluatedValue());
+      return true;
+    }
     if (verb.letter() == 'v') return write_any(verb, given);
     if (given.is_null()) return fail_verb(verb, "the value is null, which only %v accepts");
     const EvaluatedType type = verb.is_one_of("sq")   ? EvaluatedType::string()
@@ -188,6 +205,8 @@ class Formatter {
 
   const FunctionCall& call_;
   std::string out_{};
+  /// What comes before `out_`, if a value is unknown.
+  TextParts parts_{};
   CallResult result_{};
 };
 
