@@ -100,6 +100,45 @@ BOOST_AUTO_TEST_CASE(only_an_invalid_document_fails_the_plan) {
   BOOST_TEST(plan_of("locals {}", {.mocks = with_iam_policy_documents()}).diagnostics.empty());
 }
 
+Plan with_source(const std::string& statement) {
+  return planned("source_policy_documents = [jsonencode({ Statement = [" + statement + "] })]");
+}
+
+BOOST_AUTO_TEST_CASE(a_condition_on_a_number_is_dropped_with_a_warning) {
+  const Plan plan = with_source(
+      R"({ Effect = "Deny", Condition = { NumericLessThan = { "s3:TlsVersion" = 1.2 } } },
+                                   { Effect = "Allow", Condition = { Bool = { a = true, b = 1 } } })");
+  BOOST_TEST(output_is(
+      plan, "minified",
+      R"({"Version":"2012-10-17","Statement":[{"Effect":"Deny"},{"Effect":"Allow","Condition":{"Bool":{"a":"true"}}}]})"));
+  BOOST_TEST(says(
+      plan.diagnostics.text(),
+      {R"(drops the condition "NumericLessThan" on "s3:TlsVersion" in source_policy_documents[0])"}));
+  BOOST_TEST(!with_source("{ Condition = { NumericEquals = { a = [1] } } }").ok);
+}
+
+BOOST_AUTO_TEST_CASE(a_source_has_keys_in_any_case_and_any_string_means_everyone) {
+  BOOST_TEST(output_is(
+      with_source(R"({ effect = "Allow", action = "*", Principal = "arn:aws:iam::1:root" })"),
+      "json", with_statement({{"Effect", "Allow"}, {"Action", "*"}, {"Principal", "*"}})));
+}
+
+BOOST_AUTO_TEST_CASE(a_source_may_be_a_template_with_unknown_parts) {
+  const Plan plan = planned(
+      R"(override_policy_documents = ["{\"Statement\": [{\"Action\": \"*\", \"Resource\": \"${aws_s3_bucket.b.arn}\"}]}"])");
+  BOOST_TEST(output_is(plan, "json", with_statement(superset({{"Action", "*"}}))));
+}
+
+BOOST_AUTO_TEST_CASE(an_unreadable_source_is_named_with_its_line_and_cause) {
+  const auto error = [](const std::string& text) {
+    return planned(R"(source_policy_documents = ["{}", ")" + text + "\"]").diagnostics.text();
+  };
+  BOOST_TEST(says(error(R"({\n\"Statement\": [],\n})"),
+                  {"In source_policy_documents[1], line 2 is not valid JSON: Trailing comma"}));
+  for (const char* text : {R"(// note\n{})", R"(\ufeff{})"})
+    BOOST_TEST(says(error(text), {"line 1 is not valid JSON"}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace aws_iam_mock_tests

@@ -16,7 +16,7 @@ inline namespace v1 {
 ///
 /// If an argument is unknown, or the read waits for a new resource, the text stays unknown, and
 /// `json_text` sees its known parts. The plan fails for a repeated `sid`, and for a source or
-/// override document that is not a JSON object.
+/// override document that the provider cannot read. It warns if the provider drops a condition.
 /// @see docs/policies.md
 [[nodiscard]] Mocks with_iam_policy_documents(
     Mocks mocks = {}, std::source_location where = std::source_location::current());

@@ -53,9 +53,13 @@ struct Mock {
   bool is_timed = false;
   /// Computes the values for each instance, in place of `values`.
   std::function<Object(const MockedInstance&)> callable{};
-  /// Does that for a mock that tfpp ships. It may match nothing, and it also gets the reads that
-  /// wait for the apply, for which it must return only unknown values.
-  EvaluatedValue (*shipped)(const EvaluatedValue& arguments, bool waits) = nullptr;
+  /// Does that for a mock that tfpp ships. It also gets the reads that wait for the apply, for
+  /// which it must return only unknown values. Its warnings and the text of its `Error` are
+  /// sentences.
+  EvaluatedValue (*shipped)(const EvaluatedValue& arguments, bool waits,
+                            std::vector<std::string>& warnings) = nullptr;
+  /// Whether it may match nothing.
+  bool is_optional = false;
 };
 
 /// The other things that test files and their runs set, in order.
@@ -97,7 +101,9 @@ struct TestSettings {
 /// string. For each attribute, the most specific mock wins: an address, or else the longest
 /// pattern, and the later of equals. Values may call functions, but must not have references.
 ///
-/// The plan fails if a mock matches nothing, or does not fit the schema or the module's outputs.
+/// The plan fails if a mock that is not `optional` matches nothing, or if a mock does not fit the
+/// schema or the module's outputs. A pattern such as `aws_*` skips the types that lack an
+/// attribute.
 /// @see https://developer.hashicorp.com/terraform/language/tests/mocking
 class Mocks {
  public:
@@ -180,6 +186,13 @@ class Mocks {
   /// @param result what these calls return
   Mocks& function(std::string_view name, const List<>& arguments, const ValueView& result,
                   std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND;
+
+  /// Lets the mock that was added last match nothing, so that one set of mocks serves many roots.
+  ///
+  ///     .data("aws_caller_identity", {{"account_id", "123456789012"}}).optional()
+  ///
+  /// @throws Error if there is no mock yet.
+  Mocks& optional() TFPP_LIFETIMEBOUND;
 
   /// Adds a `MockProvider`, `MockResource`, `MockData`, `OverrideResource`, `OverrideData` or
   /// `OverrideModule` block, or the overrides, variables and providers of a `Run`. The values are

@@ -27,6 +27,13 @@ struct OfflineOptions {
   /// and of the files that it reads. Other configuration files there are not read. For a project or
   /// a root, the folder in which the project is saved, which has the installed modules.
   std::string directory{};
+  /// Whether to go on, with a warning, where Terraform stops only because the state is empty: at a
+  /// `count`, `for_each` or `import` that needs a value of a new resource. The plan leaves out the
+  /// blocks whose instances are unknown.
+  bool allow_deferral = false;
+  /// Whether to plan the targets of `import` blocks as new resources, so that a guard on `creates`
+  /// tests their arguments too.
+  bool ignore_imports = false;
 };
 
 /// Returns what a plan from an empty state is certain to contain, without Terraform and providers.

@@ -45,6 +45,8 @@ enum class ChangeAction : std::uint8_t {
 
 namespace detail {
 
+struct PlanOrigin;
+
 constexpr std::string_view word_of(ChangeAction action) noexcept {
   constexpr std::string_view words[] = {"no-op",   "create",  "read",   "update",
                                         "destroy", "replace", "forget", "other"};
@@ -129,7 +131,7 @@ struct ResourceChange {
   bool forgets_old = false;
   /// In the plan of a whole project, the path of the root. Otherwise empty.
   std::string root{};
-  /// Internal: in an offline plan, the object if it has JSON text that is partly known.
+  /// Internal: in an offline plan, the object if it has a string that is partly known.
   detail::Shared<EvaluatedValue> evaluated{};
 };
 
@@ -158,6 +160,8 @@ struct OutputChange {
   std::string root{};
   /// Internal: like that of a `ResourceChange`.
   detail::Shared<EvaluatedValue> evaluated{};
+  /// The corresponding member of `output_changes`.
+  JsonValue json{};
 };
 
 /// Prints, for example, `output.ip: update`.
@@ -288,6 +292,10 @@ struct Plan {  // Write ::Plan for a type of your own.
   std::map<std::string, JsonValue> read_secrets{};
   /// Internal: the data sources of an offline plan, which are not among its `changes`.
   std::vector<ResourceChange> reads{};
+  /// Internal: the provider configurations of an offline plan. The `name` of each is its alias.
+  std::vector<ResourceChange> providers{};
+  /// Internal: what an offline plan was made from, for each root. Empty for any other plan.
+  std::vector<detail::Shared<detail::PlanOrigin>> origins{};
 
   /// Returns `ok`.
   explicit operator bool() const noexcept { return ok; }

@@ -155,6 +155,8 @@ class InstanceTree {
   virtual std::optional<Traced> root_value(const Site& site) = 0;
   /// Returns the value of a variable that has neither that nor a default.
   virtual Traced missing_value(const Site& /*site*/) { return {}; }
+  /// Returns whether instances that depend on new resources are unknown, instead of an error.
+  [[nodiscard]] virtual bool defers() const { return false; }
   virtual void report_cycle(const Site& /*site*/) {}
   /// Returns whether the client can afford this many instances of one block.
   virtual bool admits(std::size_t count, const Site& site) = 0;
@@ -294,7 +296,7 @@ class InstanceTree {
       report(site, {*std::exchange(problem, std::nullopt), part_of(source), {}, {}, is_secret});
     block.list = InstanceList::of(source, problem ? EvaluatedValue() : all.value,
                                   [&](std::size_t count) { return admits(count, site); });
-    if (!problem && !block.list.is_known && all.causes.is_unknown_in_real_plan())
+    if (!problem && !block.list.is_known && all.causes.is_unknown_in_real_plan() && !defers())
       problem = needed_early(rule_for(block.list.kind), source, all.causes);
     block.causes = problem ? Causes{Causes::error} : std::move(all.causes);
     if (problem) report(site, {*std::move(problem), part_of(source), {}, {}, is_secret});

@@ -42,6 +42,13 @@ struct OpenText {
     return out;
   }
 
+  [[nodiscard]] std::string joined_by(std::string_view unknown) const {
+    std::string out;
+    for (const std::string& piece : pieces)
+      out.append(&piece == pieces.data() ? "" : unknown) += piece;
+    return out;
+  }
+
   [[nodiscard]] bool may_be(std::string_view text) const noexcept {
     return text.starts_with(pieces.front()) && text.ends_with(pieces.back());
   }

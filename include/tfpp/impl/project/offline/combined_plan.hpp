@@ -32,6 +32,8 @@ inline Plan combined_plan(const std::map<std::string, Plan>& plans) {
     for (const ResourceChange& change : plan.changes) all.changes.emplace_back(change).root = root;
     for (const OutputChange& output : plan.outputs) all.outputs.emplace_back(output).root = root;
     for (const ResourceChange& read : plan.reads) all.reads.emplace_back(read).root = root;
+    for (const ResourceChange& one : plan.providers) all.providers.emplace_back(one).root = root;
+    append(all.origins, plan.origins);
     append(all.checks, plan.checks);
     append(all.invocations, plan.invocations);
     append(all.left_out, plan.left_out);

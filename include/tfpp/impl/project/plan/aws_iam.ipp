@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/json_text.hpp>
-#include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
-#include <tfpp/impl/project/plan/aws_iam_statement.hpp>
+#include <tfpp/impl/project/plan/aws_iam_source.hpp>
 #include <tfpp/plan/aws_iam.hpp>
 
 #include <algorithm>
@@ -25,15 +25,26 @@ namespace detail::aws_iam {
 /// Merges documents. A statement replaces an earlier one with the same `Sid`.
 class MergedPolicy {
  public:
-  /// Adds the documents in an argument.
+  /// @param warnings must outlive this object
+  explicit MergedPolicy(std::vector<std::string>& warnings) : warnings_(warnings) {}
+
+  /// Adds the documents in the argument `name`.
   /// @param sids if not null, the `Sid`s that they must not repeat; it receives their own
-  void add_texts(const EvaluatedValue& texts, std::set<std::string>* sids) {
-    for (const EvaluatedValue& text : one_or_many(texts)) {
+  void add_texts(const EvaluatedValue& arguments, std::string_view name,
+                 std::set<std::string>* sids) {
+    const EvaluatedValue argument = member(arguments, name);
+    const Values texts = argument.size() != 0 ? argument.elements() : one_or_many(argument);
+    for (std::size_t i = 0; i < texts.size(); ++i) {
+      const EvaluatedValue text = string_or(texts[i]).with_marks(argument.marks());
       if (is_text(text, "")) continue;
-      const EvaluatedValue document = decoded(string_or(text));
-      marks_ = marks_ | document.deep_marks();
-      add_head(member(document, "Version"), member(document, "Id"));
-      add_statements(member(document, "Statement"), rewritten_statement, sids);
+      const SourceDocument document(
+          text, joined({name, argument.size() != 0 ? "[" + std::to_string(i) + "]" : ""}),
+          warnings_);
+      marks_ = marks_ | document.marks();
+      add_head(document["Version"], document["Id"]);
+      add_statements(
+          document["Statement"],
+          [&](const EvaluatedValue& given) { return document.rewritten(given); }, sids);
     }
   }
 
@@ -41,7 +52,9 @@ class MergedPolicy {
     marks_ = marks_ | arguments.deep_marks();
     add_head(string_or(member(arguments, "version"), "2012-10-17"), member(arguments, "policy_id"));
     std::set<std::string> sids;
-    add_statements(member(arguments, "statement"), statement_of, &sids);
+    add_statements(
+        member(arguments, "statement"),
+        [](const EvaluatedValue& block) { return statement_of(block); }, &sids);
   }
 
   [[nodiscard]] EvaluatedValue content() const {
@@ -55,16 +68,6 @@ class MergedPolicy {
   }
 
  private:
-  static EvaluatedValue decoded(const EvaluatedValue& text) {
-    if (const EvaluatedValue* const content = text.json_content()) return *content;
-    if (!text.is_known()) return {};
-    Diagnostics problems;
-    const JsonValue json = parse_json_object(text.as_string(), {}, problems);
-    if (!json) throw Error("a source or override document is not a JSON object");
-    EvaluationScope constants;
-    return evaluate_value(json, constants).value;
-  }
-
   /// The highest version and the last id win.
   void add_head(const EvaluatedValue& version, const EvaluatedValue& id) {
     const EvaluatedValue next = string_or(version);
@@ -73,7 +76,8 @@ class MergedPolicy {
     if (!is_text(string_or(id), "")) id_ = id.is_known() ? string_or(id) : unknown_or_absent();
   }
 
-  void add_statements(const EvaluatedValue& all, EvaluatedValue (*build)(const EvaluatedValue&),
+  void add_statements(const EvaluatedValue& all,
+                      FunctionRef<EvaluatedValue(const EvaluatedValue&)> build,
                       std::set<std::string>* sids) {
     has_all_ = has_all_ && all.has_known_size();
     if (all.size() != 0) ++documents_;
@@ -84,8 +88,8 @@ class MergedPolicy {
       std::size_t position = statements_.size();
       if (sid.is_known() && !sid.as_string().empty()) {
         if (sids != nullptr && !sids->insert(sid.as_string()).second)
-          fail({"two statements have the sid ", shown_text(sid.as_string(), marks_),
-                "; give each its own"});
+          fail({"Two statements have the sid ", shown_text(sid.as_string(), marks_),
+                ". Give each its own."});
         position = positions_.try_emplace(sid.as_string(), position).first->second;
       }
       (position == statements_.size() ? statements_.emplace_back() : statements_[position]) =
@@ -93,6 +97,7 @@ class MergedPolicy {
     }
   }
 
+  std::vector<std::string>& warnings_;
   EvaluatedValue version_ = EvaluatedValue::string("");
   EvaluatedValue id_ = EvaluatedValue::null();
   Values statements_{};
@@ -138,14 +143,15 @@ inline void append_policy(std::string& out, const EvaluatedValue& value, const s
   (out += line) += is_list ? ']' : '}';
 }
 
-inline EvaluatedValue policy_document(const EvaluatedValue& arguments, bool waits) {
-  MergedPolicy policy;
+inline EvaluatedValue policy_document(const EvaluatedValue& arguments, bool waits,
+                                      std::vector<std::string>& warnings) {
+  MergedPolicy policy(warnings);
   std::set<std::string> source_sids;
-  policy.add_texts(member(arguments, "source_json"), &source_sids);
-  policy.add_texts(member(arguments, "source_policy_documents"), &source_sids);
+  policy.add_texts(arguments, "source_json", &source_sids);
+  policy.add_texts(arguments, "source_policy_documents", &source_sids);
   policy.add_own(arguments);
-  policy.add_texts(member(arguments, "override_policy_documents"), nullptr);
-  policy.add_texts(member(arguments, "override_json"), nullptr);
+  policy.add_texts(arguments, "override_policy_documents", nullptr);
+  policy.add_texts(arguments, "override_json", nullptr);
   const EvaluatedValue content = policy.content();
   const auto text = [&](const std::string& line) {
     if (waits || !content.is_wholly_known() || !arguments.is_wholly_known())
@@ -163,7 +169,8 @@ TFPP_INLINE Mocks with_iam_policy_documents(Mocks mocks, std::source_location wh
   mocks.add_mock({.kind = detail::Mock::Kind::data,
                   .pattern = "aws_iam_policy_document",
                   .where = where,
-                  .shipped = detail::aws_iam::policy_document});
+                  .shipped = detail::aws_iam::policy_document,
+                  .is_optional = true});
   return mocks;
 }
 

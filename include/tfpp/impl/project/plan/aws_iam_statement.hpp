@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/meaning/evaluate/text_parts.hpp>
 #include <tfpp/impl/project/plan/mock_values.hpp>
 
 #include <cstddef>
@@ -38,7 +39,7 @@ inline Values one_or_many(const EvaluatedValue& value) {
 inline EvaluatedValue string_or(const EvaluatedValue& value, std::string_view fallback = {}) {
   if (value.is_null()) return EvaluatedValue::string(fallback);
   const Converted text = convert(value, EvaluatedType::string());
-  if (!text.ok()) throw Error("expected a string in the policy, but found a list or an object");
+  if (!text.ok()) throw Error("Expected a string in the policy, but found a list or an object.");
   return text.value;
 }
 
@@ -81,11 +82,22 @@ class Strings {
 
   /// Turns `&{`, with which a block writes a policy variable, into `${`.
   Strings& with_variables() {
-    for (EvaluatedValue& one : all_) {
-      if (!one.is_known()) continue;
-      std::string text = one.as_string();
+    const auto replaced = [](const EvaluatedValue& piece) {
+      if (!piece.is_known()) return piece;
+      std::string text = piece.as_string();
       for (std::size_t at = 0; (at = text.find("&{", at)) != std::string::npos;) text[at] = '$';
-      one = EvaluatedValue::string(text);
+      return EvaluatedValue::string(text);
+    };
+    for (EvaluatedValue& one : all_) {
+      const EvaluatedValue* const pieces = one.text_parts();
+      if (pieces == nullptr) {
+        one = replaced(one);
+        continue;
+      }
+      TextParts parts;
+      for (const EvaluatedValue& piece : pieces->elements())
+        parts.add(replaced(piece).with_marks(pieces->marks()));
+      one = parts.kept_in(one);
     }
     return *this;
   }
@@ -151,34 +163,6 @@ inline EvaluatedValue statement_of(const EvaluatedValue& block) {
                     {"Principal", principals_of(member(block, "principals"))},
                     {"NotPrincipal", principals_of(member(block, "not_principals"))},
                     {"Condition", conditions_of(member(block, "condition"))}});
-}
-
-/// Returns an object with `f` applied to each member. Any other value stays as it is.
-template <class F>
-EvaluatedValue with_each_member(const EvaluatedValue& object, const F& f) {
-  if (!object.has_content() || !grammar::has_keys(object.kind())) return object;
-  Values parts;
-  for (const EvaluatedValue& part : object.elements()) parts.push_back(f(part));
-  return shaped_like(object, std::move(parts));
-}
-
-/// Returns a statement of a source or override document, as the provider writes it back.
-inline EvaluatedValue rewritten_statement(const EvaluatedValue& given) {
-  if (!given.is_known()) return given;
-  const auto sorted = [](const EvaluatedValue& list) {
-    return list.size() > 1 ? Strings().add_set(list).value() : list;
-  };
-  const auto variables = [](const EvaluatedValue& test) {
-    return with_each_member(test, [](const EvaluatedValue& list) {
-      return list.is_known() ? Strings().add_list(list).value() : list;
-    });
-  };
-  Members members{{"Condition", with_each_member(member(given, "Condition"), variables)}};
-  for (const char* name : {"Principal", "NotPrincipal"})
-    members.push_back({name, with_each_member(member(given, name), sorted)});
-  for (const char* name : {"Sid", "Effect", "Action", "NotAction", "Resource", "NotResource"})
-    members.push_back({name, member(given, name)});
-  return object_of(std::move(members));
 }
 
 }  // namespace detail::aws_iam

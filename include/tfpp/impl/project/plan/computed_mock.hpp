@@ -8,6 +8,7 @@
 #include <exception>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -26,6 +27,7 @@ struct MockInput {
 struct MockOutput {
   EvaluatedValue values{};
   std::string problem{};
+  std::vector<std::string> warnings{};
 };
 
 inline bool computes_values(const Mock& mock) noexcept {
@@ -49,13 +51,17 @@ inline MockOutput evaluated_mock(const Value& value) {
 /// @pre `computes_values(mock)`
 inline MockOutput run_mock(const Mock& mock, const MockInput& input) {
   try {
-    if (mock.shipped != nullptr) return {mock.shipped(input.arguments, input.waits)};
+    if (mock.shipped != nullptr) {
+      MockOutput out;
+      out.values = mock.shipped(input.arguments, input.waits, out.warnings);
+      return out;
+    }
     if (input.waits) return {};
     return evaluated_mock(mock.callable(
         {input.address, std::string(input.type), JsonValue(PlannedJson{input.arguments}),
          JsonValue(PlannedJson{input.arguments, PlannedJson::Part::unknown})}));
   } catch (const std::exception& error) {
-    return {.problem = joined({"It threw: ", error.what()})};
+    return {.problem = joined({mock.shipped == nullptr ? "It threw: " : "", error.what()})};
   } catch (...) {
     return {.problem = "It threw something other than a std::exception."};
   }

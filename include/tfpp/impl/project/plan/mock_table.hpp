@@ -273,17 +273,18 @@ class MockTable {
 
   /// Returns a diagnostic for each problem of a mock.
   /// @param has_seen_all whether all of the configuration has been planned
-  [[nodiscard]] Diagnostics problems(bool has_seen_all) const {
+  [[nodiscard]] Diagnostics problems(bool has_seen_all, const Schemas& schemas) const {
     Diagnostics out;
     for (const Entry& entry : entries_) {
       if (!entry.problem.empty()) out.add(error(entry.mock, "is invalid. " + entry.problem));
       if (!entry.failure.empty()) out.add(error(entry.mock, entry.failure));
+      for (const std::string& warning : entry.warnings) out.add(error(entry.mock, warning, true));
       if (!has_seen_all || entry.mock.shipped != nullptr) continue;
       // Terraform goes on after these, and the user may not own the file.
       const bool is_loaded = entry.is_block() && entry.mock.where.line() == 0;
       // One test file serves runs with different instances.
       const bool is_tolerated = is_loaded || (entry.is_block() && is_declared(entry));
-      if (!entry.is_matched && !is_excused(entry))
+      if (!entry.is_matched && !entry.mock.is_optional && !is_excused(entry))
         out.add(error(entry.mock, unmatched_text(entry.mock, out.size()), is_tolerated));
       if (const std::string cause = why_without_effect(entry); !cause.empty())
         out.add(error(entry.mock, "has no effect, because " + cause, true));
@@ -298,7 +299,8 @@ class MockTable {
                       true));
       for (const auto& [name, use] : entry.uses) {
         const bool is_ignored = entry.is_block() && !entry.is_strict && use.problem.is_ignored;
-        if (!use.fits && !use.problem.text.empty())
+        if (!use.fits && !use.problem.text.empty() &&
+            !(use.problem.is_ignored && entry.may_skip(name, schemas)))
           out.add(error(
               entry.mock,
               (is_ignored ? "has a value that is ignored. " : "is invalid. ") + use.problem.text,
@@ -361,7 +363,25 @@ class MockTable {
       MockOutput result = run_mock(mock, *subject.input);
       if (!result.problem.empty() && failure.empty())
         failure = joined({"failed for ", subject.address, ". ", result.problem});
+      for (const std::string& warning : result.warnings)
+        warnings.insert(joined({"warns about ", subject.address, ". ", warning}));
       return std::move(result.values);
+    }
+
+    /// Returns whether the pattern can select a type that computes `attribute`, so that the name is
+    /// no slip even if the selected objects lack it.
+    [[nodiscard]] bool may_skip(std::string_view attribute, const Schemas& schemas) const {
+      if (is_block() || mock.kind == Mock::Kind::module || !pattern.has_wildcards()) return false;
+      const std::vector<AddressPattern::Part> object = pattern.object();
+      const std::size_t at =
+          object.size() > 1 && object[0].name == grammar::data_block.name ? 1 : 0;
+      const std::string type = at < object.size() ? object[at].name : "*";
+      for (const ProviderSchema& provider : schemas.providers()) {
+        for (const SchemaItem item : provider.all(
+                 mock.kind == Mock::Kind::data ? SchemaKind::data_source : SchemaKind::resource))
+          if (matches_glob(type, item.name()) && item[attribute].is_computed()) return true;
+      }
+      return false;
     }
 
     [[nodiscard]] bool is_block() const noexcept { return mock.origin != Mock::Origin::call; }
@@ -443,6 +463,7 @@ class MockTable {
     std::map<std::string, Use> uses{};
     /// What went wrong when it first failed to compute its values.
     std::string failure{};
+    std::set<std::string> warnings{};
     bool is_matched = false;
     /// Whether it matches an instance, or may match a call of its function.
     bool is_applied = false;

@@ -123,6 +123,13 @@ TFPP_INLINE Mocks& Mocks::function(std::string_view name, const List<>& argument
   return *this;
 }
 
+TFPP_INLINE Mocks& Mocks::optional() TFPP_LIFETIMEBOUND {
+  if (all_.empty())
+    throw Error("there is no mock to make optional; call optional() after adding one");
+  all_.back().is_optional = true;
+  return *this;
+}
+
 TFPP_INLINE Mocks& Mocks::add(const BlockView& block) TFPP_LIFETIMEBOUND {
   if (!detail::read_mocks(all_, settings_, block)) {
     detail::fail({"cannot use a \"", block.type(),

@@ -10,6 +10,7 @@
 #include <tfpp/impl/project/plan/plan_backends.hpp>
 #include <tfpp/impl/project/plan/plan_conditions.hpp>
 #include <tfpp/impl/project/plan/plan_plugins.hpp>
+#include <tfpp/impl/project/plan/plan_providers.hpp>
 #include <tfpp/impl/project/plan/plan_tree.hpp>
 #include <tfpp/impl/project/plan/plan_writer.hpp>
 #include <tfpp/impl/project/plan/reader.hpp>
@@ -63,6 +64,7 @@ class OfflinePlanner {
     plan = writer_.written();
     plan.reads = data_writer_.written().changes;
     plan.reads.insert(plan.reads.end(), uncounted_reads_.begin(), uncounted_reads_.end());
+    plan.providers = PlanProviders(plan_).written();
     plan.diagnostics = std::move(diagnostics);
     plan.left_out = std::move(left_out_);
     plan.mocked_modules = std::move(mocked_modules_);
@@ -72,6 +74,16 @@ class OfflinePlanner {
   /// Returns the outputs of the root module, after `run`.
   [[nodiscard]] const std::vector<std::pair<std::string_view, Traced>>& outputs() const noexcept {
     return writer_.outputs;
+  }
+
+  /// Returns the files of all modules, after `run`.
+  [[nodiscard]] std::vector<Document> files() {
+    std::vector<Document> out;
+    for (const CheckedFile& file : plan_.root_module.files()) out.push_back(*file.document);
+    for (std::size_t i = 0; i < plan_.folders().size(); ++i)
+      for (const LoadedFile& file : plan_.folders()[i].directory().files())
+        out.push_back(file.document);
+    return out;
   }
 
  private:
@@ -117,10 +129,13 @@ class OfflinePlanner {
     }
     if (!is_known) {
       const bool is_late = !block.causes.has(Causes::offline);
+      const char* const remark =
+          block.causes.is_unknown_in_real_plan()
+              ? " Terraform refuses that while the state is empty."
+              : " Terraform refuses that, unless the provider plans the value.";
       return leave_out(
           block,
-          joined({"Its instances are unknown: ", block.causes.text(), ".",
-                  is_late ? " Terraform refuses that, unless the provider plans the value." : ""}),
+          joined({"Its instances are unknown: ", block.causes.text(), ".", is_late ? remark : ""}),
           is_late ? Cause::late_instances : Cause::unknown_instances);
     }
     if (!block.is_call()) return;

@@ -4,11 +4,13 @@
 #include <tfpp/check.hpp>
 #include <tfpp/impl/check/loaded_check.hpp>
 #include <tfpp/impl/files/places/built_lines.hpp>
+#include <tfpp/impl/project/plan/plan_origin.hpp>
 #include <tfpp/impl/project/plan/test_comparison.hpp>
 #include <tfpp/plan/offline.hpp>
 
 #include <algorithm>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -27,12 +29,16 @@ class OfflineSession {
   /// @param is_staged whether the roots are in a temporary directory
   /// @throws Error if a variable contains an expression.
   explicit OfflineSession(const OfflineOptions& options, bool is_staged = false)
-      : options_(options), variables_(options.variables), inputs_{options.target,
-                                                                  {},
-                                                                  options.workspace,
-                                                                  MockTable(options.mocks),
-                                                                  is_staged,
-                                                                  &options.mocks.settings()} {
+      : options_(options),
+        variables_(options.variables),
+        inputs_{options.target,
+                {},
+                options.workspace,
+                MockTable(options.mocks),
+                is_staged,
+                &options.mocks.settings(),
+                options.allow_deferral,
+                options.ignore_imports} {
     for (const ObjectMember& variable : variables_.members())
       inputs_.variables[variable.name] = variable.value;
   }
@@ -113,7 +119,7 @@ class OfflineSession {
 
   /// Fails a plan if the options do not fit the configuration. Call it after the last `plan`.
   void judge_options(Plan& plan) const {
-    Diagnostics problems = inputs_.mocks.problems(has_seen_all_);
+    Diagnostics problems = inputs_.mocks.problems(has_seen_all_, schemas_);
     if (!grammar::is_workspace_name(options_.workspace)) {
       problems.add(to_diagnostic(
           {rules::unplanned, "Invalid workspace name",
@@ -204,12 +210,14 @@ class OfflineSession {
     OfflinePlanner planner(module, std::move(called), inputs_, states);
     inputs_.made_up.clear();
     Plan result = planner.run();
-    if (const Schemas* const schemas = schemas_for(*module)) result.schemas = *schemas;
+    if (const Schemas* const schemas = schemas_for(*module)) schemas_ = result.schemas = *schemas;
     // A plan that was refused has not come to all instances.
     has_seen_all_ = has_seen_all_ && result.json.exists();
     outputs_.reset();
     if (result.ok) outputs_.emplace(planner.outputs().begin(), planner.outputs().end());
     TestComparison(options_, inputs_, module, states).complete(result);
+    result.origins.emplace_back(
+        std::make_shared<const PlanOrigin>(PlanOrigin{planner.files(), variables_}));
     return result;
   }
 
@@ -237,6 +245,8 @@ class OfflineSession {
   const OfflineOptions& options_;
   JsonValue variables_;
   PlanInputs inputs_;
+  /// Those of the last root that had any.
+  Schemas schemas_{};
   /// The variables of the roots.
   std::set<std::string, std::less<>> declared_{};
   bool has_seen_all_ = true;

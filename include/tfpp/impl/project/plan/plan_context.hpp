@@ -29,6 +29,7 @@ class PlanContext : public RootFolders, public InstanceTree {
         inputs(shared),
         remote_states(states),
         files(root_module.files()) {
+    if (inputs.ignores_imports) return;
     for (const BlockView& block : root().facts.written(grammar::import_block)) {
       if (const auto to = InstanceAddress::parse(text_in(block.get("to"))))
         imports[to->without_keys().text()].blocks.push_back(block);

@@ -67,7 +67,7 @@ class PlanImports {
   EvaluatedValue needed(const ValueReader& source, const Rule& rule) {
     const Traced found = scope_.evaluate(source);
     if (found.value.is_wholly_known()) return found.value;
-    if (found.causes.is_unknown_in_real_plan()) {
+    if (found.causes.is_unknown_in_real_plan() && !scope_.plan().inputs.allows_deferral) {
       scope_.report(needed_early(rule, source, found.causes), source);
     } else if (!found.causes.has(Causes::offline | Causes::error)) {
       scope_.plan().findings.warn(

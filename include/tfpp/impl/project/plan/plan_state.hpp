@@ -88,6 +88,8 @@ struct PlanInputs {
   /// Whether the roots are temporary copies, whose place says nothing about `path.cwd`.
   bool is_staged = false;
   const TestSettings* test = nullptr;
+  bool allows_deferral = false;
+  bool ignores_imports = false;
   CauseNotes notes{};
   /// Whether the latest plan has used `terraform.workspace`.
   bool has_read_workspace = false;

@@ -81,6 +81,8 @@ class PlanTree final : public PlanContext {
     return is_in_file ? part_of(files.get(name)) : InstanceTree::place_of_value(site);
   }
 
+  [[nodiscard]] bool defers() const override { return inputs.allows_deferral; }
+
   void report_cycle(const Site& site) override {
     const std::string address = site.address();
     findings.add({rules::cycle, "Cycle: " + address,

@@ -32,17 +32,17 @@ struct PlanWriter {
   bool is_complete = true;
   bool has_errors = false;
   mutable NullableArguments nullable{plan};
-  /// The objects that have partly known JSON text, by address.
-  mutable std::map<std::string, EvaluatedValue> with_json{};
+  /// The objects that have partly known strings, by address.
+  mutable std::map<std::string, EvaluatedValue> with_texts{};
 
   [[nodiscard]] Plan written() const {
     Plan out = plan_from(JsonValue(*this));
     for (ResourceChange& change : out.changes) {
-      const auto found = with_json.find(change.address);
-      if (found != with_json.end()) change.evaluated = kept(found->second);
+      const auto found = with_texts.find(change.address);
+      if (found != with_texts.end()) change.evaluated = kept(found->second);
     }
     for (std::size_t i = 0; i < outputs.size(); ++i)
-      if (has_json_text(outputs[i].second.value))
+      if (has_partial_text(outputs[i].second.value))
         out.outputs[i].evaluated = kept(outputs[i].second.value);
     return out;
   }
@@ -70,9 +70,10 @@ struct PlanWriter {
   }
 
  private:
-  static bool has_json_text(const EvaluatedValue& value) {
+  static bool has_partial_text(const EvaluatedValue& value) {
     if (value.is_wholly_known()) return false;
-    return value.json_content() != nullptr || std::ranges::any_of(value.elements(), has_json_text);
+    return value.known_content() != nullptr ||
+           std::ranges::any_of(value.elements(), has_partial_text);
   }
 
   /// The secrets of another root have lost their marks, so any text may hold one.
@@ -107,20 +108,24 @@ struct PlanWriter {
 
     for (std::size_t i = 0; i < block.list.all.size(); ++i) {
       const Instance& instance = block.list.all[i];
-      const Site site = block.site(i);
+      const bool is_provider = block.block.row() == grammar::provider_block;
+      const std::string_view name = is_provider ? alias_of(block.block) : block.block.label(1);
+      const std::string address = is_provider && !name.empty()
+                                      ? joined({block.site().address(), ".", name, instance.key})
+                                      : block.site(i).address();
       sink.begin_object();
-      text(sink, "address", site.address());
+      text(sink, "address", address);
       if (!prefix.empty()) text(sink, "module_address", prefix.substr(0, prefix.size() - 1));
       text(sink, "mode", block.is_data() ? "data" : "managed");
       text(sink, "type", block.block.label(0));
-      text(sink, "name", block.block.label(1));
+      text(sink, "name", name);
       if (!instance.key.empty()) part(sink, "index", {instance.index});
       sink.key("change");
       const PlannedObject& object = plan.planned(block).objects[i];
       if (object.origin == PlannedOrigin::created) {
         std::vector<std::string_view> defaults = object.nested_defaults;
         const EvaluatedValue shown = shape.shown(block.schema, object.attributes, defaults);
-        if (has_json_text(shown)) with_json.emplace(site.address(), shown);
+        if (has_partial_text(shown)) with_texts.emplace(address, shown);
         begin_change(sink, shown, block.is_data() ? "read" : "create");
         if (!defaults.empty()) texts(sink, defaults_member, defaults);
         const EvaluatedValue unset = ObjectShape::unset_mask(block.schema, object.attributes, true);

@@ -273,8 +273,11 @@ class PlannedBody {
     if (name.ends_with(grammar::write_only_suffix)) return;
     Traced given = is_body_only(source) ? Traced{{}, {Causes::offline}} : scope_.evaluate(source);
     // Only a write-only argument takes an ephemeral value.
-    if (given.value.is_null() || has_mark(given.value.marks(), EvaluatedMarks::ephemeral)) return;
-    if (has_mark(given.value.deep_marks(), EvaluatedMarks::ephemeral)) given.value = {};
+    const auto is_write_only = [&](EvaluatedMarks marks) {
+      return is_stored() && has_mark(marks, EvaluatedMarks::ephemeral);
+    };
+    if (given.value.is_null() || is_write_only(given.value.marks())) return;
+    if (is_write_only(given.value.deep_marks())) given.value = {};
     const EvaluatedValue unknown = EvaluatedValue().with_marks(given.value.marks());
     out.push_back({name, given.value, keeps_its_type(given.value) ? given.value : unknown,
                    std::move(given.causes)});

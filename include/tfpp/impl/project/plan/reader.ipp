@@ -177,6 +177,7 @@ TFPP_INLINE Plan plan_from(const JsonValue& json, const std::string& name) {
         marks_any(output.value["before_sensitive"]) || marks_any(output.value["after_sensitive"]);
     plan.outputs.push_back({std::string(output.name), action_in(output.value), is_sensitive,
                             part("before"), part("after"), part("after_unknown")});
+    plan.outputs.back().json = json.share(output.value, output.name);
   }
   for (const ValueReader invocation : json["action_invocations"])
     plan.invocations.push_back(string_in(invocation, "address"));

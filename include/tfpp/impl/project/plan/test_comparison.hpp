@@ -47,9 +47,14 @@ class TestComparison {
 
  private:
   [[nodiscard]] Plan planned_again(MockTable::Hiding hiding) const {
-    PlanInputs inputs{inputs_.target,    inputs_.variables,
-                      inputs_.workspace, MockTable(options_.mocks, hiding),
-                      inputs_.is_staged, inputs_.test};
+    PlanInputs inputs{inputs_.target,
+                      inputs_.variables,
+                      inputs_.workspace,
+                      MockTable(options_.mocks, hiding),
+                      inputs_.is_staged,
+                      inputs_.test,
+                      inputs_.allows_deferral && hiding != MockTable::Hiding::computed,
+                      inputs_.ignores_imports};
     return OfflinePlanner(module_, {}, inputs, states_).run();
   }
 

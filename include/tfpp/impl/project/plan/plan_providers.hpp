@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/project/plan/plan_writer.hpp>
+#include <tfpp/impl/project/plan/planned_body.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Evaluates the provider configurations for guards. Use it after the diagnostics of the plan are
+/// finished, because an error in a configuration that nothing uses does not stop Terraform.
+class PlanProviders {
+ public:
+  explicit PlanProviders(PlanContext& plan) : plan_(plan), writer_{plan} {}
+
+  /// Returns the instances of the `provider` blocks in all planned modules.
+  std::vector<ResourceChange> written() {
+    add_module(plan_.root());
+    std::vector<ResourceChange> out = writer_.written().changes;
+    out.insert(out.end(), uncounted_.begin(), uncounted_.end());
+    return out;
+  }
+
+ private:
+  /// The planner has already been this deep.
+  void add_module(ModuleInstance& module) {
+    for (const BlockView& block : module.facts.blocks) {
+      if (block.row() == grammar::provider_block && (module.call == nullptr || has_settings(block)))
+        add(plan_.instances(module, block));
+      if (block.row() != grammar::module_block) continue;
+      BlockInstances& call = plan_.instances(module, block);
+      for (ModuleInstance* const child : call.children)
+        if (child != nullptr && call.list.is_known) add_module(*child);
+    }
+  }
+
+  /// In a called module, a block without settings stands for one of the caller.
+  static bool has_settings(const BlockView& block) {
+    return !block.blocks().empty() ||
+           std::ranges::any_of(block.arguments(), [&](const ArgumentView& one) {
+             return grammar::find_argument(block.row(), one.name) == nullptr;
+           });
+  }
+
+  void add(BlockInstances& block) {
+    if (!block.list.is_known) {
+      uncounted_.push_back({.address = block.site().address(),
+                            .type = std::string(block.block.label(0)),
+                            .name = std::string(alias_of(block.block)),
+                            .action = ChangeAction::other,
+                            .reason = block.causes.text()});
+      return;
+    }
+    for (std::size_t i = 0; i < block.list.all.size(); ++i) {
+      PlanScope scope(plan_, block.site(i));
+      const ObjectShape shape(block);
+      std::vector<PlannedAttribute>& attributes = plan_.planned(block).objects[i].attributes;
+      attributes = PlannedBody(scope, shape).attributes(block.block, block.schema, {});
+      // No other part of a plan has ephemeral values, so messages know only the other mark.
+      for (PlannedAttribute& one : attributes)
+        if (has_mark(one.shown.deep_marks(), EvaluatedMarks::ephemeral))
+          one.shown = one.shown.with_marks(EvaluatedMarks::sensitive);
+    }
+    writer_.resources.push_back(&block);
+  }
+
+  PlanContext& plan_;
+  PlanWriter writer_;
+  std::vector<ResourceChange> uncounted_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
