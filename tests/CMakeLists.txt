@@ -416,6 +416,9 @@ tfpp_add_test(project RANDOM
   plan/selectors.test.cpp
   plan/computed_mocks.test.cpp
   plan/partial_json.test.cpp
+  plan/template_parts.test.cpp
+  plan/providers.test.cpp
+  plan/shared_mocks.test.cpp
   plan/newer_versions.test.cpp
   plan/verdicts.test.cpp
   plan/overrides.test.cpp
@@ -443,8 +446,10 @@ tfpp_add_test(project RANDOM
   testing/guards.test.cpp
   testing/matchers.test.cpp
   testing/misspelled_type.test.cpp
+  testing/narrowing.test.cpp
   testing/references.test.cpp
   testing/round_trip.test.cpp
+  testing/secrets.test.cpp
   testing/subject.test.cpp
   testing/undecided.test.cpp
   testing/verdict.test.cpp)

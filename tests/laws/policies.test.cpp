@@ -14,6 +14,7 @@
 #include <cstddef>
 #include <sstream>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace laws_policies_tests {
@@ -33,12 +34,21 @@ struct Policy {
   bool allows_unknown_action = false;
 };
 
+/// Returns the elements of a list as a template of JSON has them.
+std::string in_json(std::string elements) {
+  constexpr std::string_view reference = "local.arn";
+  if (elements.ends_with(reference))
+    elements.replace(elements.size() - reference.size(), reference.size(), R"("${local.arn}")");
+  return elements;
+}
+
 Policy random_policy(tfpp_test::Random& random) {
   const std::vector<std::string> actions{R"("a:Get")", R"("a:Get", "a:Put")", R"("*")",
                                          R"("*", local.arn)", "local.arn"};
   const std::vector<std::string> resources{R"("*")", "local.arn", R"("${local.arn}/*", "b")"};
   Policy out;
   std::ostringstream objects;
+  std::string json;
   std::ostringstream blocks;
   for (int left = random.between(1, 3); left > 0; --left) {
     const bool allows = random.flip();
@@ -50,12 +60,23 @@ Policy random_policy(tfpp_test::Random& random) {
     if (random.flip()) {
       objects << "{Effect = " << effect << ", Action = [" << action << "], Resource = [" << resource
               << "]},";
+      json.append(json.empty() ? "" : ",")
+          .append(R"({"Effect": )")
+          .append(effect)
+          .append(R"(, "Action": [)")
+          .append(in_json(action))
+          .append(R"(], "Resource": [)")
+          .append(in_json(resource)) += "]}";
     } else {
       blocks << "statement {\neffect = " << effect << "\nactions = [" << action
              << "]\nresources = [" << resource << "]\n}\n";
     }
   }
-  out.text = "jsonencode({Statement = [" + objects.str() + "]})";
+  json = R"({"Statement": [)" + json + "]}";
+  const std::vector<std::string> texts{"jsonencode({Statement = [" + objects.str() + "]})",
+                                       "(<<END\n" + json + "\nEND\n)",
+                                       "format(\"%s \", <<END\n" + json + "\nEND\n)"};
+  out.text = random.pick(texts);
   if (blocks.str().empty()) return out;
   blocks << (random.flip() ? "source" : "override") << "_policy_documents = [" << out.text << ']';
   out.blocks = "data \"aws_iam_policy_document\" \"d\" {\n" + blocks.str() + "\n}\n";
@@ -82,8 +103,11 @@ tfpp_test::Files files_of(const Policy& policy, tfpp_test::Random& random) {
 
 std::string result_for(const Plan& plan, const char* action_key = "Action") {
   const Matcher allows_all = superset({{"Effect", "Allow"}, {action_key, is_or_contains("*")}});
-  return result_of(
-      none(plan, creates("aws_iam_role"), with("assume_role_policy", with_statement(allows_all))));
+  const Expectation too_wide = with("assume_role_policy", with_statement(allows_all));
+  const std::string result = result_of(none(plan, creates("aws_iam_role"), too_wide));
+  // A condition of the selector means what an expectation does.
+  BOOST_TEST(result_of(none(plan, creates("aws_iam_role").where(too_wide))) == result);
+  return result;
 }
 
 BOOST_AUTO_TEST_SUITE(laws_policies)

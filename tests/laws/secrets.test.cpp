@@ -80,6 +80,12 @@ constexpr std::pair<const char*, const char*> places[] = {
     {"a.tf", "resource t r {\n  for_each = toset([sensitive(\"#\")])\n}\n"},
     {"tests/b.tftest.hcl",
      "run r {\n  module {\n    source = \"./m\"\n  }\n  variables {\n    pin = \"#\"\n  }\n}\n"},
+    {"a.tf", "resource t r {\n  c = <<E\n[{\"value\": \"#\",\n\"name\": \"TOKEN\"}]\nE\n}\n"},
+    {"a.tf", "resource t r {\n  c = <<E\na: 1\npassword: |\n  b\n  #\nE\n}\n"},
+    {"a.tf", "provider p {\n  exec {\n    args = [\"--client-secret\", \"#\"]\n  }\n}\n"},
+    {"a.tf",
+     "variable db_pass {\n  default = \"#\"\n}\nresource t r {\n  c = "
+     "\"${var.db_pass}${timestamp()}\"\n}\n"},
     {"a.tftest.hcl", "run r {\n  variables {\n    pw = \"#\"\n  }\n}\n"}};
 
 std::string with_secret(std::string_view pattern, const std::string& secret) {
@@ -108,6 +114,13 @@ std::string messages_about(const Files& before, const Files& after) {
   std::string all = found.text() + found.json() + project.is_current(out.path()).message() +
                     plan_offline(project).at("r").diagnostics.text() +
                     checks_clean(project).message();
+  // A matcher that fits nothing shows each whole block.
+  const Expectation wrong = with("", "x");
+  const Plan plan = plan_offline(project);
+  for (const Selector& selector :
+       {resources(), providers(), modules(), variables(), outputs(), locals()})
+    all += has(project, selector, wrong).message();
+  all += has(plan, creates(), with("c", "x")).message() + has(plan, providers(), wrong).message();
   all += project.save(out.path(), {.moves = MoveHistory{}}).text();
   Files both;
   for (const auto& [name, text] : before) both["old/" + name] = text;

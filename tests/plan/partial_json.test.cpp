@@ -40,7 +40,7 @@ BOOST_AUTO_TEST_CASE(only_json_text_sees_the_known_parts) {
 BOOST_AUTO_TEST_CASE(a_text_that_may_have_changed_is_wholly_unknown) {
   const std::string text = "jsonencode({a = 1, id = local.id})";
   for (const std::string& changed :
-       {"upper(" + text + ')', "replace(" + text + R"(, "1", "2"))", "\"[${" + text + "}]\"",
+       {"upper(" + text + ')', "replace(" + text + R"(, "1", "2"))",
         "local.id == \"x\" ? " + text + " : \"{}\"", "[" + text + ", \"{}\"][length(local.id)]",
         "coalesce(local.id, " + text + ')'})
     BOOST_TEST(result_of(holds(changed, superset({{"a", 1}}))) == "cannot tell", changed);

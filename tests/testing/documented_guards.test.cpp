@@ -129,7 +129,7 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
   TFPP_REJECTS(none(plan, data_sources("aws_iam_policy_document"),
                     with("statement", contains(superset({{"actions", contains("s3:*")}})))));
   TFPP_REJECTS(all(plan, creates("aws_*").having("tags"), with("tags.Owner")));
-  TFPP_REJECTS(all(doc, providers("aws"), with("default_tags.tags.Owner")));
+  TFPP_REJECTS(all(plan, providers("aws"), with("default_tags.tags.Owner")));
   TFPP_REJECTS(none(plan, creates("aws_subnet"), with("map_public_ip_on_launch", true)));
   TFPP_REJECTS(none(removal, destroys("aws_db_*")));
   TFPP_REJECTS(keeps_addresses(doc, Document(), resources("aws_db_*")));

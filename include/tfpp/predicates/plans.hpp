@@ -35,11 +35,23 @@ struct ChangeSelector {
   bool selects_outputs = false;
   /// The argument of `having`, or empty.
   std::string attribute{};
+  /// The arguments of `where`.
+  std::vector<Expectation> conditions{};
 
   /// Returns a selector for only those types whose schemas have this attribute or nested block.
   ///
   ///     all(plan, creates("aws_*").having("tags"), with("tags.Owner"))
   [[nodiscard]] ChangeSelector having(std::string_view name) const;
+  /// Returns a selector for only those objects that meet all of `expected`. If that cannot be told
+  /// of an object, a verdict that depends on it cannot tell.
+  ///
+  ///     none(plan, destroys("aws_db_instance").where(with("tags.Env", "prod")))
+  template <std::same_as<Expectation>... Expectations>
+  [[nodiscard]] ChangeSelector where(const Expectations&... expected) const {
+    ChangeSelector out = *this;
+    (out.conditions.push_back(expected), ...);
+    return out;
+  }
 };
 
 /// How a partner names its owner in `each_has`: `{"bucket"}`, or `{"resource_arn", "arn"}`.
@@ -256,35 +268,37 @@ Verdict count_is(const detail::TestedPlans& plan, const ChangeSelector& selector
   return detail::judge_changes(plan, selector, detail::Quantifier::exactly, count, {expected...});
 }
 
-/// @name Predicates about data sources
-/// They take `data_sources(...)`, and test the evaluated arguments of each instance in any module.
+/// @name Predicates about data sources and providers
+/// They take `data_sources(...)` or, in an offline plan, `providers(...)`. They test the evaluated
+/// arguments of each instance in any module.
 ///
 ///     none(plan, data_sources("aws_ami"), without("owners"))
+///     all(plan, providers("aws"), with("default_tags.tags.Owner"))
 ///
 /// @{
 
-/// Passes if at least one selected data source matches all of `expected`.
+/// Passes if at least one selected block matches all of `expected`.
 template <std::same_as<Expectation>... Expectations>
 Verdict has(const detail::TestedPlans& plan, const Selector& selector,
             const Expectations&... expected) {
   return detail::judge_reads(plan, selector, detail::Quantifier::some, 0, {expected...});
 }
 
-/// Passes if no selected data source matches all of `expected`.
+/// Passes if no selected block matches all of `expected`.
 template <std::same_as<Expectation>... Expectations>
 Verdict none(const detail::TestedPlans& plan, const Selector& selector,
              const Expectations&... expected) {
   return detail::judge_reads(plan, selector, detail::Quantifier::none, 0, {expected...});
 }
 
-/// Passes if each selected data source matches all of `expected`, and there is one.
+/// Passes if each selected block matches all of `expected`, and there is one.
 template <std::same_as<Expectation>... Expectations>
 Verdict all(const detail::TestedPlans& plan, const Selector& selector,
             const Expectations&... expected) {
   return detail::judge_reads(plan, selector, detail::Quantifier::all, 0, {expected...});
 }
 
-/// Passes if exactly `count` selected data sources match all of `expected`.
+/// Passes if exactly `count` selected blocks match all of `expected`.
 template <std::same_as<Expectation>... Expectations>
 Verdict count_is(const detail::TestedPlans& plan, const Selector& selector, std::size_t count,
                  const Expectations&... expected) {

@@ -3,7 +3,9 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/blocks/resource.hpp>
+#include <tfpp/testing/expectation.hpp>
 
+#include <concepts>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -37,6 +39,20 @@ class Selector {
   ///
   ///     all(doc, resources("aws_*").having("tags"), with("tags.Owner"))
   [[nodiscard]] Selector having(std::string_view attribute) const;
+  /// Returns a selector for only those objects that meet all of `expected`. If that cannot be told
+  /// of an object, a verdict that depends on it cannot tell.
+  ///
+  ///     all(doc, resources("aws_db_instance").where(with("tags.Env", "prod")), with("multi_az", true))
+  template <std::same_as<Expectation>... Expectations>
+  [[nodiscard]] Selector where(const Expectations&... expected) const {
+    Selector out = *this;
+    (out.conditions_.push_back(expected), ...);
+    return out;
+  }
+  /// Internal: returns the arguments of `where`.
+  [[nodiscard]] const std::vector<Expectation>& conditions() const noexcept TFPP_LIFETIMEBOUND {
+    return conditions_;
+  }
   /// Internal: returns the argument of `having`, or an empty string.
   [[nodiscard]] const std::string& attribute() const noexcept TFPP_LIFETIMEBOUND {
     return attribute_;
@@ -71,6 +87,7 @@ class Selector {
   std::string name_;
   std::vector<std::string> parts_{};
   std::string attribute_{};
+  std::vector<Expectation> conditions_{};
 };
 
 /// @name Selectors for each block type. See `Selector` for the syntax of `name`.

@@ -55,6 +55,9 @@ class BlockIndex {
     return in(names_, block_type);
   }
 
+  /// Returns the place for the secrets of a subject that starts with this document.
+  [[nodiscard]] const Memo& secrets() const noexcept { return secrets_; }
+
  private:
   template <class T>
   using Map = std::map<std::string, T, std::less<>>;
@@ -80,6 +83,7 @@ class BlockIndex {
   Map<Blocks> by_labels_{};
   Map<Blocks> by_address_{};
   Map<NameIndex> names_{};
+  Memo secrets_{};
 };
 
 }  // namespace detail

@@ -31,8 +31,14 @@ class BlockSearch {
   /// Adds objects that are not selected, but that `none` may be meant to stop, such as a
   /// replacement under `creates`. Their `doubt` says why.
   void beware_of(std::vector<Candidate> others) { others_ = std::move(others); }
-  /// Hides each expected or found value for which `is_secret` returns true.
-  void hide(std::function<bool(std::string_view)> is_secret) { is_secret_ = std::move(is_secret); }
+  /// Says what messages must not show. The functions are called only if a verdict fails.
+  /// @param nodes Returns the secrets of the documents, which must outlive this object.
+  /// @param is_secret Returns whether an expected or found value shows a secret.
+  void hide(std::function<const SecretNodes&()> nodes,
+            std::function<bool(std::string_view)> is_secret) {
+    secret_nodes_ = std::move(nodes);
+    is_secret_ = std::move(is_secret);
+  }
 
   [[nodiscard]] const std::vector<Candidate>& candidates() const noexcept { return candidates_; }
 
@@ -59,6 +65,7 @@ class BlockSearch {
     std::vector<Outcome> undecided{};
   };
 
+  [[nodiscard]] testing::Verdict decide(Quantifier quantifier, std::size_t count) const;
   [[nodiscard]] testing::Verdict some() const;
   [[nodiscard]] testing::Verdict all() const;
   [[nodiscard]] testing::Verdict none() const;
@@ -101,6 +108,10 @@ class BlockSearch {
   std::vector<Candidate> others_{};
   std::string left_out_{};
   std::function<bool(std::string_view)> is_secret_{};
+  std::function<const SecretNodes&()> secret_nodes_{};
+  /// Null until a message needs it.
+  mutable const SecretNodes* secrets_ = nullptr;
+  mutable bool shows_values_ = false;
   mutable Rereading reading_{};
   mutable bool forbids_match_ = false;
 };

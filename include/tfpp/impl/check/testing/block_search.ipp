@@ -34,6 +34,14 @@ TFPP_INLINE testing::Verdict BlockSearch::judge(Quantifier quantifier, std::size
     return testing::Verdict::cannot_tell(std::move(problem));
   forbids_match_ =
       quantifier == Quantifier::none || (quantifier == Quantifier::exactly && count == 0);
+  testing::Verdict verdict = decide(quantifier, count);
+  if (!shows_values_ || secrets_ != nullptr) return verdict;
+  // Most verdicts show no value, and need no search for secrets.
+  secrets_ = &secret_nodes_();
+  return decide(quantifier, count);
+}
+
+TFPP_INLINE testing::Verdict BlockSearch::decide(Quantifier quantifier, std::size_t count) const {
   if (quantifier == Quantifier::some) return some();
   const bool is_all = quantifier == Quantifier::all;
   const bool is_count = quantifier == Quantifier::exactly;
@@ -54,6 +62,7 @@ TFPP_INLINE testing::Verdict BlockSearch::reread(const testing::Verdict& passed,
   for (const Candidate& candidate : candidates_) {
     const MatchRecord record = compared(candidate, /*corrects_slips=*/true);
     if (wants_match ? record.matches() : record.differs()) continue;
+    shows_values_ = true;
     return testing::Verdict::cannot_tell(
         joined({"cannot tell, because ", name_of(candidate),
                 " seems to pass only through a mistake in the guard:", reading_.advice(),
@@ -89,6 +98,10 @@ TFPP_INLINE testing::Verdict BlockSearch::all() const {
   Outcomes outcomes = compare_all();
   for (const Outcome& outcome : outcomes.matching) outcome.record.commit();
   const std::string total = std::to_string(candidates_.size());
+  // If an object meets the expectations, it does not matter whether it meets the conditions.
+  std::erase_if(outcomes.undecided, [](const Outcome& one) {
+    return one.candidate->may_meet_conditions && one.record.matches();
+  });
   // A candidate that may not be selected proves nothing by differing.
   for (Outcome& one : std::exchange(outcomes.differing, {}))
     (one.candidate->doubt.empty() ? outcomes.differing : outcomes.undecided)
@@ -134,7 +147,8 @@ TFPP_INLINE MatchRecord BlockSearch::compared(const Candidate& candidate,
   MatchRecord record(reading_);
   record.is_forbidden = forbids_match_;
   for (const testing::Expectation& expectation : expected_)
-    expectation.match(candidate.place, record);
+    expectation.match(secrets_ == nullptr ? candidate.place : candidate.place.screened(*secrets_),
+                      record);
   return record;
 }
 
@@ -192,10 +206,12 @@ TFPP_INLINE std::string BlockSearch::details(const std::vector<Outcome>& outcome
 TFPP_INLINE void BlockSearch::append(std::string& out, const std::vector<Mismatch>& mismatches,
                                      std::string_view separator) const {
   for (std::size_t i = 0; i < mismatches.size() && i < max_shown; ++i) {
+    shows_values_ = true;
     Mismatch shown = mismatches[i];
     for (std::string* part : {&shown.expected, &shown.found}) {
-      const bool is_own_word = *part == "nothing" || *part == "an unknown value";
-      if (is_secret_ && !is_own_word && is_secret_(*part)) *part = sensitive_text;
+      const bool is_own_word =
+          *part == "nothing" || *part == "an unknown value" || *part == "any value";
+      if (secrets_ != nullptr && !is_own_word && is_secret_(*part)) *part = sensitive_text;
     }
     out.append(separator).append(shown.text());
   }

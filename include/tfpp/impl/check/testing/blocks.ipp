@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/impl/check/testing/shown_warning.hpp>
 #include <tfpp/impl/check/testing/subject_search.hpp>
 #include <tfpp/testing/blocks.hpp>
 
@@ -17,7 +16,7 @@ TFPP_INLINE testing::Verdict judge_blocks(const testing::Subject& subject,
                                           const testing::Selector& selector, Quantifier quantifier,
                                           std::size_t count,
                                           std::initializer_list<testing::Expectation> expected) {
-  return with_warning_shown(SubjectSearch(subject, selector).judge(quantifier, count, expected));
+  return SubjectSearch(subject, selector).judge(quantifier, count, expected).announced();
 }
 
 }  // namespace detail

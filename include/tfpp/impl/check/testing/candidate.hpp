@@ -24,6 +24,8 @@ struct Candidate {
   std::uint64_t calls = 1;
   /// The name of its schema, if it can have one.
   std::string_view type{};
+  /// Whether the `doubt` is only about the conditions of its selector.
+  bool may_meet_conditions = false;
 };
 
 /// Keeps the candidates whose types have `attribute`, or all if that is empty.

@@ -7,6 +7,7 @@
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/base/text/misspelling.hpp>
 #include <tfpp/impl/check/testing/candidate.hpp>
+#include <tfpp/impl/check/testing/judgment.hpp>
 #include <tfpp/impl/check/testing/logic_matchers.hpp>
 #include <tfpp/impl/check/testing/name_index.hpp>
 #include <tfpp/impl/check/testing/samples.hpp>
@@ -77,12 +78,12 @@ struct GuardCheck {
     return {};
   }
 
-  /// Returns a verdict that has `passed`, unless an expectation fits none of the selected module
+  /// Returns the judgment that has `passed`, unless an expectation fits none of the selected module
   /// calls. A test that a module has lost a variable is right, so only a slip cannot tell.
   /// @param called the modules that they call
-  static testing::Verdict with_inputs_checked(testing::Verdict passed,
-                                              std::initializer_list<testing::Expectation> expected,
-                                              const std::set<const Document*>& called) {
+  static Judgment with_inputs_checked(Judgment passed,
+                                      const std::vector<testing::Expectation>& expected,
+                                      const std::set<const Document*>& called) {
     const grammar::BlockType& row = grammar::module_block;
     for (const testing::Expectation& expectation : expected) {
       if (expectation.steps_.empty()) continue;
@@ -96,16 +97,51 @@ struct GuardCheck {
       const Unfit unknown{joined({"no selected module has the variable \"", name, "\""}),
                           std::string(similar.best())};
       if (!unknown.meant.empty() && misspells(name, unknown.meant))
-        return testing::Verdict::cannot_tell("cannot tell, because " +
-                                             text::printable(unknown.text()));
-      passed = {true, passed.message() + warning(unknown)};
+        return Judgment::cannot_tell("cannot tell, because " + text::printable(unknown.text()));
+      passed.warnings.push_back(unknown.text());
     }
     return passed;
   }
 
-  /// Returns why selecting nothing proves nothing, or an empty string.
+  /// Returns the judgment of a guard that has `passed` because it has selected nothing, unless that
+  /// proves nothing.
   /// @param present the objects of this kind in the subject
   /// @param presumes_object whether the guard makes sense only if the named object exists
+  /// @param is_data_source whether the subject has the type only as a data source
+  [[nodiscard]] Judgment conclude_empty(Judgment passed,
+                                        const std::vector<const NameIndex*>& present,
+                                        bool presumes_object, bool is_data_source = false) const {
+    if (std::string doubt = doubt_about_absence(present, presumes_object); !doubt.empty())
+      return Judgment::cannot_tell(std::move(doubt));
+    // Only a leading `*`, as in `*_bukcet`, lets a guard pass whose type is unknown.
+    if (kind && schemas != nullptr && type.starts_with('*') && selectable().empty())
+      passed.warnings.push_back(joined({"no known type matches \"", type, "\""}));
+    if (is_data_source && kind == SchemaKind::resource && selectable().empty())
+      passed.warnings.push_back(type + " is only a data source here; use data_sources to test it");
+    return passed;
+  }
+
+  /// Returns a doubt if `name` is not among `present`, but a name is that it may mean.
+  [[nodiscard]] std::string doubt_about_name(const std::vector<const NameIndex*>& present,
+                                             bool presumes_object) const {
+    const std::string_view plain = plain_type();
+    if (has_wildcards(name) || (schemas == nullptr && !presumes_object) ||
+        std::ranges::any_of(
+            present, [&](const NameIndex* one) { return one->names_of(plain).contains(name); }))
+      return {};
+    for (const NameIndex* index : present) {
+      for (const std::string& other : index->names_of(plain)) {
+        if (misspells(name, other) || (presumes_object && is_near_name(other)))
+          return doubt(address_of(name), "the name looks mistaken", address_of(other));
+      }
+    }
+    return {};
+  }
+
+ private:
+  using Types = std::map<std::string_view, SchemaType>;
+
+  /// Returns why selecting nothing proves nothing, or an empty string.
   [[nodiscard]] std::string doubt_about_absence(const std::vector<const NameIndex*>& present,
                                                 bool presumes_object) const {
     if (!kind) return doubt_about_label(present, presumes_object);
@@ -138,39 +174,6 @@ struct GuardCheck {
     }
     return doubt_about_type(types, presumes_object);
   }
-
-  /// Returns a doubt if `name` is not among `present`, but a name is that it may mean.
-  [[nodiscard]] std::string doubt_about_name(const std::vector<const NameIndex*>& present,
-                                             bool presumes_object) const {
-    const std::string_view plain = plain_type();
-    if (has_wildcards(name) || (schemas == nullptr && !presumes_object) ||
-        std::ranges::any_of(
-            present, [&](const NameIndex* one) { return one->names_of(plain).contains(name); }))
-      return {};
-    for (const NameIndex* index : present) {
-      for (const std::string& other : index->names_of(plain)) {
-        if (misspells(name, other) || (presumes_object && is_near_name(other)))
-          return doubt(address_of(name), "the name looks mistaken", address_of(other));
-      }
-    }
-    return {};
-  }
-
-  /// Returns a warning for a guard that has selected nothing, if its pattern also matches no type
-  /// of the schemas. Only a leading `*`, as in `*_bukcet`, lets such a guard pass.
-  [[nodiscard]] std::string warning_about_type() const {
-    if (!kind || schemas == nullptr || !type.starts_with('*') || !selectable().empty()) return {};
-    return warning({joined({"no known type matches \"", type, "\""})});
-  }
-
-  /// Returns the warning for a guard on resources whose subject has the type only as a data source.
-  [[nodiscard]] std::string warning_about_data_source() const {
-    if (kind != SchemaKind::resource || !selectable().empty()) return {};
-    return warning({joined({type, " is only a data source here; use data_sources to test it"})});
-  }
-
- private:
-  using Types = std::map<std::string_view, SchemaType>;
 
   static std::string contradiction(const std::vector<testing::Expectation>& expected) {
     std::map<std::string_view, std::vector<testing::Matcher>> by_path;
@@ -299,10 +302,6 @@ struct GuardCheck {
                joined({"cannot tell whether \"", given, "\" is absent, because ", cause,
                        meant.empty() ? "" : "; did you mean ", meant, meant.empty() ? "" : "?"})) +
            (may_be_right ? if_guard_is_right : "");
-  }
-
-  static std::string warning(const Unfit& problem) {
-    return "\nwarning: " + text::printable(problem.text());
   }
 };
 

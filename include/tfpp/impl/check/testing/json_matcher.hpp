@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/impl/check/module/json_parts.hpp>
 #include <tfpp/impl/check/testing/match_record.hpp>
 #include <tfpp/impl/check/testing/partial_json.hpp>
 #include <tfpp/impl/files/load/parse_value.hpp>
@@ -74,9 +75,8 @@ class JsonRule final : public MatcherRule {
   [[nodiscard]] Wanted wanted() const override { return Wanted::text; }
   void match(const TestedValue& place, MatchRecord& record) const override {
     if (place.form() == Found::text)
-      return match_text(place.primitive().as_string(), false, record);
-    if (const EvaluatedValue* const known = place.json_content())
-      return content_.match(PartialJson(*known).place(), record);
+      return match_text(place.primitive().as_string(), place, record);
+    if (place.is_in_plan() && match_known_parts(place, record)) return;
     if (place.is_in_plan() || !place.is_expression()) return record.reject(description(), place);
     try {
       match_expression(place, record);
@@ -96,7 +96,7 @@ class JsonRule final : public MatcherRule {
         (whole.view().is_template ? parse_template(text) : parse_expression(text)).tree();
     const SyntaxNode root = tree.root();
     if (whole.view().is_template && root.kind() == SyntaxKind::template_text)
-      return match_text(text, true, record);
+      return match_text(text, place, record);
     const bool is_encoded = root.kind() == SyntaxKind::call && root.text() == "jsonencode" &&
                             !root.empty() && !root.expands();
     if (!is_encoded) return record.reject(description(), place);
@@ -104,12 +104,25 @@ class JsonRule final : public MatcherRule {
     content_.match(TestedValue(content.node(), grammar::Reading::expression), record);
   }
 
-  /// @param is_template whether `${...}` in the JSON's strings is an interpolation
-  void match_text(const std::string& text, bool is_template, MatchRecord& record) const {
+  /// Returns false if the known parts of an unknown string are not JSON.
+  bool match_known_parts(const TestedValue& place, MatchRecord& record) const {
+    const std::optional<EvaluatedValue> known = JsonParts::content_of(place.partial_text());
+    if (!known) return false;
+    const PartialJson json(*known);
+    content_.match(
+        place.secrets() == nullptr ? json.place() : json.place().screened(*place.secrets()),
+        record);
+    return true;
+  }
+
+  /// @param text the string at `place`, or the source of its template
+  void match_text(const std::string& text, const TestedValue& place, MatchRecord& record) const {
+    const bool is_template = place.form() != Found::text;
     const grammar::Reading reading =
         is_template ? grammar::Reading::expression : grammar::Reading::literal_data;
     const ParsedValue parsed = parse_value(text, reading);
     if (parsed) return content_.match(TestedValue(parsed.value(), reading), record);
+    if (is_template && match_known_parts(place, record)) return;
     const Diagnostic& error = parsed.error;
     const std::string found =
         joined({shortened(text), ", which is not valid JSON: ", error.summary, ": ", error.detail});

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/check/testing/tested_value.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <string_view>
 
@@ -31,12 +32,18 @@ void for_each_part(ValueRef node, const EvaluatedValue& value, const F& f) {
   }
 }
 
-/// Notes the unknown JSON texts in `node`, which shows `planned`.
-inline void mark_json_texts(PlanMarks& marks, ValueRef node, const EvaluatedValue& planned) {
+/// Notes the partly known strings in `node`, which shows `planned`. Call it after the sensitive
+/// nodes are marked.
+inline void mark_texts(PlanMarks& marks, ValueRef node, const EvaluatedValue& planned) {
   for_each_part(node, planned, [&](ValueRef at, const EvaluatedValue& part) {
-    if (const EvaluatedValue* const content = part.json_content())
-      marks.json_texts.emplace(at, content->with_marks(part.marks()));
+    if (part.known_content() == nullptr) return;
+    marks.texts.emplace(at, part);
+    // A loop in a template drops the marks of its pieces.
+    const EvaluatedValue* const pieces = part.text_parts();
+    if (pieces != nullptr && has_mark(part.marks() | pieces->marks(), EvaluatedMarks::sensitive))
+      marks.sensitive.push_back(at);
   });
+  std::sort(marks.sensitive.begin(), marks.sensitive.end());
 }
 
 /// Emits a value with the placeholder for each unknown part.
@@ -66,7 +73,6 @@ struct KnownParts {
 class PartialJson {
  public:
   explicit PartialJson(const EvaluatedValue& content) : value_(KnownParts{content}) {
-    mark_json_texts(marks_, value_.node(), content);
     marks_.not_computed.push_back(value_.node());
     for_each_part(value_.node(), content, [&](ValueRef at, const EvaluatedValue& part) {
       if (has_mark(part.marks(), EvaluatedMarks::sensitive)) marks_.sensitive.push_back(at);
@@ -74,6 +80,7 @@ class PartialJson {
       if (part.size() > 1 && (!part.has_known_size() || !part.has_known_order()))
         marks_.unordered.push_back(at);
     });
+    mark_texts(marks_, value_.node(), content);
   }
   PartialJson(const PartialJson&) = delete;
   PartialJson& operator=(const PartialJson&) = delete;

@@ -7,12 +7,15 @@
 #include <tfpp/impl/check/testing/block_search.hpp>
 #include <tfpp/impl/check/testing/guard_check.hpp>
 #include <tfpp/impl/check/testing/module_tree.hpp>
+#include <tfpp/impl/check/testing/narrowing.hpp>
+#include <tfpp/impl/check/testing/subject_secrets.hpp>
 #include <tfpp/testing/selector.hpp>
 #include <tfpp/testing/subject.hpp>
 
 #include <algorithm>
 #include <cstddef>
 #include <initializer_list>
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -30,43 +33,102 @@ class SubjectSearch {
   SubjectSearch(const testing::Subject& subject, const testing::Selector& selector)
       : subject_(subject), selector_(selector) {}
 
-  testing::Verdict judge(Quantifier quantifier, std::size_t count,
-                         std::initializer_list<testing::Expectation> expected) {
-    if (!subject_.problem().empty()) return testing::Verdict::cannot_tell(subject_.problem());
-    if (std::string problem = selector_.problem(); !problem.empty())
-      return testing::Verdict::cannot_tell(std::move(problem));
-    choose_schemas();
-    const bool checks_inputs = check_.body.row == grammar::module_block && expected.size() != 0 &&
-                               quantifier != Quantifier::some;
-    BlockSearch search(selector_.description(), expected, select(checks_inputs),
-                       [this] { return suggestion(); });
+  Judgment judge(Quantifier quantifier, std::size_t count,
+                 const std::vector<testing::Expectation>& expected) {
+    std::vector<testing::Expectation> tested = selector_.conditions();
+    tested.insert(tested.end(), expected.begin(), expected.end());
+    const bool checks_inputs =
+        !selector_.conditions().empty() || (!expected.empty() && quantifier != Quantifier::some);
+    if (std::string problem = prepare(checks_inputs); !problem.empty())
+      return Judgment::cannot_tell(std::move(problem));
+    const bool has_found = !found_.empty();
+    BlockSearch search(selector_.description(), expected,
+                       Narrowing(selector_.conditions()).kept(std::move(found_)), [&] {
+                         return has_found ? nothing_meets_conditions(selector_.description())
+                                          : suggestion();
+                       });
     search.leave_out(left_out_);
-    testing::Verdict verdict = search.judge(quantifier, count, check_);
-    if (!verdict) return verdict;
-    if (search.candidates().empty()) {
-      if (selector_.block_type() != "local" && find_top_level(selector_.block_type()) == nullptr) {
-        return testing::Verdict::cannot_tell(text::printable(
-            joined({"cannot tell, because there is no block type \"", selector_.block_type(),
-                    "\"; use resources for a resource type, and a path for a nested block"})));
-      }
-      std::vector<const NameIndex*> present;
-      for (std::size_t i = 0; i < indexes_.size() && selector_.block_type() != "local"; ++i)
-        present.push_back(&indexes_[i]->names(selector_.block_type()));
-      if (std::string doubt = check_.doubt_about_absence(present, expected.size() != 0);
-          !doubt.empty())
-        return testing::Verdict::cannot_tell(std::move(doubt));
-      verdict = {true, verdict.message() + check_.warning_about_type()};
-      if (expected.size() != 0 && has_type(grammar::data_block) &&
-          !has_type(grammar::resource_block))
-        verdict = {true, verdict.message() + check_.warning_about_data_source()};
+    search.hide([this]() -> const SecretNodes& { return secrets().nodes; },
+                [this](std::string_view text) { return secrets().strings.appear_in(text); });
+    Judgment judgment{search.judge(quantifier, count, check_)};
+    if (judgment.verdict && !has_found)
+      judgment = conclude_empty(std::move(judgment), !tested.empty());
+    if (judgment.verdict && !called_.empty() && !called_.contains(nullptr))
+      judgment = GuardCheck::with_inputs_checked(std::move(judgment), tested, called_);
+    if (judgment.verdict && quantifier != Quantifier::some) judgment.remarks = unsearched_modules();
+    return judgment;
+  }
+
+  /// What the conditions of a selector say about the blocks with each address, in any module.
+  struct Selection {
+    /// Why they say nothing, or an empty string.
+    std::string problem{};
+    std::set<std::string> certain{};
+    std::set<std::string> excluded{};
+  };
+
+  Selection selection() {
+    Selection out{prepare(true)};
+    if (!out.problem.empty()) return out;
+    // A resource has two names after the path of its module, and so has a call.
+    const auto own_address = [](const std::string& address) {
+      return address.substr(address.rfind('.', address.rfind('.') - 1) + 1);
+    };
+    std::map<std::string, std::size_t> uncertain;
+    for (const Candidate& one : found_) {
+      out.excluded.insert(own_address(one.address));
+      ++uncertain[own_address(one.address)];
     }
-    if (!called_.empty() && !called_.contains(nullptr))
-      verdict = GuardCheck::with_inputs_checked(std::move(verdict), expected, called_);
-    if (!verdict || quantifier == Quantifier::some) return verdict;
-    return {true, verdict.message() + unsearched_modules()};
+    for (const Candidate& one : Narrowing(selector_.conditions()).kept(std::move(found_))) {
+      const std::string address = own_address(one.address);
+      out.excluded.erase(address);
+      if (one.doubt.empty() && --uncertain[address] == 0) out.certain.insert(address);
+    }
+    return out;
   }
 
  private:
+  /// Fills `found_`, or returns why the subject or the selector cannot be used.
+  /// @param checks_inputs whether paths are compared with the variables of called modules
+  std::string prepare(bool checks_inputs) {
+    if (!subject_.problem().empty()) return subject_.problem();
+    if (std::string problem = selector_.problem(); !problem.empty()) return problem;
+    choose_schemas();
+    select(checks_inputs && check_.body.row == grammar::module_block);
+    return Narrowing(selector_.conditions()).problem(check_, found_);
+  }
+
+  [[nodiscard]] Judgment conclude_empty(Judgment passed, bool tests_values) const {
+    const std::string& type = selector_.block_type();
+    if (type != "local" && find_top_level(type) == nullptr) {
+      return Judgment::cannot_tell(text::printable(
+          joined({"cannot tell, because there is no block type \"", type,
+                  "\"; use resources for a resource type, and a path for a nested block"})));
+    }
+    std::vector<const NameIndex*> present;
+    for (std::size_t i = 0; i < indexes_.size() && type != "local"; ++i)
+      present.push_back(&indexes_[i]->names(type));
+    return check_.conclude_empty(
+        std::move(passed), present, tests_values,
+        tests_values && has_type(grammar::data_block) && !has_type(grammar::resource_block));
+  }
+
+  /// A value may be secret because of what a called module does with it.
+  const SubjectSecrets& secrets() {
+    if (secrets_ != nullptr) return *secrets_;
+    if (trees_ == nullptr && subject_.directory() != nullptr)
+      trees_ = subject_.read_modules_(subject_);
+    std::vector<const Document*> documents;
+    if (trees_ == nullptr) {
+      documents.push_back(&subject_.document());
+    } else {
+      for (const ModuleTree& tree : trees_->all)
+        for (const ModuleTree::TreeNode& node : tree.nodes())
+          documents.push_back(node.scope.document);
+    }
+    return *(secrets_ = SubjectSecrets::of(documents, indexes_.front()->secrets()));
+  }
+
   [[nodiscard]] bool has_type(const grammar::BlockType& row) const {
     const std::string start = joined({row.name, ".", check_.type});
     return std::ranges::any_of(
@@ -97,7 +159,7 @@ class SubjectSearch {
   }
 
   /// @param reads_modules whether to read the called modules even if the selector stays outside
-  std::vector<Candidate> select(bool reads_modules) {
+  void select(bool reads_modules) {
     if (const HeldSubject* held = subject_.held()) {
       trees_ = subject_.read_modules_(subject_);
       for (const ModuleTree& tree : trees_->all)
@@ -116,7 +178,6 @@ class SubjectSearch {
       select_in(scope_);
     }
     keep_types_with(selector_.attribute(), found_);
-    return std::move(found_);
   }
 
   void select_in(const ModuleTree& tree, std::string_view folder) {
@@ -226,6 +287,7 @@ class SubjectSearch {
 
   // The storage that the candidates refer to.
   std::shared_ptr<const ModuleTrees> trees_{};
+  std::shared_ptr<const SubjectSecrets> secrets_{};
   TestedModule scope_{};
   std::vector<std::shared_ptr<const BlockIndex>> indexes_{};
 };

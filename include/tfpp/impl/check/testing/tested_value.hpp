@@ -3,6 +3,7 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/evaluate/value.hpp>
+#include <tfpp/impl/check/module/open_text.hpp>
 #include <tfpp/impl/check/testing/outcomes.hpp>
 #include <tfpp/impl/document/view/path.hpp>
 #include <tfpp/schema/item.hpp>
@@ -20,6 +21,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+struct SecretNodes;
 struct TestedModule;
 
 /// Prepares a value for a message: hides its passwords, and truncates it at a character boundary.
@@ -51,8 +53,8 @@ struct PlanMarks {
   std::vector<std::string_view> defaults{};
   /// The lists in JSON text whose order depends on an unknown value.
   std::vector<ValueRef> unordered{};
-  /// The unknown strings that are JSON text, each with what it encodes.
-  std::map<ValueRef, EvaluatedValue> json_texts{};
+  /// The unknown strings that have a `known_content`.
+  std::map<ValueRef, EvaluatedValue> texts{};
 };
 
 /// The target of a path, as the matchers see it in every subject. Valid until the document changes.
@@ -110,8 +112,11 @@ class TestedValue {
   }
   /// Returns true if it may be unknown only because the plan is offline.
   [[nodiscard]] bool is_not_computed() const noexcept { return is_not_computed_; }
-  /// Returns the partly known content of unknown JSON text in a plan, or null.
-  [[nodiscard]] const EvaluatedValue* json_content() const;
+  /// Returns an unknown string with what is known of it: the text around the interpolations of a
+  /// template, or what a plan has given to `jsonencode`. Otherwise returns a plain unknown value.
+  [[nodiscard]] EvaluatedValue partial_text() const;
+  /// Returns the known pieces of a template, if it certainly yields a string.
+  [[nodiscard]] std::optional<OpenText> open_text() const;
   /// Returns true if the order matters even though Terraform reads a set.
   [[nodiscard]] bool is_ordered() const noexcept { return is_ordered_; }
   /// Returns false if Terraform may have the elements at other indexes.
@@ -130,11 +135,18 @@ class TestedValue {
   [[nodiscard]] std::vector<Member> members() const;
   /// Returns all elements. Linear.
   [[nodiscard]] std::vector<TestedValue> elements() const;
+  /// Returns this place for a message, so that it also hides what a diff would hide.
+  /// @param secrets Those of the documents, which must outlive the result. A plan has none.
+  [[nodiscard]] TestedValue screened(const SecretNodes& secrets) const;
+  /// Returns the argument of `screened`, or null.
+  [[nodiscard]] const SecretNodes* secrets() const noexcept { return secrets_; }
   /// Returns a part about which nothing is known. `found` says why.
   [[nodiscard]] TestedValue unknown(std::string found) const;
 
   /// Returns the content as compact JSON, for messages.
   [[nodiscard]] std::string text() const;
+  /// Like `text`, but shows the known pieces of an unknown string.
+  [[nodiscard]] std::string text_with_pieces() const;
   /// Suggests a replacement for a missing name, from the members or else from the grammar. Returns
   /// an empty string if no name is similar. Linear.
   [[nodiscard]] std::string nearest_name(std::string_view name) const;
@@ -150,6 +162,10 @@ class TestedValue {
   void hold(std::vector<BlockView> blocks);
   /// Holds the value of a member, which counts as unset if it is a null argument.
   void hold_member(ValueRef value, grammar::Reading reading);
+  /// Makes the value sensitive if it is a secret of a document, or has a password in a plan.
+  void screen_value();
+  /// Makes a member of a plan sensitive if its name, or that in its `object`, is a credential's.
+  void screen_member(std::string_view name, const TestedValue& object);
   void leave_unset(std::string_view name, const TestedValue& parent);
   void note_default(const grammar::BlockType& row, std::string_view name);
   /// Notes that the `dynamic` block at `generator` may add elements.
@@ -189,12 +205,17 @@ class TestedValue {
   /// Whether a plan shows null here even if the argument is set.
   bool is_write_only_ = false;
 
+  /// Whether it is sensitive only because some of its lines have a password.
+  bool has_password_ = false;
+
   // Parts inherit these.
 
   /// Whether a provider reads it.
   bool is_argument_ = false;
   bool is_sensitive_ = false;
   bool is_not_computed_ = false;
+  bool only_refers_to_credentials_ = false;
+  const SecretNodes* secrets_ = nullptr;
   const PlanMarks* marks_ = nullptr;
   const TestedModule* module_ = nullptr;
   BlockRef top_{};

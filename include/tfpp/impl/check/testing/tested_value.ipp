@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
+#include <tfpp/impl/base/text/json_string.hpp>
 #include <tfpp/impl/check/module/null_search.hpp>
 #include <tfpp/impl/check/testing/shape.hpp>
 #include <tfpp/impl/check/testing/tested_value.hpp>
@@ -12,7 +13,10 @@
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/language/syntax/parser.hpp>
 #include <tfpp/impl/meaning/compare/difference_recorder.hpp>
+#include <tfpp/impl/meaning/compare/secret_lines.hpp>
+#include <tfpp/impl/meaning/compare/secret_nodes.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
+#include <tfpp/impl/meaning/evaluate/text_parts.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -67,6 +71,8 @@ TFPP_INLINE TestedValue TestedValue::part(SchemaType type, SchemaItem item) cons
   out.is_argument_ = is_argument_;
   out.is_sensitive_ = is_sensitive_;
   out.is_not_computed_ = is_not_computed_;
+  out.only_refers_to_credentials_ = only_refers_to_credentials_;
+  out.secrets_ = secrets_;
   out.marks_ = marks_;
   out.module_ = module_;
   out.top_ = top_;
@@ -104,6 +110,7 @@ TFPP_INLINE void TestedValue::hold(ValueRef value, grammar::Reading reading) {
                   (!is_in_plan() && item_.is_sensitive() && !is_expression());
   is_not_computed_ = is_not_computed_ || is_marked(&PlanMarks::not_computed);
   may_be_blocks_ = may_be_blocks_ && !is_marked(&PlanMarks::plain);
+  if (secrets_ != nullptr) screen_value();
   const ValueReader read = reader();
   switch (read.kind()) {
     case ValueKind::null:
@@ -240,10 +247,29 @@ inline bool has_expression(ValueRef value) {
   return false;
 }
 
-TFPP_INLINE const EvaluatedValue* TestedValue::json_content() const {
-  if (!is_in_plan()) return nullptr;
-  const auto found = marks_->json_texts.find(value_);
-  return found == marks_->json_texts.end() ? nullptr : &found->second;
+TFPP_INLINE EvaluatedValue TestedValue::partial_text() const {
+  if (is_in_plan()) {
+    const auto found = marks_->texts.find(value_);
+    return found == marks_->texts.end() ? EvaluatedValue() : found->second;
+  }
+  TextParts parts;
+  const OpenText known = open_text().value_or(OpenText());
+  for (const std::string& piece : known.pieces) {
+    if (&piece != known.pieces.data()) parts.add(EvaluatedValue());
+    parts.add(piece);
+  }
+  return parts.kept_in(EvaluatedValue::unknown(EvaluatedType::string()));
+}
+
+TFPP_INLINE std::optional<OpenText> TestedValue::open_text() const {
+  if (!is_in_plan()) return is_expression() ? OpenText::of(reader()) : std::nullopt;
+  const EvaluatedValue text = partial_text();
+  const EvaluatedValue* const parts = text.text_parts();
+  if (parts == nullptr) return std::nullopt;
+  OpenText out;
+  for (const EvaluatedValue& part : parts->elements())
+    if (part.is_known()) out.pieces.push_back(part.as_string());
+  return out;
 }
 
 TFPP_INLINE bool TestedValue::has_known_order() const {
@@ -370,6 +396,7 @@ TFPP_INLINE TestedValue TestedValue::in_object(std::string_view name) const {
   }
   if (found) {
     out.hold_member(found, member_reading(reading_, name));
+    out.screen_member(name, *this);
   } else if (has_computed_key) {
     return unknown("nothing (a key is an expression)");
   } else {
@@ -438,6 +465,7 @@ TFPP_INLINE std::vector<TestedValue::Member> TestedValue::members() const {
     const bool is_computed = ValueReader(key, {.reading = reading_}).is_expr();
     out.push_back({name, named_part(name), is_computed ? key : ValueRef()});
     out.back().place.hold_member(value, member_reading(reading_, name));
+    out.back().place.screen_member(name, *this);
   }
   return out;
 }
@@ -456,6 +484,44 @@ TFPP_INLINE std::string shortened(std::string text) {
   return text += "...";
 }
 
+TFPP_INLINE TestedValue TestedValue::screened(const SecretNodes& secrets) const {
+  TestedValue out = *this;
+  out.secrets_ = &secrets;
+  if (value_) out.screen_value();
+  return out;
+}
+
+TFPP_INLINE void TestedValue::screen_value() {
+  if (is_sensitive_) return;
+  if (!is_in_plan()) {
+    is_sensitive_ = secrets_->nodes.contains(value_);
+    has_password_ = secrets_->with_password.contains(value_);
+  } else if (value_.is_text()) {
+    is_sensitive_ = has_password_ = has_password(value_.text());
+  } else if (const std::optional<OpenText> known = open_text()) {
+    is_sensitive_ = has_password(known->joined_by("x"));
+  }
+}
+
+TFPP_INLINE void TestedValue::screen_member(std::string_view name, const TestedValue& object) {
+  if (secrets_ == nullptr || !is_in_plan()) return;
+  only_refers_to_credentials_ = only_refers_to_credentials(name);
+  if (form_ == Found::unset || form_ == Found::null || form_ == Found::boolean ||
+      object.only_refers_to_credentials_)
+    return;
+  std::string credential(name);
+  if (name == "value" || name == "Value") {
+    const TestedValue label = object.member(name == "value" ? "name" : "Name");
+    credential = label.form_ == Found::text ? label.primitive_.as_string()
+                                            : label.open_text().value_or(OpenText()).joined_by("x");
+  }
+  if (item_.is_block() ? !names_credential_block(credential, CredentialScope::anywhere)
+                       : !names_credential(credential))
+    return;
+  is_sensitive_ = true;
+  has_password_ = false;
+}
+
 TFPP_INLINE bool TestedValue::is_declared_sensitive(const BlockView& block) {
   return (block.row() == grammar::variable_block || block.row() == grammar::output_block) &&
          block.get("sensitive").try_as<bool>().value_or(false);
@@ -463,13 +529,19 @@ TFPP_INLINE bool TestedValue::is_declared_sensitive(const BlockView& block) {
 
 TFPP_INLINE bool TestedValue::has_sensitive_part() const {
   if (is_sensitive_) return true;
-  if (!is_in_plan()) {
-    if (Shape::body_of(type_).kind() != SchemaType::Kind::object) return false;
+  if (secrets_ != nullptr && !is_in_plan()) {
+    const auto has_secret = [&](const BlockView& block) {
+      return secrets_->are_in(block.node()) && !is_declared_sensitive(block);
+    };
+    if (secrets_->are_in(value_) || std::ranges::any_of(blocks_, has_secret)) return true;
+  }
+  if (is_in_plan() ? secrets_ != nullptr
+                   : Shape::body_of(type_).kind() == SchemaType::Kind::object) {
     const auto has_one = [](const TestedValue& part) { return part.has_sensitive_part(); };
     return form_ == Found::list ? std::ranges::any_of(elements(), has_one)
                                 : std::ranges::any_of(members(), has_one, &Member::place);
   }
-  if (!value_) return false;
+  if (!is_in_plan() || !value_) return false;
   const auto next = std::lower_bound(marks_->sensitive.begin(), marks_->sensitive.end(), value_);
   return next != marks_->sensitive.end() && value_.contains(*next);
 }
@@ -477,6 +549,12 @@ TFPP_INLINE bool TestedValue::has_sensitive_part() const {
 TFPP_INLINE std::string TestedValue::text() const {
   if (!value_ && blocks_.empty()) return form_ == Found::unknown ? doubt_ : "nothing";
   if (is_in_plan() && is_expression()) return "an unknown value";
+  if (has_password_) {
+    const std::string whole = decode_json_string(
+        CompactText::of({.kind = Fragment::Kind::value, .reading = reading_, .at = value_}));
+    if (SecretLines lines(whole); lines.with_suspects().is_partial())
+      return shortened(CompactText::quoted(lines.hidden()));
+  }
   if (is_sensitive_) return std::string(sensitive_text);
   if (has_sensitive_part()) return shortened(text_of_parts());
   if (value_)
@@ -491,6 +569,11 @@ TFPP_INLINE std::string TestedValue::text() const {
     if (out.size() > 200) break;
   }
   return shortened(blocks_.size() == 1 ? out : joined({"[", out, "]"}));
+}
+
+TFPP_INLINE std::string TestedValue::text_with_pieces() const {
+  const std::optional<OpenText> known = is_in_plan() && !is_sensitive_ ? open_text() : std::nullopt;
+  return known ? shortened(CompactText::quoted(known->joined_by("${...}"))) : text();
 }
 
 TFPP_INLINE std::string TestedValue::text_of_parts() const {

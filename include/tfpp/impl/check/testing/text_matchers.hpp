@@ -61,8 +61,7 @@ class SubstringRule final : public MatcherRule {
       return text.find(part_) != std::string::npos;
     };
     if (place.form() == Found::text && has_it(place.primitive().as_string())) return;
-    const std::optional<OpenText> known =
-        place.is_expression() ? OpenText::of(place.reader()) : std::nullopt;
+    const std::optional<OpenText> known = place.open_text();
     if (!known || std::none_of(known->pieces.begin(), known->pieces.end(), has_it))
       record.reject(description(), place);
   }
@@ -92,7 +91,7 @@ class RegexRule final : public MatcherRule {
       } else if (place.is_expression() && !place.is_in_plan()) {
         match_expression(place, record);
       } else {
-        record.doubt(description(), place.text());
+        match_unknown(place, record);
       }
     } catch (const std::runtime_error& error) {
       record.doubt(description(),
@@ -120,8 +119,16 @@ class RegexRule final : public MatcherRule {
     record.fail(description(), place.text());
   }
 
+  void match_unknown(const TestedValue& place, MatchRecord& record) const {
+    const std::optional<OpenText> known = place.open_text();
+    if (known && matches_any_result(*known)) return;
+    if (known && rules_out_start(known->pieces.front()))
+      return record.fail(description(), place.text_with_pieces());
+    record.doubt(description(), place.text());
+  }
+
   void match_expression(const TestedValue& place, MatchRecord& record) const {
-    const std::optional<OpenText> known = OpenText::of(place.reader());
+    const std::optional<OpenText> known = place.open_text();
     if (known && matches_any_result(*known)) return;
     if ((asks_about_source() || spells_out(place)) && is_in(source_of(place))) return;
     if (asks_about_source() || (known && rules_out_start(known->pieces.front())))

@@ -60,7 +60,8 @@ class ValueRule final : public MatcherRule {
     if (expected_.form() == Found::unknown) return match_source(place, record);
     if (place.form() != Found::unknown) return match_primitive(place, record);
     if (may_result_from(place)) return record.doubt(description(), place.text());
-    if (!is_taken_for_word(place, record.reading())) record.fail(description(), place.text());
+    if (!is_taken_for_word(place, record.reading()))
+      record.fail(description(), place.text_with_pieces());
   }
 
   [[nodiscard]] std::string description() const override { return expected_.text(); }
@@ -145,8 +146,7 @@ class ValueRule final : public MatcherRule {
 
   /// Returns whether an unknown value could turn out to be the expected one.
   [[nodiscard]] bool may_result_from(const TestedValue& place) const {
-    const std::optional<OpenText> known =
-        place.is_expression() ? OpenText::of(place.reader()) : std::nullopt;
+    const std::optional<OpenText> known = place.open_text();
     if (!known) return true;
     const std::string text =
         convert(expected_.primitive(), EvaluatedType::string()).value.as_string();

@@ -4,8 +4,10 @@
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/check/testing/block_search.hpp>
 #include <tfpp/impl/check/testing/guard_check.hpp>
+#include <tfpp/impl/check/testing/narrowing.hpp>
 #include <tfpp/impl/project/predicates/change_index.hpp>
 #include <tfpp/impl/project/predicates/changed_object.hpp>
+#include <tfpp/impl/project/predicates/plan_secrets.hpp>
 #include <tfpp/impl/project/predicates/tested_plans.hpp>
 #include <tfpp/predicates/plans.hpp>
 #include <tfpp/schema/built_in.hpp>
@@ -32,33 +34,42 @@ class ChangeSearch {
   ChangeSearch(const TestedPlans& plans, const testing::ChangeSelector& selector)
       : tested_(plans), plans_(plans.all()), selector_(selector), pattern_(selector.pattern) {}
 
-  testing::Verdict judge(Quantifier quantifier, std::size_t count,
-                         std::initializer_list<testing::Expectation> expected) {
+  Judgment judge(Quantifier quantifier, std::size_t count,
+                 const std::vector<testing::Expectation>& expected) {
     if (std::string problem = failure(); !problem.empty())
-      return testing::Verdict::cannot_tell(std::move(problem));
-    tests_values_ = expected.size() != 0;
-    BlockSearch search(description(), expected, selected(), [this] { return nothing_selected(); });
-    search.leave_out(left_out());
-    search.beware_of(std::move(others_));
-    search.hide([this](std::string_view text) { return secrets_.appear_in(text); });
+      return Judgment::cannot_tell(std::move(problem));
+    tests_values_ = !expected.empty() || !selector_.conditions.empty();
+    std::vector<Candidate> found = selected();
+    const bool has_found = !found.empty();
     const GuardCheck check = guard_check();
-    testing::Verdict verdict = search.judge(quantifier, count, check);
-    if (verdict.undecided())
-      return testing::Verdict::cannot_tell(verdict.message() + causes_text(objects_, expected));
-    if (selector_.selects_outputs)
-      return verdict && quantifier == Quantifier::some ? for_each_root(std::move(verdict), search)
-                                                       : verdict;
-    if (search.candidates().empty()) {
-      std::string doubt = doubt_about_modules();
-      if (doubt.empty() && verdict) doubt = doubt_about_names(check, expected.size() != 0);
-      if (!doubt.empty()) return testing::Verdict::cannot_tell(std::move(doubt));
-      if (verdict && !is_in_plan_) verdict = {true, verdict.message() + check.warning_about_type()};
-      if (verdict && !is_in_plan_ && tests_values_ && has_data_source(check.type))
-        verdict = {true, verdict.message() + check.warning_about_data_source()};
+    Narrowing narrowing(selector_.conditions);
+    if (std::string problem = narrowing.problem(check, found); !problem.empty())
+      return Judgment::cannot_tell(std::move(problem));
+    BlockSearch search(description(), expected, narrowing.kept(std::move(found)), [&] {
+      return has_found ? nothing_meets_conditions(description()) : nothing_selected();
+    });
+    search.leave_out(left_out());
+    search.beware_of(narrowing.kept(std::move(others_)));
+    secrets_.hide_in(search);
+    Judgment judgment{search.judge(quantifier, count, check)};
+    if (judgment.verdict.undecided()) {
+      return Judgment::cannot_tell(
+          judgment.verdict.message() +
+          UnknownCauses().add(objects_, selector_.conditions).add(objects_, expected).text());
     }
-    if (verdict && quantifier == Quantifier::some) return verdict;
-    return {static_cast<bool>(verdict),
-            verdict.message() + remark_on_state() + remark_on_mocks(tested_)};
+    const bool has_some = judgment.verdict && quantifier == Quantifier::some;
+    if (selector_.selects_outputs)
+      return has_some ? Judgment{for_each_root(judgment.verdict, search)} : judgment;
+    if (!has_found) judgment = conclude_empty(std::move(judgment), check);
+    if (has_some) return judgment;
+    if (only_creates_instead()) {
+      judgment.warnings.emplace_back(
+          "an offline plan starts from an empty state, so it only creates; test a real plan, or "
+          "use "
+          "keeps_addresses");
+    }
+    judgment.remarks = remark_on_mocks(tested_);
+    return judgment;
   }
 
  private:
@@ -151,14 +162,13 @@ class ChangeSearch {
   }
 
   void select_outputs(const Plan& plan, std::string_view root, std::vector<Candidate>& out) {
-    auto details = members_by_name(plan.json["output_changes"]);
     for (const OutputChange& output : plan.outputs) {
       if (output.action == ChangeAction::destroy ||
           (!matches_glob(selector_.pattern, output.name) &&
            selector_.pattern != "output." + output.name))
         continue;
       out.push_back({"output." + output.name, in_root(root.empty() ? output.root : root),
-                     objects_.emplace_back(output, details[output.name]).place()});
+                     objects_.emplace_back(output).place()});
     }
   }
 
@@ -179,17 +189,15 @@ class ChangeSearch {
     return {};
   }
 
-  [[nodiscard]] const char* remark_on_state() const {
+  /// Returns whether the selector asks offline plans for an action that they never have.
+  [[nodiscard]] bool only_creates_instead() const {
     const auto is_offline = [](const auto& one) {
       const std::vector<ResourceChange>& changes = one.second->changes;
       return !changes.empty() && changes.front().json["change"][offline_member].exists();
     };
     const ChangeAction action = selector_.action;
-    if (action == ChangeAction::create || action == ChangeAction::read ||
-        !std::ranges::all_of(plans_, is_offline))
-      return "";
-    return "\nwarning: an offline plan starts from an empty state, so it only creates; test a real "
-           "plan, or use keeps_addresses";
+    return action != ChangeAction::create && action != ChangeAction::read &&
+           std::ranges::all_of(plans_, is_offline);
   }
 
   /// An address starts at the root module, unlike the name of a block in a directory.
@@ -247,25 +255,29 @@ class ChangeSearch {
     return present;
   }
 
-  [[nodiscard]] std::string doubt_about_names(const GuardCheck& check,
-                                              bool has_expectations) const {
-    if (is_in_plan_) return {};
+  /// Returns the judgment of a guard that has selected nothing, unless its pattern seems mistaken.
+  [[nodiscard]] Judgment conclude_empty(Judgment judgment, const GuardCheck& check) const {
+    if (std::string doubt = doubt_about_modules(); !doubt.empty())
+      return Judgment::cannot_tell(std::move(doubt));
+    if (!judgment.verdict || is_in_plan_) return judgment;
     const std::vector<const NameIndex*> present = present_names();
     // Only an object that exists can be changed.
-    const bool presumes_object = has_expectations || selector_.action != ChangeAction::create;
+    const bool presumes_object = tests_values_ || selector_.action != ChangeAction::create;
     // The star in `*aws_vpc.mian` stands for a module path, so the rest is still checked.
     const std::string_view given = selector_.pattern;
     const std::size_t start = given.starts_with("*.") ? 2 : given.starts_with('*') ? 1 : 0;
     for (const InstanceAddress::Step& step : AddressPattern(given.substr(start)).certain_steps()) {
-      if (std::string doubt = doubt_about_key(step, presumes_object); !doubt.empty()) return doubt;
-      if (!step.is_module()) continue;
-      GuardCheck call = check;
-      call.type = grammar::module_block.name;
-      call.name = step.name.substr(call.type.size() + 1);
-      if (std::string doubt = call.doubt_about_name(present, presumes_object); !doubt.empty())
-        return doubt;
+      std::string doubt = doubt_about_key(step, presumes_object);
+      if (doubt.empty() && step.is_module()) {
+        GuardCheck call = check;
+        call.type = grammar::module_block.name;
+        call.name = step.name.substr(call.type.size() + 1);
+        doubt = call.doubt_about_name(present, presumes_object);
+      }
+      if (!doubt.empty()) return Judgment::cannot_tell(std::move(doubt));
     }
-    return check.doubt_about_absence(present, presumes_object);
+    return check.conclude_empty(std::move(judgment), present, presumes_object,
+                                tests_values_ && has_data_source(check.type));
   }
 
   [[nodiscard]] std::string doubt_about_key(const InstanceAddress::Step& step,
@@ -329,7 +341,7 @@ class ChangeSearch {
   /// The values that the candidates refer to.
   std::deque<ChangedObject> objects_{};
   std::vector<Candidate> others_{};
-  SecretsOfPlans secrets_{tested_};
+  PlanSecrets secrets_{tested_};
   bool tests_values_ = false;
   /// Whether the pattern selects a change, whatever its action.
   bool is_in_plan_ = false;

@@ -93,7 +93,7 @@ class ChangedObject {
     const ValueReader details = change.json["change"];
     mark(marks_.sensitive, is_gone ? change.before_sensitive : change.after_sensitive);
     read_causes(details);
-    read_json_texts(value_.node(), change.evaluated);
+    read_texts(value_.node(), change.evaluated);
     marks_.is_resource = true;
     marks_.is_offline = details[offline_member].exists();
     if (!marks_.is_offline) {
@@ -113,13 +113,11 @@ class ChangedObject {
     if (marks_.lacks_schema) schema_ = {};
   }
   /// Presents an output as an object with the members `value` and `sensitive`.
-  /// @param details its member of `output_changes`
-  ChangedObject(const OutputChange& output, const ValueReader& details)
+  explicit ChangedObject(const OutputChange& output)
       : value_({{"value", WithUnknowns{view(output.after), view(output.after_unknown)}},
                 {"sensitive", output.sensitive}}) {
-    read_causes(details);
+    read_causes(output.json);
     const ValueReader both(value_.node(), {});
-    read_json_texts(both["value"].node(), output.evaluated);
     // Terraform keeps no output that is null.
     if (both["value"].is_null()) marks_.unset.push_back(both["value"].node());
     if (output.sensitive) {
@@ -127,6 +125,7 @@ class ChangedObject {
     } else {
       marks_.unsure.push_back(both["sensitive"].node());
     }
+    read_texts(both["value"].node(), output.evaluated);
   }
   ChangedObject(const ChangedObject&) = delete;
   ChangedObject& operator=(const ChangedObject&) = delete;
@@ -155,8 +154,8 @@ class ChangedObject {
     }
   }
 
-  void read_json_texts(ValueRef node, const Shared<EvaluatedValue>& evaluated) {
-    if (evaluated != nullptr) mark_json_texts(marks_, node, *evaluated);
+  void read_texts(ValueRef node, const Shared<EvaluatedValue>& evaluated) {
+    if (evaluated != nullptr) mark_texts(marks_, node, *evaluated);
   }
 
   void read_causes(const ValueReader& details) {
@@ -173,60 +172,6 @@ class ChangedObject {
   SchemaItem schema_{};
   ValueReader causes_{};
   PlanMarks marks_{};
-};
-
-/// Recognizes the sensitive strings of a plan where no mask marks them: in an expected value, or in
-/// an attribute to which a provider copied them.
-class PlanSecrets {
- public:
-  explicit PlanSecrets(const Plan& plan) {
-    const auto keep = [&](const ValueReader& part) { add(part); };
-    for (const ResourceChange& change : plan.changes) {
-      for_each_marked(change.before, change.before_sensitive, keep);
-      for_each_marked(change.after, change.after_sensitive, keep);
-    }
-    for (const ResourceChange& read : plan.reads)
-      for_each_marked(read.after, read.after_sensitive, keep);
-    for (const auto& [name, value] : plan.read_secrets) add(value);
-    for (const OutputChange& output : plan.outputs) {
-      if (!output.sensitive) continue;
-      add(output.before);
-      add(output.after);
-    }
-  }
-
-  /// Returns whether a part of a message may show one of them.
-  [[nodiscard]] bool appear_in(std::string_view text) const {
-    // The cut at the end of a long text may have left the start of one.
-    const std::string_view tail =
-        text.ends_with("...") ? text.substr(0, text.size() - 3) : std::string_view();
-    return std::any_of(starts_.begin(), starts_.end(), [&](std::string_view start) {
-      for (std::size_t size = shortest_part; size < start.size() && !tail.empty(); ++size)
-        if (tail.ends_with(start.substr(0, size))) return true;
-      return text.find(start) != std::string_view::npos;
-    });
-  }
-
- private:
-  static constexpr std::size_t shortest_part = 3;
-
-  void add(const ValueReader& value) {
-    for (const ValueReader element : value) add(element);
-    for (const ObjectMember& member : value.members()) add(member.value);
-    if (!value.is_string() || value.as_string().empty()) return;
-    // A short string counts only as a whole, with its quotes, because it could be part of any word.
-    constexpr std::size_t short_size = 8;
-    constexpr std::size_t start_size = 64;
-    for (const grammar::Reading reading :
-         {grammar::Reading::literal_data, grammar::Reading::expression}) {
-      const std::string json = ValueReader(value.node(), {{}, {}, reading}).json();
-      starts_.insert(json.size() < short_size
-                         ? json
-                         : json.substr(1, (std::min)(json.size() - 2, start_size)));
-    }
-  }
-
-  std::set<std::string> starts_{};
 };
 
 }  // namespace detail

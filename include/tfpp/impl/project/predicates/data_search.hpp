@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <deque>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -16,54 +17,84 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Presents the selected data sources of one or more plans to the matchers.
+/// Presents the selected data sources or provider configurations of one or more plans to the
+/// matchers.
 class DataSearch {
  public:
   DataSearch(const TestedPlans& plans, const testing::Selector& selector)
       : plans_(plans), selector_(selector) {}
 
-  testing::Verdict judge(Quantifier quantifier, std::size_t count,
-                         std::initializer_list<testing::Expectation> expected) {
+  Judgment judge(Quantifier quantifier, std::size_t count,
+                 const std::vector<testing::Expectation>& expected) {
     if (std::string problem = failure(); !problem.empty())
-      return testing::Verdict::cannot_tell(std::move(problem));
-    for (const auto& [root, plan] : plans_.all()) select(*plan, root);
+      return Judgment::cannot_tell(std::move(problem));
+    for (const auto& [root, plan] : plans_.all()) {
+      indexes_.push_back(ChangeIndex::of(*plan));
+      selects_providers() ? select_providers(*plan, root) : select_reads(*plan, root);
+      // Any module that was left out may have more.
+      if (left_out_.empty()) left_out_ = left_out_modules(*plan);
+    }
     keep_types_with(selector_.attribute(), found_);
-    BlockSearch search(selector_.description(), expected, found_, [this] {
-      return joined({"there is no ", selector_.description(), " in the plan"});
+    const GuardCheck check = guard_check();
+    Narrowing narrowing(selector_.conditions());
+    if (std::string problem = narrowing.problem(check, found_); !problem.empty())
+      return Judgment::cannot_tell(std::move(problem));
+    BlockSearch search(selector_.description(), expected, narrowing.kept(found_), [this] {
+      return found_.empty() ? joined({"there is no ", selector_.description(), " in the plan"})
+                            : nothing_meets_conditions(selector_.description());
     });
     search.leave_out(left_out_);
-    search.hide([this](std::string_view text) { return secrets_.appear_in(text); });
-    const GuardCheck check = guard_check();
-    testing::Verdict verdict = search.judge(quantifier, count, check);
-    if (verdict.undecided())
-      return testing::Verdict::cannot_tell(verdict.message() + causes_text(objects_, expected));
-    if (verdict && found_.empty()) {
-      if (std::string doubt = check.doubt_about_absence({&names_}, expected.size() != 0);
-          !doubt.empty())
-        return testing::Verdict::cannot_tell(std::move(doubt));
-      verdict = {true, verdict.message() + check.warning_about_type()};
+    secrets_.hide_in(search);
+    Judgment judgment{search.judge(quantifier, count, check), {}, remark_on_mocks(plans_)};
+    if (judgment.verdict.undecided()) {
+      return Judgment::cannot_tell(
+          judgment.verdict.message() +
+          UnknownCauses().add(objects_, selector_.conditions()).add(objects_, expected).text());
     }
-    return {static_cast<bool>(verdict), verdict.message() + remark_on_mocks(plans_)};
+    if (!judgment.verdict || !found_.empty()) return judgment;
+    return check.conclude_empty(std::move(judgment), {&names_},
+                                !expected.empty() || !selector_.conditions().empty());
   }
 
  private:
+  [[nodiscard]] bool selects_providers() const {
+    return selector_.block_type() == grammar::provider_block.name;
+  }
+
   [[nodiscard]] std::string failure() const {
-    if (selector_.block_type() != grammar::data_block.name)
+    if (selector_.block_type() != grammar::data_block.name && !selects_providers())
       return "cannot tell, because that selector is for configurations; in a plan, use creates, "
              "planned_outputs, data_sources or the like";
-    const std::string problem = selector_.problem();
-    return problem.empty() ? failure_of_any(plans_) : problem;
+    std::string problem = selector_.problem();
+    if (problem.empty()) problem = failure_of_any(plans_);
+    for (const auto& [root, plan] : plans_.all()) {
+      if (problem.empty() && selects_providers() && plan->origins.empty())
+        return "cannot tell, because only an offline plan has the arguments of providers";
+    }
+    return problem;
+  }
+
+  void select_providers(const Plan& plan, std::string_view root) {
+    for (const ResourceChange& one : plan.providers) {
+      names_.add({}, one.type);
+      SchemaItem schema;
+      for (const ProviderSchema& provider : plan.schemas.providers())
+        if (provider.name() == one.type) schema = provider.configuration();
+      select(one, schema, root);
+    }
   }
 
   /// Terraform lists a read that waits among the changes, and the others in the prior state.
-  void select(const Plan& plan, std::string_view root) {
-    indexes_.push_back(ChangeIndex::of(plan));
-    for (const ResourceChange& read : plan.reads) select(read, plan, root);
+  void select_reads(const Plan& plan, std::string_view root) {
+    const auto add = [&](const ResourceChange& read) {
+      select(read, schema_in(plan, SchemaKind::data_source, read.type), root);
+    };
+    for (const ResourceChange& read : plan.reads) add(read);
     std::set<std::string_view> changed;
     for (const ResourceChange& change : plan.changes) {
       if (!change.is_data) continue;
       changed.insert(change.address);
-      if (change.action != ChangeAction::destroy) select(change, plan, root);
+      if (change.action != ChangeAction::destroy) add(change);
     }
     for (const StateResource& one : plan.prior_state.resources) {
       if (!one.is_data || changed.contains(one.address)) continue;
@@ -73,20 +104,17 @@ class DataSearch {
                              .name = one.name,
                              .after = one.values,
                              .after_sensitive = one.sensitive_values});
-      select(from_state_.back(), plan, root);
+      add(from_state_.back());
     }
-    // Any module that was left out may read data sources.
-    if (left_out_.empty()) left_out_ = left_out_modules(plan);
   }
 
-  void select(const ResourceChange& read, const Plan& plan, std::string_view root) {
-    names_.add(read.type, read.name);
+  void select(const ResourceChange& read, SchemaItem schema, std::string_view root) {
+    if (!read.name.empty()) names_.add(read.type, read.name);
     if (!selector_.selects(std::vector<std::string_view>{read.type, read.name})) return;
     if (read.action == ChangeAction::other) {
       left_out_ = joined({"the instances of ", read.address, " are unknown: ", read.reason});
       return;
     }
-    const SchemaItem schema = schema_in(plan, SchemaKind::data_source, read.type);
     const ChangedObject& object =
         objects_.emplace_back(read, schema, indexes_.back()->sources(), /*is_gone=*/false);
     found_.push_back({.address = read.address,
@@ -97,9 +125,11 @@ class DataSearch {
 
   [[nodiscard]] GuardCheck guard_check() const {
     const std::vector<std::string>& parts = selector_.parts();
-    return {.kind = SchemaKind::data_source,
-            .type = parts.front(),
-            .name = parts.size() > 1 ? parts.back() : "*",
+    // A provider's only label is its name, unless an alias follows.
+    const bool has_type = !selects_providers() || parts.size() > 1;
+    return {.kind = selects_providers() ? std::nullopt : std::optional(SchemaKind::data_source),
+            .type = has_type ? parts.front() : "",
+            .name = has_type && parts.size() == 1 ? "*" : parts.back(),
             .schemas = schemas_in(plans_),
             .body = {.is_in_plan = true},
             .attribute = selector_.attribute()};
@@ -107,7 +137,7 @@ class DataSearch {
 
   const TestedPlans& plans_;
   const testing::Selector& selector_;
-  SecretsOfPlans secrets_{plans_};
+  PlanSecrets secrets_{plans_};
   std::vector<Candidate> found_{};
   NameIndex names_{};
   std::string left_out_{};

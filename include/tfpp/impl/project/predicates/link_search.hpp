@@ -23,29 +23,32 @@ class LinkSearch {
              const testing::ChangeSelector& partners, const testing::ChangeLink& link)
       : owners_(plans, owners), partners_(plans, partners), link_(link) {}
 
-  testing::Verdict judge(const std::vector<testing::Expectation>& expected) {
-    const std::vector<Candidate> owners = owners_.selected();
+  Judgment judge(const std::vector<testing::Expectation>& expected) {
+    const std::vector<Candidate> all_owners = owners_.selected();
     const std::vector<Candidate> partners = partners_.selected();
-    std::string problem = problem_of(owners_, owners, link_.attribute, {});
+    std::string problem = problem_of(owners_, all_owners, link_.attribute, {});
     if (problem.empty()) problem = problem_of(partners_, partners, link_.argument, expected);
-    if (!problem.empty()) return testing::Verdict::cannot_tell(std::move(problem));
-
+    if (!problem.empty()) return Judgment::cannot_tell(std::move(problem));
     // With no owner, it remains to rule out a mistake in their pattern.
-    if (owners.empty()) return owners_.judge(Quantifier::none, 0, {});
+    if (all_owners.empty()) return owners_.judge(Quantifier::none, 0, {});
 
     any_owner_ = partners_.left_out();
-    for (const Candidate& partner : partners) note_partner(partner, expected);
-    for (const Candidate& owner : owners)
+    for (const Candidate& partner : Narrowing(partners_.selector_.conditions).kept(partners))
+      note_partner(partner, expected);
+    // A partner may also name an object that the conditions leave out.
+    for (const Candidate& owner : all_owners)
       if (const std::optional<std::string> key = key_of(at(owner, link_.attribute)))
         ++by_key_[*key].owners[owner.origin];
-
+    const std::vector<Candidate> owners = Narrowing(owners_.selector_.conditions).kept(all_owners);
     std::string missing;
     std::string open;
     for (const Candidate& owner : owners) {
       const Answer answer = answer_for(owner);
       if (answer.strength == Strength::certain) continue;
       const bool is_missing = answer.strength == Strength::none && owner.doubt.empty();
-      const std::string& reason = answer.reason.empty() ? owner.doubt : answer.reason;
+      const bool is_in_doubt = answer.strength == Strength::none && !owner.doubt.empty();
+      const std::string& reason =
+          is_in_doubt || answer.reason.empty() ? owner.doubt : answer.reason;
       (is_missing ? missing : open) +=
           "\n  " + text::printable(
                        joined({owner.address, owner.origin, reason.empty() ? "" : ": ", reason}));
@@ -56,11 +59,11 @@ class LinkSearch {
         joined({"each ", owners_.description(), " has a matching ", partners_.description(),
                 " whose ", link_.argument, " is its ", link_.attribute});
     if (!missing.empty())
-      return {false, joined({"expected that ", claim, ", but these have none:", missing})};
+      return {{false, joined({"expected that ", claim, ", but these have none:", missing})}};
     if (!open.empty())
-      return testing::Verdict::cannot_tell(joined({"cannot tell whether ", claim, ":", open}));
-
-    return {true, claim + remark_on_mocks(owners_.tested_)};
+      return Judgment::cannot_tell(
+          joined({"cannot tell whether ", claim, ":", open, causes(expected)}));
+    return {{true, claim}, {}, remark_on_mocks(owners_.tested_)};
   }
 
  private:
@@ -82,7 +85,19 @@ class LinkSearch {
     expected.push_back(testing::with(path));
     for (const testing::Expectation& one : expected)
       if (!one.error().empty()) return one.error();
-    return search.guard_check().misfit(expected, found);
+    const GuardCheck check = search.guard_check();
+    std::string problem = Narrowing(search.selector_.conditions).problem(check, found);
+    return problem.empty() ? check.misfit(expected, found) : problem;
+  }
+
+  /// Says why the links, and the values that the selectors and `expected` test, are unknown.
+  [[nodiscard]] std::string causes(const std::vector<testing::Expectation>& expected) const {
+    UnknownCauses out;
+    for (const ChangedObject& partner : partners_.objects_) out.add(partner, link_.argument);
+    return out.add(owners_.objects_, owners_.selector_.conditions)
+        .add(partners_.objects_, partners_.selector_.conditions)
+        .add(partners_.objects_, expected)
+        .text();
   }
 
   static TestedValue at(const Candidate& object, std::string_view path) {

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/printable.hpp>
+#include <tfpp/impl/check/testing/subject_search.hpp>
 #include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/impl/project/predicates/state_comparison.hpp>
 #include <tfpp/impl/project/predicates/subject_versions.hpp>
@@ -30,12 +31,27 @@ TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
   }
   detail::choose_lent_files(earlier, later, after);
   detail::choose_lent_files(later, earlier, before);
-  const auto selects = [&](std::string_view type, std::string_view kind, std::string_view name) {
-    return selector.selects(type, kind, name);
+  const detail::SubjectSearch::Selection narrowed =
+      selector.conditions().empty() ? detail::SubjectSearch::Selection()
+                                    : detail::SubjectSearch(before, selector).selection();
+  if (!narrowed.problem.empty()) return Verdict::cannot_tell(narrowed.problem);
+  const bool selects_calls = selector.block_type() == grammar::module_block.name;
+  const auto find_losses = [&](bool is_certainly_selected) {
+    const auto selects = [&](std::string_view type, std::string_view kind, std::string_view name) {
+      if (!selector.selects(type, kind, name)) return false;
+      const std::string address = detail::joined({selects_calls ? type : kind, ".", name});
+      return is_certainly_selected ? narrowed.certain.contains(address)
+                                   : !narrowed.excluded.contains(address);
+    };
+    return detail::find_losses(earlier, later, target, {selects, selects_calls});
   };
   const std::string what = selector.description();
-  detail::Losses losses = detail::find_losses(
-      earlier, later, target, {selects, selector.block_type() == grammar::module_block.name});
+  detail::Losses losses = find_losses(false);
+  if (losses.is_certain && !selector.conditions().empty() && !find_losses(true).is_certain) {
+    losses.is_certain = false;
+    losses.lines.emplace_back(
+        "cannot tell whether these meet the conditions of where in the earlier version");
+  }
   if (const std::string source = detail::source_of_other_state(earlier, later, target);
       !source.empty()) {
     losses.lines.push_back(detail::joined(

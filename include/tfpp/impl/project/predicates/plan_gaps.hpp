@@ -94,32 +94,50 @@ inline std::string left_out_modules(const Plan& plan) {
   });
 }
 
-/// Says why the attributes are unknown that keep `expected` from being decided, one line each.
-inline std::string causes_text(const std::deque<ChangedObject>& objects,
-                               std::initializer_list<testing::Expectation> expected) {
-  constexpr std::size_t most = 5;
-  std::set<std::string> lines;
-  for (const ChangedObject& object : objects) {
-    if ((!object.causes() && !object.is_offline()) || lines.size() >= most) continue;
-    Rereading reading;
-    MatchRecord record(reading);
-    for (const testing::Expectation& expectation : expected)
-      if (expectation.error().empty()) expectation.match(object.place(), record);
-    if (record.differs()) continue;
-    for (const Mismatch& mismatch : record.mismatches()) {
-      const std::string name = mismatch.path.substr(0, mismatch.path.find_first_of(".["));
-      std::string_view why = text_in(object.causes()[name]);
-      const TestedValue attribute = object.place().member(name);
-      // A value with a doubt of its own has given its reason in the mismatch.
-      if (why.empty() && attribute.is_expression() && attribute.doubt().empty())
-        why = "the provider computes it; test the arguments that it comes from";
-      if (!why.empty()) lines.insert(text::printable(joined({name, " is unknown: ", why})));
+/// Says why the attributes of planned objects are unknown, one line each.
+class UnknownCauses {
+ public:
+  /// Adds the attributes that keep `expected` from being decided.
+  UnknownCauses& add(const std::deque<ChangedObject>& objects,
+                     const std::vector<testing::Expectation>& expected) {
+    for (const ChangedObject& object : objects) {
+      if (!has_room_for(object)) continue;
+      Rereading reading;
+      MatchRecord record(reading);
+      for (const testing::Expectation& expectation : expected)
+        if (expectation.error().empty()) expectation.match(object.place(), record);
+      if (record.differs()) continue;
+      for (const Mismatch& mismatch : record.mismatches()) add(object, mismatch.path);
     }
+    return *this;
   }
-  std::string out;
-  for (const std::string& line : lines) out.append("\n  ").append(line);
-  return out;
-}
+
+  /// Adds the attribute with which `path` starts, if it is unknown.
+  void add(const ChangedObject& object, std::string_view path) {
+    if (!has_room_for(object)) return;
+    const std::string_view name = path.substr(0, path.find_first_of(".["));
+    std::string_view why = text_in(object.causes()[name]);
+    const TestedValue attribute = object.place().member(name);
+    // A value with a doubt of its own has given its reason in the mismatch.
+    if (why.empty() && attribute.is_expression() && attribute.doubt().empty())
+      why = "the provider computes it; test the arguments that it comes from";
+    if (!why.empty()) lines_.insert(text::printable(joined({name, " is unknown: ", why})));
+  }
+
+  [[nodiscard]] std::string text() const {
+    std::string out;
+    for (const std::string& line : lines_) out.append("\n  ").append(line);
+    return out;
+  }
+
+ private:
+  [[nodiscard]] bool has_room_for(const ChangedObject& object) const {
+    constexpr std::size_t most = 5;
+    return (object.causes() || object.is_offline()) && lines_.size() < most;
+  }
+
+  std::set<std::string> lines_{};
+};
 
 /// Returns why no predicate can judge the plan, or an empty string.
 inline std::string failure_of(const Plan& plan) {

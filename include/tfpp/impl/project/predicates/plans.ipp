@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/impl/check/testing/shown_warning.hpp>
 #include <tfpp/impl/project/predicates/change_search.hpp>
 #include <tfpp/impl/project/predicates/data_search.hpp>
 #include <tfpp/impl/project/predicates/link_search.hpp>
@@ -42,14 +41,14 @@ TFPP_INLINE testing::Verdict judge_changes(const TestedPlans& plans,
                                            const testing::ChangeSelector& selector,
                                            Quantifier quantifier, std::size_t count,
                                            std::initializer_list<testing::Expectation> expected) {
-  return with_warning_shown(ChangeSearch(plans, selector).judge(quantifier, count, expected));
+  return ChangeSearch(plans, selector).judge(quantifier, count, expected).announced();
 }
 
 TFPP_INLINE testing::Verdict judge_reads(const TestedPlans& plans,
                                          const testing::Selector& selector, Quantifier quantifier,
                                          std::size_t count,
                                          std::initializer_list<testing::Expectation> expected) {
-  return DataSearch(plans, selector).judge(quantifier, count, expected);
+  return DataSearch(plans, selector).judge(quantifier, count, expected).announced();
 }
 
 TFPP_INLINE testing::Verdict judge_links(const TestedPlans& plans,
@@ -57,7 +56,7 @@ TFPP_INLINE testing::Verdict judge_links(const TestedPlans& plans,
                                          const testing::ChangeSelector& partners,
                                          const testing::ChangeLink& link,
                                          std::initializer_list<testing::Expectation> expected) {
-  return LinkSearch(plans, owners, partners, link).judge(expected);
+  return LinkSearch(plans, owners, partners, link).judge(expected).announced();
 }
 
 }  // namespace detail
@@ -88,7 +87,7 @@ TFPP_INLINE Verdict is_no_op(const Plan& plan) {
 }
 
 TFPP_INLINE ChangeSelector ChangeSelector::having(std::string_view name) const {
-  return {action, pattern, selects_outputs, std::string(name)};
+  return {action, pattern, selects_outputs, std::string(name), conditions};
 }
 
 TFPP_INLINE ChangeSelector creates(std::string_view pattern) {

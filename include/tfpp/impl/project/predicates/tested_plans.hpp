@@ -43,23 +43,6 @@ inline std::string remark_on_mocks(const TestedPlans& plans) {
   return mocked.empty() ? "" : "\n  not planned, because of mocks: " + first_few(mocked);
 }
 
-/// Collects the secrets of the plans when a message first needs them.
-class SecretsOfPlans {
- public:
-  explicit SecretsOfPlans(const TestedPlans& plans) : plans_(plans) {}
-
-  bool appear_in(std::string_view text) {
-    for (std::size_t i = secrets_.size(); i < plans_.all().size(); ++i)
-      secrets_.emplace_back(*plans_.all()[i].second);
-    return std::ranges::any_of(secrets_,
-                               [&](const PlanSecrets& one) { return one.appear_in(text); });
-  }
-
- private:
-  const TestedPlans& plans_;
-  std::vector<PlanSecrets> secrets_{};
-};
-
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp

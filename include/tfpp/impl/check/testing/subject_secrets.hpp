@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/stamp.hpp>
+#include <tfpp/impl/meaning/compare/secrets.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <memory>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Recognizes secret strings where nothing marks them: in an expected value, or in a copy.
+class SecretStrings {
+ public:
+  /// Adds the strings in a value.
+  void add(const ValueReader& value) {
+    for (const ValueReader element : value) add(element);
+    for (const ObjectMember& member : value.members()) add(member.value);
+    if (!value.is_string() || value.as_string().empty()) return;
+    // A short string counts only as a whole, with its quotes, because it could be part of any word.
+    constexpr std::size_t short_size = 8;
+    constexpr std::size_t start_size = 64;
+    for (const grammar::Reading reading :
+         {grammar::Reading::literal_data, grammar::Reading::expression}) {
+      const std::string json = ValueReader(value.node(), {{}, {}, reading}).json();
+      starts_.insert(json.size() < short_size
+                         ? json
+                         : json.substr(1, (std::min)(json.size() - 2, start_size)));
+    }
+  }
+
+  /// Returns whether a part of a message may show one of them.
+  [[nodiscard]] bool appear_in(std::string_view text) const {
+    // The cut at the end of a long text may have left the start of one.
+    const std::string_view tail =
+        text.ends_with("...") ? text.substr(0, text.size() - 3) : std::string_view();
+    return std::any_of(starts_.begin(), starts_.end(), [&](std::string_view start) {
+      for (std::size_t size = shortest_part; size < start.size() && !tail.empty(); ++size)
+        if (tail.ends_with(start.substr(0, size))) return true;
+      return text.find(start) != std::string_view::npos;
+    });
+  }
+
+ private:
+  static constexpr std::size_t shortest_part = 3;
+
+  std::set<std::string> starts_{};
+};
+
+/// What a diff of some documents would hide.
+struct SubjectSecrets {
+  /// Returns the secrets that `memo` keeps until the documents change.
+  static std::shared_ptr<const SubjectSecrets> of(const std::vector<const Document*>& documents,
+                                                  const Memo& memo) {
+    Stamp stamp;
+    for (const Document* document : documents) stamp.add(*document);
+    return recall<SubjectSecrets>(memo, std::move(stamp), documents);
+  }
+
+  explicit SubjectSecrets(const std::vector<const Document*>& documents) {
+    Secrets secrets(/*keeps_strings=*/true);
+    std::vector<Secrets::Candidates> candidates;
+    candidates.reserve(documents.size());
+    for (const Document* document : documents) candidates.push_back(secrets.add(*document));
+    for (const Secrets::Candidates& own : candidates) nodes = secrets.among(own, std::move(nodes));
+    for (const std::string_view text : secrets.strings()) {
+      const Value value(text);
+      strings.add(ValueReader(value.node(), {}));
+    }
+  }
+
+  SecretNodes nodes{};
+  SecretStrings strings{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

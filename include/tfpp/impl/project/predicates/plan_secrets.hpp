@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/testing/block_search.hpp>
+#include <tfpp/impl/check/testing/subject_secrets.hpp>
+#include <tfpp/impl/project/plan/plan_origin.hpp>
+#include <tfpp/impl/project/predicates/changed_object.hpp>
+#include <tfpp/predicates/plans.hpp>
+#include <tfpp/variable_values.hpp>
+
+#include <algorithm>
+#include <memory>
+#include <string_view>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The strings that the plans mark as sensitive, and those that a diff of their configurations
+/// would hide. It collects them when a message first needs them.
+class PlanSecrets {
+ public:
+  explicit PlanSecrets(const TestedPlans& plans) : plans_(plans) {}
+
+  /// Keeps them out of the messages of `search`, which must not outlive this object.
+  void hide_in(BlockSearch& search) {
+    search.hide(
+        [this]() -> const SecretNodes& {
+          for (const auto& [root, plan] : plans_.all()) add(*plan);
+          return no_nodes_;
+        },
+        [this](std::string_view text) {
+          return marked_.appear_in(text) || std::ranges::any_of(written_, [&](const auto& one) {
+                   return one->strings.appear_in(text);
+                 });
+        });
+  }
+
+ private:
+  /// The secrets in what one root was planned from.
+  struct Written {
+    explicit Written(const PlanOrigin& origin) {
+      VariableValues values;
+      for (const ObjectMember& one : origin.variables.members())
+        values.set(one.name, one.value.to_value());
+      std::vector<const Document*> documents{&static_cast<const Document&>(values)};
+      for (const Document& file : origin.files) documents.push_back(&file);
+      strings = SubjectSecrets(documents).strings;
+    }
+
+    SecretStrings strings{};
+  };
+
+  void add(const Plan& plan) {
+    const auto keep = [&](const ValueReader& part) { marked_.add(part); };
+    for (const auto* changes : {&plan.changes, &plan.reads, &plan.providers}) {
+      for (const ResourceChange& change : *changes) {
+        for_each_marked(change.before, change.before_sensitive, keep);
+        for_each_marked(change.after, change.after_sensitive, keep);
+      }
+    }
+    for (const auto& [name, value] : plan.read_secrets) marked_.add(value);
+    for (const OutputChange& output : plan.outputs) {
+      if (!output.sensitive) continue;
+      marked_.add(output.before);
+      marked_.add(output.after);
+    }
+    for (const Shared<PlanOrigin>& origin : plan.origins)
+      written_.push_back(recall<Written>(origin->memo, Stamp(), *origin));
+  }
+
+  const TestedPlans& plans_;
+  SecretNodes no_nodes_{};
+  SecretStrings marked_{};
+  std::vector<std::shared_ptr<const Written>> written_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
