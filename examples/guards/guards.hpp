@@ -1,30 +1,41 @@
 // SPDX-License-Identifier: BSL-1.0
 // Ten guards for AWS stacks. They run on an offline plan, so they need no credentials.
+//
+//     BOOST_TEST(guards::ssh_is_closed(guards::planned(load_directory("prod"), schemas)));
 #pragma once
 
+#include "planned.hpp"
 #include <tfpp/plan.hpp>
 #include <tfpp/testing.hpp>
 
 #include <string>
+#include <vector>
 
 namespace guards {
 
-using namespace tfpp;
-using namespace tfpp::testing;
+/// Passes if all `parts` pass. Otherwise it shows those that fail, or else those that cannot tell.
+inline Verdict together(const std::vector<Verdict>& parts) {
+  std::string failures;
+  std::string doubts;
+  for (const Verdict& part : parts) {
+    std::string& text = part.undecided() ? doubts : failures;
+    if (!part && text.find(part.message()) == std::string::npos)
+      text += (text.empty() ? "" : "\n") + part.message();
+  }
+  if (!failures.empty()) return {false, failures};
+  return doubts.empty() ? Verdict(true, "nothing breaks the rule") : Verdict::cannot_tell(doubts);
+}
 
-/// A configuration and its plan.
-struct Stack {
-  Document document;
-  Plan plan;
-};
-
-/// Plans a document with the policies and ids that the provider would compute.
-inline Stack planned(const Document& document, const Schemas& schemas) {
-  const auto identity = [](const MockedInstance& it) {
-    return Object{{"id", it.address}, {"arn", "arn:mock:" + it.address}};
-  };
-  const Mocks mocks = with_iam_policy_documents().resource("aws_*", identity);
-  return {document, plan_offline(document, {.schemas = &schemas, .mocks = mocks})};
+/// Runs a guard on each root by itself, for a rule in which one block covers its whole root.
+inline Verdict in_each_root(const Stack& stack, Verdict (*guard)(const Plan&)) {
+  if (stack.roots.empty()) return guard(stack.plan);
+  std::vector<Verdict> parts;
+  for (const auto& [root, plan] : stack.roots) {
+    const Verdict own = guard(plan);
+    const std::string message = "in " + root + ": " + own.message();
+    parts.push_back(own.undecided() ? Verdict::cannot_tell(message) : Verdict(bool(own), message));
+  }
+  return together(parts);
 }
 
 /// Matches a policy with an `Allow` statement whose `member` matches.
@@ -36,63 +47,147 @@ inline Matcher allows(const std::string& member, const Matcher& value) {
 /// Matches an argument that is off, or that is left to the provider's default.
 inline Matcher off() { return one_of(absent(), false); }
 
-inline Verdict no_wildcard_actions(const Stack& stack) {
-  const Matcher too_wide = allows("Action", is_or_contains(regex(R"(\*$)")));
-  Verdict in_policies =
-      none(stack.plan, creates("aws_iam_*").having("policy"), with("policy", too_wide));
-  if (!in_policies) return in_policies;
-  return none(stack.plan, creates("aws_iam_role"),
-              with("inline_policy", contains(superset({{"policy", too_wide}}))));
+/// Matches an argument that is set, and not left to the provider, if its value matches.
+inline Matcher set_to(const Matcher& value) { return all_of(anything(), value); }
+
+/// Matches a policy that allows an action with a `*`, or all actions but some.
+inline Matcher too_wide() {
+  return one_of(allows("Action", is_or_contains(substring("*"))), allows("NotAction", anything()));
 }
 
+/// Covers the managed and inline policies of roles, users, groups and permission sets.
+/// It does not cover attached policies of AWS, or those of buckets, keys and other resources.
+inline Verdict no_wildcard_actions(const Stack& stack) {
+  return together(
+      {none(stack.plan, creates("aws_iam_*").having("policy"), with("policy", too_wide())),
+       none(stack.plan, creates("aws_iam_role"),
+            with("inline_policy", contains(superset({{"policy", set_to(too_wide())}})))),
+       none(stack.plan, creates("aws_ssoadmin_permission_set_inline_policy"),
+            with("inline_policy", too_wide()))});
+}
+
+/// Covers a `*` as the principal of a role, even if a condition limits it.
+/// It does not cover a federated principal that lacks a condition.
 inline Verdict no_role_trusts_everyone(const Stack& stack) {
   const Matcher everyone = one_of("*", superset({{"AWS", is_or_contains("*")}}));
   return none(stack.plan, creates("aws_iam_role"),
               with("assume_role_policy", allows("Principal", everyone)));
 }
 
+/// Covers inline rules and both rule resources, for IPv4 and IPv6, with TCP or all protocols.
+/// It does not cover prefix lists, network ACLs, or ranges that only add up to the whole internet.
 inline Verdict ssh_is_closed(const Stack& stack) {
-  // A rule for all protocols has no ports, or the port -1.
-  return none(stack.plan, creates("aws_vpc_security_group_ingress_rule"),
-              with("cidr_ipv4", "0.0.0.0/0"), with("from_port", one_of(absent(), at_most(22))),
-              with("to_port", one_of(absent(), -1, at_least(22))));
+  const Matcher internet = one_of("0.0.0.0/0", "::/0", "::0/0");
+  const Matcher tcp = regex("(?i)^(tcp|6)$");
+  const Matcher any_protocol = regex("(?i)^(-1|all)$");
+  const auto opens_ssh = [&](const char* protocol, const char* source, const Matcher& range) {
+    return one_of(superset({{source, range}, {protocol, any_protocol}}),
+                  superset({{source, range},
+                            {protocol, tcp},
+                            {"from_port", one_of(absent(), at_most(22))},
+                            {"to_port", one_of(absent(), -1, at_least(22))}}));
+  };
+  const Matcher older_rule = one_of(opens_ssh("protocol", "cidr_blocks", contains(internet)),
+                                    opens_ssh("protocol", "ipv6_cidr_blocks", contains(internet)));
+  const Matcher newer_rule = one_of(opens_ssh("ip_protocol", "cidr_ipv4", set_to(internet)),
+                                    opens_ssh("ip_protocol", "cidr_ipv6", set_to(internet)));
+  const Expectation inline_rule = with("ingress", set_to(contains(older_rule)));
+  return together(
+      {none(stack.plan, creates("aws_security_group"), inline_rule),
+       none(stack.plan, creates("aws_default_security_group"), inline_rule),
+       none(stack.plan, creates("aws_security_group_rule"), with("type", "ingress"),
+            with("", older_rule)),
+       none(stack.plan, creates("aws_vpc_security_group_ingress_rule"), with("", newer_rule))});
 }
 
+/// Covers RDS instances and the clusters of Aurora, DocumentDB and Neptune. A replica may leave
+/// encryption to its source. It does not cover Redshift, DynamoDB or caches.
 inline Verdict databases_are_encrypted(const Stack& stack) {
-  return none(stack.plan, creates("aws_db_instance"), with("storage_encrypted", off()));
+  const Expectation plain = with("storage_encrypted", off());
+  return together(
+      {none(stack.plan, creates("aws_db_instance").where(without("replicate_source_db")), plain),
+       none(stack.plan, creates("aws_db_instance"), with("storage_encrypted", set_to(false))),
+       none(stack.plan, creates("aws_rds_cluster"), plain),
+       none(stack.plan, creates("aws_docdb_cluster"), plain),
+       none(stack.plan, creates("aws_neptune_cluster"), plain)});
 }
 
+/// Covers RDS instances and the clusters of Aurora, DocumentDB and Neptune. It does not cover
+/// DynamoDB, and it does not accept `prevent_destroy`, which stops only Terraform.
 inline Verdict databases_are_protected(const Stack& stack) {
-  return none(stack.plan, creates("aws_db_instance"), with("deletion_protection", off()));
+  std::vector<Verdict> parts;
+  for (const char* type :
+       {"aws_db_instance", "aws_rds_cluster", "aws_docdb_cluster", "aws_neptune_cluster"})
+    parts.push_back(none(stack.plan, creates(type), with("deletion_protection", off())));
+  return together(parts);
 }
 
+/// Covers the public addresses of RDS, Aurora, Neptune and Redshift, if the argument is set.
+/// It does not cover security groups, or Redshift before version 6 of the provider, whose default
+/// is public.
 inline Verdict databases_are_private(const Stack& stack) {
-  // The default is private, so only a set argument counts.
-  return none(stack.plan, creates("aws_db_instance"),
-              with("publicly_accessible", all_of(anything(), true)));
+  std::vector<Verdict> parts;
+  for (const char* type : {"aws_db_instance", "aws_rds_cluster_instance",
+                           "aws_neptune_cluster_instance", "aws_redshift_cluster"})
+    parts.push_back(none(stack.plan, creates(type), with("publicly_accessible", set_to(true))));
+  return together(parts);
 }
 
+/// Requires a public access block for each bucket, or for the account in the same root.
+/// It does not cover ACLs and policies that existed before the block, or access points.
 inline Verdict buckets_are_private(const Stack& stack) {
-  return each_has(stack.plan, creates("aws_s3_bucket"),
-                  creates("aws_s3_bucket_public_access_block"), {"bucket"},
-                  with("block_public_acls", true), with("block_public_policy", true));
+  return in_each_root(stack, [](const Plan& plan) {
+    const Expectation acls = with("block_public_acls", set_to(true));
+    const Expectation policy = with("block_public_policy", set_to(true));
+    Verdict account = has(plan, creates("aws_s3_account_public_access_block"), acls, policy);
+    if (account) return account;
+    return each_has(plan, creates("aws_s3_bucket"), creates("aws_s3_bucket_public_access_block"),
+                    {"bucket"}, acls, policy);
+  });
 }
 
+/// Requires the tag `Owner` in the `default_tags` of every provider configuration, or else on every
+/// resource that has tags. It does not cover what AWS launches itself, such as volumes.
 inline Verdict everything_has_an_owner(const Stack& stack) {
-  // The provider gives its default tags to every resource.
-  if (Verdict by_default = all(stack.document, providers("aws"), with("default_tags.tags.Owner")))
-    return by_default;
-  return all(stack.plan, creates("aws_*").having("tags"), with("tags.Owner"));
+  return in_each_root(stack, [](const Plan& plan) {
+    // Default tags do not reach an Auto Scaling group.
+    const Verdict groups = none(plan, creates("aws_autoscaling_group"),
+                                with("tag", not_(contains(superset({{"key", "Owner"}})))));
+    const Expectation by_default = with("default_tags.tags.Owner");
+    const Verdict all_providers = all(plan, providers("aws"), by_default);
+    const Verdict resources = none(plan, creates("aws_*").having("tags"), without("tags.Owner"));
+    if (all_providers || resources) return together({groups});
+    // A plan does not say which configuration a resource uses.
+    const bool may_have_defaults = !none(plan, providers("aws"), by_default);
+    return together({groups, may_have_defaults ? all_providers : resources});
+  });
 }
 
+/// Covers instances, spot requests, launch templates and launch configurations that have a metadata
+/// service. It does not accept the default of an account or an image in place of the argument.
 inline Verdict instances_require_tokens(const Stack& stack) {
-  return none(stack.plan, creates("aws_instance"),
-              with("metadata_options.http_tokens", one_of(absent(), "optional")));
+  const Expectation has_service = with("metadata_options.http_endpoint", not_(set_to("disabled")));
+  const Expectation lax = with("metadata_options.http_tokens", one_of(absent(), "optional"));
+  std::vector<Verdict> parts;
+  for (const char* type : {"aws_launch_template", "aws_launch_configuration"})
+    parts.push_back(none(stack.plan, creates(type), has_service, lax));
+  // An instance may leave the setting to its template.
+  for (const char* type : {"aws_instance", "aws_spot_instance_request"}) {
+    parts.push_back(
+        none(stack.plan, creates(type).where(without("launch_template")), has_service, lax));
+    parts.push_back(none(stack.plan, creates(type), has_service,
+                         with("metadata_options.http_tokens", set_to("optional"))));
+  }
+  return together(parts);
 }
 
+/// Covers searches for images, which must be limited to the own account.
+/// It does not cover an image whose id is written out, or read from a parameter.
 inline Verdict images_are_our_own(const Stack& stack) {
-  return none(stack.plan, data_sources("aws_ami"),
-              with("owners", one_of(absent(), contains(not_("self")))));
+  const Expectation foreign =
+      with("owners", one_of(absent(), contains(not_(one_of("self", own_account)))));
+  return together({none(stack.plan, data_sources("aws_ami"), foreign),
+                   none(stack.plan, data_sources("aws_ami_ids"), foreign)});
 }
 
 }  // namespace guards

@@ -4,16 +4,24 @@
 #include "guards.hpp"
 
 #include <tfpp/edit.hpp>
+#include <tfpp/load.hpp>
 #include <tfpp/schema.hpp>
+#include <tfpp/temporary_directory.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>
 
+#include <string>
 #include <string_view>
 
 using namespace guards;
 
 namespace {
+
+const Schemas& schemas() {
+  static const Schemas loaded = *load_schemas(GUARD_SCHEMAS);
+  return loaded;
+}
 
 Document stack() {
   const Resource logs("aws_s3_bucket", "logs");
@@ -58,9 +66,8 @@ Document stack() {
 /// @param path `ARGUMENT` or `BLOCK.ARGUMENT`
 void finds(Verdict (*guard)(const Stack&), std::string_view address, std::string_view path,
            const Value& wrong) {
-  static const Schemas schemas = *load_schemas(GUARD_SCHEMAS);
   Document doc = stack();
-  BOOST_TEST(guard(planned(doc, schemas)));
+  BOOST_TEST(guard(planned(doc, schemas())));
 
   doc.edit<Block>(address, [&](Block& block) {
     const auto dot = path.find('.');
@@ -71,8 +78,23 @@ void finds(Verdict (*guard)(const Stack&), std::string_view address, std::string
                         [&](Body& nested) { nested.set(path.substr(dot + 1), wrong); });
     }
   });
-  const Verdict verdict = guard(planned(doc, schemas));
+  const Verdict verdict = guard(planned(doc, schemas()));
   BOOST_TEST((!verdict && !verdict.undecided()), verdict);
+}
+
+/// Requires that `guard` passes for native syntax with `right` in place of the `@`, and that it
+/// certainly fails with `wrong`.
+void tells(Verdict (*guard)(const Stack&), const std::string& text, const char* right,
+           const char* wrong) {
+  const auto verdict = [&](const char* value) {
+    const Loaded file =
+        load(std::string(text).replace(text.find('@'), 1, value), {.name = "main.tf"});
+    return guard(planned(*file, schemas()));
+  };
+  BOOST_TEST_INFO_SCOPE(text);
+  BOOST_TEST(verdict(right));
+  const Verdict failed = verdict(wrong);
+  BOOST_TEST((!failed && !failed.undecided()), failed);
 }
 
 }  // namespace
@@ -116,4 +138,102 @@ BOOST_AUTO_TEST_CASE(finds_an_instance_without_tokens) {
 
 BOOST_AUTO_TEST_CASE(finds_a_foreign_image) {
   finds(images_are_our_own, "data.aws_ami.app", "owners", List{"self", "123456789012"});
+}
+
+BOOST_AUTO_TEST_CASE(finds_ssh_in_each_kind_of_rule) {
+  const std::string ports = "\nfrom_port = 22\nto_port = 22\n";
+  const std::string group = "resource aws_security_group g {\ningress {";
+  const std::string older = "resource aws_security_group_rule r {\nsecurity_group_id = \"sg\"";
+  const std::string newer =
+      "resource aws_vpc_security_group_ingress_rule r {\nsecurity_group_id = \"sg\"";
+  tells(ssh_is_closed, group + ports + "protocol = \"tcp\"\ncidr_blocks = [\"@\"]\n}\n}",
+        "10.0.0.0/8", "0.0.0.0/0");
+  tells(
+      ssh_is_closed,
+      group + "\nfrom_port = 0\nto_port = 0\nprotocol = \"@\"\nipv6_cidr_blocks = [\"::/0\"]\n}\n}",
+      "tcp", "-1");
+  tells(ssh_is_closed,
+        older + ports + "type = \"@\"\nprotocol = 6\ncidr_blocks = [\"0.0.0.0/0\"]\n}", "egress",
+        "ingress");
+  tells(ssh_is_closed, newer + ports + "ip_protocol = \"@\"\ncidr_ipv6 = \"::/0\"\n}", "udp",
+        "tcp");
+  tells(ssh_is_closed, newer + "\nip_protocol = \"@\"\ncidr_ipv4 = \"0.0.0.0/0\"\n}", "icmp", "-1");
+}
+
+BOOST_AUTO_TEST_CASE(finds_all_actions_but_some_in_a_heredoc) {
+  tells(no_wildcard_actions, R"(
+    data aws_caller_identity me {}
+    resource aws_iam_policy p {
+      policy = <<-END
+        {"Statement": [{"Effect": "Allow", "@": "iam:CreateUser", "Resource": "${timestamp()}"}]}
+      END
+    })",
+        "Action", "NotAction");
+}
+
+BOOST_AUTO_TEST_CASE(finds_an_unencrypted_cluster_even_if_it_is_imported) {
+  tells(databases_are_encrypted, R"(
+    import {
+      to = aws_rds_cluster.c
+      id = "c"
+    }
+    resource aws_rds_cluster c {
+      engine            = "aurora-mysql"
+      storage_encrypted = @
+    })",
+        "true", "false");
+}
+
+BOOST_AUTO_TEST_CASE(a_bucket_is_closed_by_its_name_or_by_its_account) {
+  const std::string bucket = "resource aws_s3_bucket b { bucket = \"logs\" }\n";
+  const std::string closed = "block_public_acls = true\nblock_public_policy = @\n}";
+  tells(buckets_are_private,
+        bucket +
+            "resource aws_s3_bucket_public_access_block b {\nbucket = aws_s3_bucket.b.bucket\n" +
+            closed,
+        "true", "false");
+  tells(buckets_are_private, bucket + "resource aws_s3_account_public_access_block a {\n" + closed,
+        "true", "false");
+}
+
+BOOST_AUTO_TEST_CASE(default_tags_may_be_computed) {
+  tells(everything_has_an_owner, R"(
+    locals { tags = { @ = "web" } }
+    provider aws {
+      default_tags { tags = merge(local.tags, { Env = "prod" }) }
+    }
+    resource aws_s3_bucket b {})",
+        "Owner", "Team");
+}
+
+BOOST_AUTO_TEST_CASE(an_instance_may_leave_its_tokens_to_a_template) {
+  tells(instances_require_tokens, R"(
+    resource aws_launch_template t {
+      metadata_options { http_tokens = "@" }
+    }
+    resource aws_instance i {
+      launch_template { id = aws_launch_template.t.id }
+    })",
+        "required", "optional");
+}
+
+BOOST_AUTO_TEST_CASE(plans_a_project_and_a_directory_with_variables) {
+  LocalModule database("modules/database");
+  database.add(Variable("protect"), Resource("aws_db_instance", "main")
+                                        .set("instance_class", "db.t4g.micro")
+                                        .set("deletion_protection", var("protect")));
+  Root prod("prod");
+  prod.add(Variable("protect"), prod.call("database", database).set("protect", var("protect")));
+  const Project project = Project().add(prod, database);
+  const TemporaryDirectory folder;
+  project.save(folder.path());
+  const LoadedDirectory saved = load_directory(folder.path() / "prod");
+  for (const bool protect : {true, false}) {
+    for (const Stack& stack : {planned(project, schemas(), {{"protect", protect}}),
+                               planned(saved, schemas(), {{"protect", protect}})}) {
+      const Verdict verdict = databases_are_protected(stack);
+      BOOST_TEST((bool(verdict) == protect && !verdict.undecided()), verdict);
+      BOOST_TEST(!everything_has_an_owner(stack));
+    }
+  }
 }
