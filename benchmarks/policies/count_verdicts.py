@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: BSL-1.0
-"""Counts the IAM policies of public roots that the wildcard guard decides; see docs/contributing/test-data.md.
+"""Runs the example's guards on deployed roots, and again with each rule broken; see docs/contributing/test-data.md.
 
     benchmarks/policies/count_verdicts.py JUDGE_POLICIES SCHEMAS CHECKOUTS
 """
+import json
 import re
 import shutil
 import subprocess
@@ -12,55 +13,103 @@ import tempfile
 from collections import Counter
 from pathlib import Path
 
-BACKEND = re.compile(r'^\s*(backend "\w+"|cloud) \{', re.MULTILINE)
 ACTIONS = r'(\b(?:Action|actions)"?\s*[=:]\s*)'
-# These turn every statement into one that allows "*".
-WIDENINGS = [(r'\bNotAction\b', 'Action'), (r'\bnot_actions\b', 'actions'),
-             (ACTIONS + r'\[(?!\s*for )', r'\1["*",'), (ACTIONS + r'"[^"]*"', r'\1"*"'),
-             (r'(\bactions\s*=\s*)([\w.]+)\n', r'\1concat(["*"], \2)\n'), (r'"Deny"', '"Allow"')]
+# These make every statement allow "*" to everyone, and remove every owner.
+EDITS = [(ACTIONS + r'\[(?!\s*for )', r'\1["*",'), (ACTIONS + r'"[^"]*"', r'\1"*"'),
+         (r'(\bactions\s*=\s*)([\w.]+)\n', r'\1concat(["*"], \2)\n'), (r'"Deny"', '"Allow"'),
+         (r'(\bPrincipal"?\s*[=:]\s*)\{', r'\1"*", "Former": {'),
+         (r'(?m)^\s*(dynamic "principals"|principals) \{', r'principals {\ntype = "AWS"\nidentifiers = ["*"]\n}\n\1 {'),
+         (r'\bOwner\b', 'Team0')]
+PORTS = 'from_port = 22\nto_port = 22\n'
+RULE = PORTS + 'protocol = "tcp"\ncidr_blocks = ["0.0.0.0/0"]\n'
+DATABASE = "aws_(db_instance|(rds|docdb|neptune)_cluster)"
+# For each guard, the types that it is about, and what an override file sets in the first such block of a root.
+BREAKS = [("no_wildcard_actions", r"aws_iam_(\w+_)?(?<!password_)policy", ""),
+          ("no_role_trusts_everyone", "aws_iam_role", ""),
+          ("ssh_is_closed", "aws_(default_)?security_group", "ingress {\n" + RULE + "}"),
+          ("ssh_is_closed", "aws_security_group_rule", RULE + 'type = "ingress"'),
+          ("ssh_is_closed", "aws_vpc_security_group_ingress_rule", PORTS + 'ip_protocol = "tcp"\ncidr_ipv4 = "0.0.0.0/0"'),
+          ("databases_are_encrypted", DATABASE, "storage_encrypted = false"),
+          ("databases_are_protected", DATABASE, "deletion_protection = false"),
+          ("databases_are_private", "aws_(db|rds_cluster|neptune_cluster)_instance", "publicly_accessible = true"),
+          ("buckets_are_private", "aws_s3_bucket_public_access_block", "block_public_acls = false"),
+          ("everything_has_an_owner", "aws_(s3_bucket|iam_role|security_group|route53_zone|cloudfront_distribution)", ""),
+          ("instances_require_tokens", "aws_(instance|launch_template|launch_configuration)",
+           'metadata_options {\nhttp_tokens = "optional"\n}'),
+          ("images_are_our_own", r"data\.aws_ami", 'owners = ["amazon"]')]
 DECIDED = ("passes", "fails")
+Results = dict[tuple[str, str], str]
 
 
-def roots_in(folder: Path) -> list[str]:
-    return sorted({str(file.parent.relative_to(folder)) for file in folder.rglob("*.tf")
-                   if file.is_file() and BACKEND.search(file.read_text("utf-8"))})
-
-
-def results(command: list[str], folder: Path) -> dict[tuple[str, str], str]:
-    """Maps each root and address to its result."""
-    done = subprocess.run(command + roots_in(folder), cwd=folder, stdout=subprocess.PIPE, text=True, check=True)
+def results(command: list[str], folder: Path) -> Results:
+    """Maps each root and subject to its result."""
+    done = subprocess.run(command, cwd=folder, stdout=subprocess.PIPE, text=True, check=True)
     rows = [line.split("\t") for line in done.stdout.splitlines()]
-    return {(root, address): result for result, root, address in rows}
+    return {(root, subject): result for result, root, subject in rows}
 
 
-def widen(folder: Path) -> None:
+def edit_texts(folder: Path) -> None:
     for file in folder.rglob("*"):
         if file.suffix in (".tf", ".json", ".tpl", ".tftpl") and file.is_file() and not file.is_symlink():
-            text = file.read_text("utf-8")
-            for pattern, replacement in WIDENINGS:
+            text = file.read_text("utf-8", "replace")
+            for pattern, replacement in EDITS:
                 text = re.sub(pattern, replacement, text)
             file.write_text(text, "utf-8")
+
+
+def override(root: Path, address: str, body: str) -> None:
+    """Adds `body` to the block at `address`, in the directory of its module."""
+    parts = re.sub(r'\[(\d+|"(\\.|[^"])*")\]', "", address).split(".")
+    calls = []
+    while parts[0] == "module":
+        calls.append(parts[1])
+        parts = parts[2:]
+    if calls:
+        modules = json.loads((root / ".terraform/modules/modules.json").read_text("utf-8"))["Modules"]
+        root /= next(one["Dir"] for one in modules if one["Key"] == ".".join(calls))
+    with open(root / "broken_override.tf", "a", encoding="utf-8") as file:
+        file.write(f'{"data" if len(parts) == 3 else "resource"} "{parts[-2]}" "{parts[-1]}" {{\n{body}\n}}\n')
+
+
+def break_rules(folder: Path, before: Results) -> set[tuple[str, str]]:
+    """Breaks each rule once in each root that has its subject. Returns those roots and guards."""
+    edit_texts(folder)
+    broken = set()
+    # The rule resources come last in the table, and are the better sign of a root's style.
+    for guard, types, body in reversed(BREAKS):
+        pattern = re.compile(rf"(module\.[^.\[]+(\[.*?\])?\.)*{types}\.")
+        for root, address in before:
+            if (root, guard) not in broken and pattern.match(address):
+                broken.add((root, guard))
+                if body:
+                    override(folder / root, address, body)
+    return broken
 
 
 def main() -> int:
     if len(sys.argv) != 4:
         sys.exit(__doc__)
     program, schemas, checkouts = (Path(argument).resolve() for argument in sys.argv[1:])
-    missed = []
+    roots = [str(Path(entry["repository"], root))
+             for entry in json.loads(Path(__file__).with_name("roots.json").read_text("utf-8")) for root in entry["roots"]]
+    command = [str(program), str(schemas), *roots]
+    before = results(command, checkouts)
     with tempfile.TemporaryDirectory() as scratch:
-        widened = Path(shutil.copytree(checkouts, Path(scratch, "copy"), symlinks=True))
-        widen(widened)
-        for mocks in ("documents", "ids"):
-            command = [str(program), str(schemas), mocks]
-            before, after = results(command, checkouts), results(command, widened)
-            policies = [key for key, result in before.items() if result != "no plan"]
-            decided = [key for key in policies if before[key] in DECIDED]
-            missed += [key for key in decided if after.get(key) != "fails"]
-            print(f"{mocks}: {len(decided)} of {len(policies)} policies in {len({root for root, _ in policies})} roots",
-                  f"are decided; {dict(Counter(before.values()))}")
-    for root, address in missed:
-        print(f'the guard does not find the "*" in {address} of {root}')
-    return 0 if len(policies) >= 60 and len(decided) >= 0.9 * len(policies) and not missed else 1
+        copy = Path(shutil.copytree(checkouts, Path(scratch, "copy"), symlinks=True))
+        broken = break_rules(copy, before)
+        after = results(command, copy)
+
+    count = Counter(before.values())
+    valid = len(roots) - count["invalid"]
+    policies = [key for key, result in before.items() if "." in key[1] and result != "planned"]
+    decided = [key for key in policies if before[key] in DECIDED]
+    print(f"the guards run on {valid - count['no plan']} of {valid} valid roots, of {len(roots)}")
+    print(f"the wildcard guard decides {len(decided)} of {len(policies)} policies")
+    print(f"{len(broken)} broken rules: {dict(Counter(after.get(key, 'no plan') for key in broken))}")
+    missed = [key for key in [*decided, *sorted(broken)] if after.get(key, "passes") == "passes"]
+    for root, subject in missed:
+        print(f"in {root}, {subject} passes or has no plan although it is broken")
+    return int(count["no plan"] > 0.1 * valid or len(decided) < 0.97 * len(policies) or not policies or bool(missed))
 
 
 if __name__ == "__main__":

@@ -1,76 +1,72 @@
 // SPDX-License-Identifier: BSL-1.0
-// judge_policies SCHEMAS documents|ids ROOT...: runs the wildcard guard of docs/policies.md on each
-// IAM policy in the offline plans of the roots. Prints its result, root and address, with tabs
-// between them.
+// judge_policies SCHEMAS ROOT...: plans each root as examples/guards does, and runs its guards.
+// Each line has a result, the root, and a guard or an address, with tabs between them. An IAM
+// policy gets the result of the wildcard guard, and any other object gets `planned`.
+#include "../../examples/guards/guards.hpp"
+#include <tfpp/check.hpp>
 #include <tfpp/load.hpp>
-#include <tfpp/plan.hpp>
-#include <tfpp/plan/aws_iam.hpp>
 #include <tfpp/schema.hpp>
-#include <tfpp/testing.hpp>
 
 #include <exception>
-#include <functional>
 #include <iostream>
 #include <string>
+#include <string_view>
+#include <utility>
 
 namespace {
 
-using namespace tfpp;
-using namespace tfpp::testing;
+using namespace guards;
 
-/// Gives every object a made-up value for each identifier that its type computes.
-Plan plan_with_ids(const LoadedDirectory& root, const Schemas& schemas) {
-  const auto identifiers_of = [&](SchemaKind kind) {
-    return [&schemas, kind](const MockedInstance& it) {
-      Object values;
-      for (const char* name : {"id", "arn", "account_id", "name", "region"}) {
-        const SchemaItem item = schemas.find(kind, it.type)[name];
-        if (item.is_computed() && item.type().kind() == SchemaType::Kind::string)
-          values.set(name,
-                     "arn:aws:mock:::" + std::to_string(std::hash<std::string>()(it.address)));
-      }
-      return values;
-    };
-  };
-  Mocks mocks = with_iam_policy_documents();
-  // A mock must match something.
-  if (has(root, resources("aws_*"))) mocks.resource("aws_*", identifiers_of(SchemaKind::resource));
-  if (has(root, data_sources("aws_*")))
-    mocks.data("aws_*", identifiers_of(SchemaKind::data_source));
-  return plan_offline(root, {.schemas = &schemas, .mocks = mocks});
+constexpr std::pair<std::string_view, Verdict (*)(const Stack&)> all_guards[] = {
+    {"no_wildcard_actions", no_wildcard_actions},
+    {"no_role_trusts_everyone", no_role_trusts_everyone},
+    {"ssh_is_closed", ssh_is_closed},
+    {"databases_are_encrypted", databases_are_encrypted},
+    {"databases_are_protected", databases_are_protected},
+    {"databases_are_private", databases_are_private},
+    {"buckets_are_private", buckets_are_private},
+    {"everything_has_an_owner", everything_has_an_owner},
+    {"instances_require_tokens", instances_require_tokens},
+    {"images_are_our_own", images_are_our_own}};
+
+void print(const Verdict& verdict, std::string_view root, std::string_view subject) {
+  const char* const otherwise = verdict.undecided() ? "cannot tell" : "fails";
+  std::cout << (verdict ? "passes" : otherwise) << '\t' << root << '\t' << subject << '\n';
+  if (!verdict) std::cerr << "== " << root << ": " << subject << '\n' << verdict << '\n';
 }
 
-void judge(const std::string& root, const Schemas& schemas, bool mocks_ids) {
-  const Matcher allows_all =
-      superset({{"Effect", "Allow"}, {"Action", is_or_contains(regex(R"(\*$)"))}});
-  const Matcher too_wide = json_text(superset({{"Statement", is_or_contains(allows_all)}}));
+void judge(const std::string& root, const Schemas& schemas) {
   const LoadedDirectory loaded = load_directory(root);
-  const Plan plan =
-      mocks_ids ? plan_with_ids(loaded, schemas)
-                : plan_offline(loaded, {.schemas = &schemas, .mocks = with_iam_policy_documents()});
-  if (!plan) {
-    std::cout << "no plan\t" << root << "\t\n";
-    std::cerr << plan.diagnostics;
+  const Stack stack = planned(loaded, schemas);
+  if (!stack.plan) {
+    CheckOptions options{.schemas = &schemas};
+    options.disabled = {"planned-value"};
+    std::cout << (check(loaded, options).has_errors() ? "invalid\t" : "no plan\t") << root
+              << "\t\n";
+    std::cerr << "== " << root << ": no plan\n" << stack.plan.diagnostics;
     return;
   }
-  for (const ResourceChange& change : plan.changes) {
-    if (!change.type.starts_with("aws_iam_") ||
-        !schemas.find(SchemaKind::resource, change.type)["policy"])
-      continue;
-    const Verdict verdict = none(plan, creates(change.address), with("policy", too_wide));
-    const char* const otherwise = verdict.undecided() ? "cannot tell" : "fails";
-    std::cout << (verdict ? "passes" : otherwise) << '\t' << root << '\t' << change.address << '\n';
-    if (verdict.undecided()) std::cerr << verdict << '\n';
+  for (const auto& [name, guard] : all_guards) print(guard(stack), root, name);
+  for (const auto* objects : {&stack.plan.changes, &stack.plan.reads}) {
+    for (const ResourceChange& one : *objects) {
+      if (!one.is_data && one.type.starts_with("aws_iam_") &&
+          schemas.find(SchemaKind::resource, one.type)["policy"]) {
+        print(none(stack.plan, creates(one.address), with("policy", too_wide())), root,
+              one.address);
+      } else {
+        std::cout << "planned\t" << root << '\t' << one.address << '\n';
+      }
+    }
   }
 }
 
 }  // namespace
 
 int main(int argc, char** argv) try {
-  if (argc < 4) throw Error("usage: judge_policies SCHEMAS documents|ids ROOT...");
+  if (argc < 3) throw Error("usage: judge_policies SCHEMAS ROOT...");
   const auto schemas = load_schemas(argv[1]);
   if (!schemas) throw Error(schemas.diagnostics().text());
-  for (int i = 3; i < argc; ++i) judge(argv[i], *schemas, std::string(argv[2]) == "ids");
+  for (int i = 2; i < argc; ++i) judge(argv[i], *schemas);
 } catch (const std::exception& error) {
   std::cerr << error.what() << '\n';
   return 1;
