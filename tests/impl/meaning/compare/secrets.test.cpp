@@ -82,6 +82,12 @@ BOOST_AUTO_TEST_CASE(a_name_and_value_pair_counts_in_text_and_in_either_order) {
       "[{\"name\": \"TOKEN\", \"value\": \"a\"},\n{\"name\": \"PORT\", \"value\": \"~\"}]")));
 }
 
+BOOST_AUTO_TEST_CASE(a_key_names_its_value_too) {
+  BOOST_TEST(!shows(R"(resource t r { v = [{ key = "AUTH_TOKEN", value = "~" }] })"));
+  BOOST_TEST(!shows(with_text(R"({"Key": "AUTH_TOKEN", "Value": "~"})")));
+  BOOST_TEST(shows(R"(resource t r { v = [{ key = "Team", value = "~" }] })"));
+}
+
 BOOST_AUTO_TEST_CASE(common_shapes_of_credentials_are_hidden) {
   for (const char* body :
        {R"(DB_PASS = "~")", R"(Authorization = "Basic ~")", R"(v = "Bearer ~")",

@@ -509,15 +509,17 @@ TFPP_INLINE void TestedValue::screen_member(std::string_view name, const TestedV
   if (form_ == Found::unset || form_ == Found::null || form_ == Found::boolean ||
       object.only_refers_to_credentials_)
     return;
-  std::string credential(name);
-  if (name == "value" || name == "Value") {
-    const TestedValue label = object.member(name == "value" ? "name" : "Name");
-    credential = label.form_ == Found::text ? label.primitive_.as_string()
-                                            : label.open_text().value_or(OpenText()).joined_by("x");
-  }
-  if (item_.is_block() ? !names_credential_block(credential, CredentialScope::anywhere)
-                       : !names_credential(credential))
-    return;
+  const auto names_one = [&](std::string_view member) {
+    const TestedValue label = object.member(member);
+    return names_credential(label.form_ == Found::text
+                                ? label.primitive_.as_string()
+                                : label.open_text().value_or(OpenText()).joined_by("x"));
+  };
+  const bool is_credential = is_pair_value(name) ? std::ranges::any_of(pair_labels, names_one)
+                             : item_.is_block()
+                                 ? names_credential_block(name, CredentialScope::anywhere)
+                                 : names_credential(name);
+  if (!is_credential) return;
   is_sensitive_ = true;
   has_password_ = false;
 }

@@ -85,8 +85,8 @@ class PasswordSettings {
     // The colons of an ARN assign nothing.
     const bool is_in_arn = setting.sign == ":" && !word_at(setting.start(), 1).empty();
     if (setting.sign.find_first_of("=:") == npos || is_in_arn) return read_word(setting);
-    if (name == "name" || name == "Name" || name == "value" || name == "Value")
-      return read_member(setting);
+    const bool is_member = is_pair_label(name) || is_pair_value(name);
+    if (const std::size_t after = is_member ? read_member(setting) : 0) return after;
     if (names_credential(name)) return is_suspicious_ || has_value(setting) ? add(setting) : 0;
     const bool is_suspected =
         is_suspicious_ && !word_at(setting.start(), 1).empty() &&
@@ -121,10 +121,11 @@ class PasswordSettings {
   /// Reads a member of a pair such as `{"name": "DB_PASSWORD", "value": "x"}`.
   std::size_t read_member(const Setting& setting) {
     Entry& entry = entries_.back();
-    if (setting.name.ends_with("ame")) {
+    if (is_pair_label(setting.name)) {
       constexpr std::size_t longest = 256;
       const std::string_view word = word_at(setting.start(), longest);
-      entry.names_credential = names_credential(word.substr(0, word.find_last_not_of(",}") + 1));
+      entry.names_credential = entry.names_credential ||
+                               names_credential(word.substr(0, word.find_last_not_of(",}") + 1));
     } else {
       entry.value = setting;
       quoted_until_ = closing_quote(setting);

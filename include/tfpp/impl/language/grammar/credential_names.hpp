@@ -49,6 +49,18 @@ inline constexpr std::string_view exact_credential_endings[] = {
 /// Common names that only look like credentials, in lower case and without separators.
 inline constexpr std::string_view harmless_names[] = {"creationtoken", "proxypass", "shardkey"};
 
+/// The members that may name the credential in a pair such as `{ name = "TOKEN", value = "x" }`.
+inline constexpr std::string_view pair_labels[] = {"name", "Name", "key", "Key"};
+
+inline bool is_pair_label(std::string_view member) noexcept {
+  for (const std::string_view label : pair_labels)
+    if (member == label) return true;
+  return false;
+}
+inline bool is_pair_value(std::string_view member) noexcept {
+  return member == "value" || member == "Value";
+}
+
 /// How a password starts in the query of a URL.
 inline constexpr std::string_view credential_parameters[] = {
     "password=", "pwd=", "secret=", "token=", "sshkey="};

@@ -87,8 +87,8 @@ class SecretExpressions {
   struct Holder {
     /// The argument, key or block type.
     std::string_view name{};
-    /// How its member `name` ends, as in `{ name = "API_KEY", value = "x" }`.
-    std::string_view entry_name{};
+    /// Whether another member names a credential, as in `{ name = "API_KEY", value = "x" }`.
+    bool is_credential_pair = false;
   };
 
   /// Links a member to its object, and marks it if it is a credential.
@@ -97,7 +97,7 @@ class SecretExpressions {
     graph_.link(object, Role::member, value, {std::string(key)});
     mark_environment(key, value, context);
     if (!only_refers_to_credentials(holder.name) &&
-        names_credential(key == "value" || key == "Value" ? holder.entry_name : key, context.scope))
+        (is_pair_value(key) ? holder.is_credential_pair : names_credential(key, context.scope)))
       mark(value, context);
   }
 
@@ -207,10 +207,11 @@ class SecretExpressions {
     for (SyntaxNode::Iterator at = node.begin(); at != node.end(); ++at) {
       const std::string key = key_of(*at);
       const SyntaxNode value = *++at;
-      if (key != "name" && key != "Name") continue;
-      holder.entry_name = value.text();
+      if (!is_pair_label(key)) continue;
+      std::string_view ending = value.text();
       if (value.kind() == SyntaxKind::template_text)
-        for (const SyntaxNode piece : value) holder.entry_name = piece.text();
+        for (const SyntaxNode piece : value) ending = piece.text();
+      if (names_credential(ending, context.scope)) holder.is_credential_pair = true;
     }
     for (SyntaxNode::Iterator at = node.begin(); at != node.end(); ++at) {
       const std::string key = key_of(*at);

@@ -244,7 +244,8 @@ class Secrets {
     if (repeats) bind(iterator, body.get("for_each"));
     const bool is_call = body.row() == grammar::module_block;
     const bool is_local_call = is_call && text_of(body.get("source")).starts_with('.');
-    const SecretExpressions::Holder holder{body.type(), name_in(body.get("name"))};
+    const SecretExpressions::Holder holder{
+        body.type(), is_credential_pair([&](std::string_view label) { return body.get(label); })};
     for (const ArgumentView& argument : body.arguments()) {
       if (repeats && argument.name == "for_each") continue;
       if (is_call ? grammar::find_argument(body.row(), argument.name) == nullptr
@@ -289,9 +290,18 @@ class Secrets {
     return value && value.node().is_text() ? value.node().text() : std::string_view();
   }
 
-  /// Returns a string, or the source of a template, whose end may name a credential.
-  static std::string_view name_in(const ValueReader& value) noexcept {
-    return value && value.node().is_template() ? value.node().text() : text_of(value);
+  /// @param member Returns a member of an object or a block by its name.
+  template <class Member>
+  [[nodiscard]] bool is_credential_pair(const Member& member) const {
+    if (!member("value") && !member("Value")) return false;
+    for (const std::string_view label : pair_labels) {
+      // The source of a template ends as its result does.
+      const ValueReader name = member(label);
+      if (name && names_credential(name.node().is_template() ? name.node().text() : text_of(name),
+                                   context_.scope))
+        return true;
+    }
+    return false;
   }
 
   /// @param name The argument or key that has the value.
@@ -315,7 +325,8 @@ class Secrets {
     // JSON that was loaded without schemas stores a nested `dynamic` block as an object.
     const bool repeats = value["for_each"] && value[grammar::dynamic_content_block.name];
     if (repeats) bind(iterator_of(value.node(), name), value["for_each"]);
-    const SecretExpressions::Holder holder{name, name_in(value[value["name"] ? "name" : "Name"])};
+    const SecretExpressions::Holder holder{
+        name, is_credential_pair([&](std::string_view label) { return value[label]; })};
     for (const ObjectMember& member : value.members()) {
       if (member.name == comment_property) add_comment(member.value.node());
       if (repeats && member.name == "for_each") continue;
