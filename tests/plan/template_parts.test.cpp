@@ -88,6 +88,12 @@ BOOST_AUTO_TEST_CASE(format_and_loops_keep_their_known_parts) {
              "fails");
 }
 
+BOOST_AUTO_TEST_CASE(join_keeps_its_known_elements) {
+  const std::string text = R"("[${join(",", [jsonencode({ id = local.id, a = 1 }), "2"])}]")";
+  BOOST_TEST(in_plan(text, json_text(elements(superset({{"a", 1}}), 2))) == "passes");
+  BOOST_TEST(in_plan(R"(join("-", toset(["a", local.id])))", regex("^a-")) == "cannot tell");
+}
+
 BOOST_AUTO_TEST_CASE(the_parts_of_a_template_file_pass_through_modules) {
   const Plan plan = plan_of_files(
       {{"main.tf", R"(

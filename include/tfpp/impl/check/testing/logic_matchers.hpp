@@ -59,7 +59,7 @@ class NotRule final : public MatcherRule {
     // Advice about an unset argument applies to its whole matcher, which includes this one.
     if (place.form() != Found::unset) attempt.is_forbidden = !record.is_forbidden;
     matcher_.match(place, attempt);
-    if (attempt.matches()) return record.fail(description(), place.text());
+    if (attempt.matches()) return record.fail(description(), place.text_with_pieces());
     if (attempt.differs()) return;
     if (place.form() == Found::list && is_for_one_element())
       return record.doubt(description(), place, for_lists);

@@ -8,6 +8,7 @@
 #include <tfpp/impl/meaning/evaluate/functions/characters.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/elements.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/unicode.hpp>
+#include <tfpp/impl/meaning/evaluate/text_parts.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -216,13 +217,30 @@ inline CallResult join(const FunctionCall& call) {
   return known_string(out);
 }
 
+/// Keeps the known elements for guards, if the number of elements is known.
+inline CallResult joined_parts(const FunctionCall& call) {
+  if (!call.evaluator.scope().keeps_text_parts() || !are_known(call)) return {};
+  TextParts parts;
+  std::string_view separator;
+  for (std::size_t list = 1; list < call.size(); ++list) {
+    if (!call.budget().spend(call[list].size())) return {};
+    for (const EvaluatedValue& element : call[list].elements()) {
+      if (element.is_null()) return {};
+      parts.add(std::exchange(separator, call[0].as_string()));
+      parts.add(element);
+    }
+  }
+  if (!call.budget().spend(parts.weight())) return {};
+  return known(parts.kept_in(EvaluatedValue::unknown(EvaluatedType::string())));
+}
+
 }  // namespace strings
 
 inline constexpr NamedBehavior strings_family[] = {
     {"chomp", {.compute = strings::chomp}},
     {"endswith", {.compute = strings::endswith}},
     {"indent", {.compute = strings::indent}},
-    {"join", {.compute = strings::join}},
+    {"join", {.compute = strings::join, .rule = strings::joined_parts}},
     {"lower", {.compute = strings::lower}},
     {"split", {.compute = strings::split}},
     {"startswith", {.rule = strings::startswith}},
