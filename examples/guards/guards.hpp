@@ -13,17 +13,18 @@
 
 namespace guards {
 
-/// Passes if all `parts` pass. Otherwise it shows those that fail, or else those that cannot tell.
-inline Verdict together(const std::vector<Verdict>& parts) {
+/// Passes if all `parts` of a `rule` pass. Otherwise it shows those that fail, or else those that
+/// cannot tell.
+inline Verdict require(const std::string& rule, const std::vector<Verdict>& parts) {
   std::string failures;
   std::string doubts;
   for (const Verdict& part : parts) {
     std::string& text = part.undecided() ? doubts : failures;
-    if (!part && text.find(part.message()) == std::string::npos)
-      text += (text.empty() ? "" : "\n") + part.message();
+    if (!part && text.find(part.message()) == std::string::npos) text += "\n" + part.message();
   }
-  if (!failures.empty()) return {false, failures};
-  return doubts.empty() ? Verdict(true, "nothing breaks the rule") : Verdict::cannot_tell(doubts);
+  if (!failures.empty()) return {false, "expected that " + rule + failures};
+  return doubts.empty() ? Verdict(true, rule)
+                        : Verdict::cannot_tell("cannot tell whether " + rule + doubts);
 }
 
 /// Runs a guard on each root by itself, for a rule in which one block covers its whole root.
@@ -35,7 +36,7 @@ inline Verdict in_each_root(const Stack& stack, Verdict (*guard)(const Plan&)) {
     const std::string message = "in " + root + ": " + own.message();
     parts.push_back(own.undecided() ? Verdict::cannot_tell(message) : Verdict(bool(own), message));
   }
-  return together(parts);
+  return require("each root follows the rule", parts);
 }
 
 /// Matches a policy with an `Allow` statement whose `member` matches.
@@ -58,7 +59,8 @@ inline Matcher too_wide() {
 /// Covers the managed and inline policies of roles, users, groups and permission sets.
 /// It does not cover attached policies of AWS, or those of buckets, keys and other resources.
 inline Verdict no_wildcard_actions(const Stack& stack) {
-  return together(
+  return require(
+      "no policy allows an action with a *, or has a NotAction",
       {none(stack.plan, creates("aws_iam_*").having("policy"), with("policy", too_wide())),
        none(stack.plan, creates("aws_iam_role"),
             with("inline_policy", contains(superset({{"policy", set_to(too_wide())}})))),
@@ -70,8 +72,9 @@ inline Verdict no_wildcard_actions(const Stack& stack) {
 /// It does not cover a federated principal that lacks a condition.
 inline Verdict no_role_trusts_everyone(const Stack& stack) {
   const Matcher everyone = one_of("*", superset({{"AWS", is_or_contains("*")}}));
-  return none(stack.plan, creates("aws_iam_role"),
-              with("assume_role_policy", allows("Principal", everyone)));
+  return require("no role trusts everyone",
+                 {none(stack.plan, creates("aws_iam_role"),
+                       with("assume_role_policy", allows("Principal", everyone)))});
 }
 
 /// Covers inline rules and both rule resources, for IPv4 and IPv6, with TCP or all protocols.
@@ -92,7 +95,8 @@ inline Verdict ssh_is_closed(const Stack& stack) {
   const Matcher newer_rule = one_of(opens_ssh("ip_protocol", "cidr_ipv4", set_to(internet)),
                                     opens_ssh("ip_protocol", "cidr_ipv6", set_to(internet)));
   const Expectation inline_rule = with("ingress", set_to(contains(older_rule)));
-  return together(
+  return require(
+      "port 22 is closed to the internet",
       {none(stack.plan, creates("aws_security_group"), inline_rule),
        none(stack.plan, creates("aws_default_security_group"), inline_rule),
        none(stack.plan, creates("aws_security_group_rule"), with("type", "ingress"),
@@ -104,7 +108,8 @@ inline Verdict ssh_is_closed(const Stack& stack) {
 /// encryption to its source. It does not cover Redshift, DynamoDB or caches.
 inline Verdict databases_are_encrypted(const Stack& stack) {
   const Expectation plain = with("storage_encrypted", off());
-  return together(
+  return require(
+      "each database has storage_encrypted",
       {none(stack.plan, creates("aws_db_instance").where(without("replicate_source_db")), plain),
        none(stack.plan, creates("aws_db_instance"), with("storage_encrypted", set_to(false))),
        none(stack.plan, creates("aws_rds_cluster"), plain),
@@ -119,7 +124,7 @@ inline Verdict databases_are_protected(const Stack& stack) {
   for (const char* type :
        {"aws_db_instance", "aws_rds_cluster", "aws_docdb_cluster", "aws_neptune_cluster"})
     parts.push_back(none(stack.plan, creates(type), with("deletion_protection", off())));
-  return together(parts);
+  return require("each database has deletion_protection", parts);
 }
 
 /// Covers the public addresses of RDS, Aurora, Neptune and Redshift, if the argument is set.
@@ -130,7 +135,7 @@ inline Verdict databases_are_private(const Stack& stack) {
   for (const char* type : {"aws_db_instance", "aws_rds_cluster_instance",
                            "aws_neptune_cluster_instance", "aws_redshift_cluster"})
     parts.push_back(none(stack.plan, creates(type), with("publicly_accessible", set_to(true))));
-  return together(parts);
+  return require("no database is publicly_accessible", parts);
 }
 
 /// Requires a public access block for each bucket, or for the account in the same root.
@@ -150,16 +155,17 @@ inline Verdict buckets_are_private(const Stack& stack) {
 /// resource that has tags. It does not cover what AWS launches itself, such as volumes.
 inline Verdict everything_has_an_owner(const Stack& stack) {
   return in_each_root(stack, [](const Plan& plan) {
+    const std::string rule = "each resource has the tag Owner";
     // Default tags do not reach an Auto Scaling group.
     const Verdict groups = none(plan, creates("aws_autoscaling_group"),
                                 with("tag", not_(contains(superset({{"key", "Owner"}})))));
     const Expectation by_default = with("default_tags.tags.Owner");
     const Verdict all_providers = all(plan, providers("aws"), by_default);
     const Verdict resources = none(plan, creates("aws_*").having("tags"), without("tags.Owner"));
-    if (all_providers || resources) return together({groups});
+    if (all_providers || resources) return require(rule, {groups});
     // A plan does not say which configuration a resource uses.
     const bool may_have_defaults = !none(plan, providers("aws"), by_default);
-    return together({groups, may_have_defaults ? all_providers : resources});
+    return require(rule, {groups, may_have_defaults ? all_providers : resources});
   });
 }
 
@@ -178,7 +184,7 @@ inline Verdict instances_require_tokens(const Stack& stack) {
     parts.push_back(none(stack.plan, creates(type), has_service,
                          with("metadata_options.http_tokens", set_to("optional"))));
   }
-  return together(parts);
+  return require("each instance has http_tokens = \"required\"", parts);
 }
 
 /// Covers searches for images, which must be limited to the own account.
@@ -186,8 +192,9 @@ inline Verdict instances_require_tokens(const Stack& stack) {
 inline Verdict images_are_our_own(const Stack& stack) {
   const Expectation foreign =
       with("owners", one_of(absent(), contains(not_(one_of("self", own_account)))));
-  return together({none(stack.plan, data_sources("aws_ami"), foreign),
-                   none(stack.plan, data_sources("aws_ami_ids"), foreign)});
+  return require("each search for images has the owner \"self\"",
+                 {none(stack.plan, data_sources("aws_ami"), foreign),
+                  none(stack.plan, data_sources("aws_ami_ids"), foreign)});
 }
 
 }  // namespace guards

@@ -196,6 +196,21 @@ BOOST_AUTO_TEST_CASE(a_bucket_is_closed_by_its_name_or_by_its_account) {
         "true", "false");
 }
 
+BOOST_AUTO_TEST_CASE(a_bucket_may_be_named_through_its_other_settings) {
+  tells(buckets_are_private, R"(
+    resource aws_s3_bucket b {}
+    resource aws_s3_bucket_policy b {
+      bucket = aws_s3_bucket.b.id
+      policy = "{}"
+    }
+    resource aws_s3_bucket_public_access_block b {
+      bucket              = aws_s3_bucket_policy.b.id
+      block_public_acls   = true
+      block_public_policy = @
+    })",
+        "true", "false");
+}
+
 BOOST_AUTO_TEST_CASE(default_tags_may_be_computed) {
   tells(everything_has_an_owner, R"(
     locals { tags = { @ = "web" } }

@@ -34,14 +34,15 @@ inline Mocks aws_mocks() {
   const auto identity = [=](const MockedInstance& it) {
     return Object{{"id", it.address}, {"arn", arn_of(it)}};
   };
-  // The id of a bucket is its name, and other resources refer to it by either.
+  // The name of a bucket is also its id, and that of its policy and its other settings. Resources
+  // refer to it by any of these.
   const auto bucket = [](const MockedInstance& it) {
     const std::string name = it.arguments["bucket"].try_as<std::string>().value_or(it.address);
     return Object{{"id", name}, {"bucket", name}};
   };
   Mocks mocks = with_iam_policy_documents();
   mocks.resource("aws_*", identity).optional();
-  mocks.resource("aws_s3_bucket", bucket).optional();
+  mocks.resource("aws_s3_bucket*", bucket).optional();
   mocks.data("aws_*",
              [=](const MockedInstance& it) {
                return Object{{"arn", arn_of(it)}};
