@@ -417,6 +417,7 @@ tfpp_add_test(project RANDOM
   plan/computed_mocks.test.cpp
   plan/partial_json.test.cpp
   plan/template_parts.test.cpp
+  plan/explanations.test.cpp
   plan/providers.test.cpp
   plan/shared_mocks.test.cpp
   plan/newer_versions.test.cpp

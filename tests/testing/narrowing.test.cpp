@@ -2,7 +2,6 @@
 #include "support/policies.hpp"
 #include "support/written.hpp"
 #include <tfpp/plan.hpp>
-#include <tfpp/project.hpp>
 #include <tfpp/refactor.hpp>
 #include <tfpp/testing.hpp>
 
@@ -109,25 +108,6 @@ BOOST_AUTO_TEST_CASE(keeps_addresses_selects_by_the_earlier_version) {
   BOOST_TEST(verdict("{}") == "passes");
   BOOST_TEST(verdict(R"({ kind = "http" })") == "fails");
   BOOST_TEST(verdict("{ kind = var.v }") == "cannot tell");
-}
-
-BOOST_AUTO_TEST_CASE(each_has_says_why_a_link_is_unknown) {
-  const Plan plan = plan_of(R"(
-    resource x_bucket b { for_each = toset(["x"]) }
-    resource x_block b {
-      for_each = x_bucket.b
-      bucket   = each.value.id
-    })",
-                            {.mocks = Mocks().resource("x_bucket", {{"id", "b"}})});
-  BOOST_TEST(says(each_has(plan, creates("x_bucket"), creates("x_block"), {"bucket"}).message(),
-                  {"OfflineOptions::schemas"}));
-}
-
-BOOST_AUTO_TEST_CASE(the_plan_of_a_whole_project_says_why_an_output_is_unknown) {
-  const Data image("aws_ami", "i");
-  const Plan plan =
-      plan_offline(Project().add(Root("a").add(image, Output("ami").value(image.attr("id")))));
-  BOOST_TEST(says(output_is(plan, "ami", "x").message(), {"data.aws_ami.i.id is not mocked"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
