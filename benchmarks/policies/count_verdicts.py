@@ -28,12 +28,14 @@ BREAKS = [("no_wildcard_actions", r"aws_iam_(\w+_)?(?<!password_)policy", ""),
           ("no_role_trusts_everyone", "aws_iam_role", ""),
           ("ssh_is_closed", "aws_(default_)?security_group", "ingress {\n" + RULE + "}"),
           ("ssh_is_closed", "aws_security_group_rule", RULE + 'type = "ingress"'),
-          ("ssh_is_closed", "aws_vpc_security_group_ingress_rule", PORTS + 'ip_protocol = "tcp"\ncidr_ipv4 = "0.0.0.0/0"'),
+          ("ssh_is_closed", "aws_vpc_security_group_ingress_rule",
+           PORTS + 'ip_protocol = "tcp"\ncidr_ipv4 = "0.0.0.0/0"'),
           ("databases_are_encrypted", DATABASE, "storage_encrypted = false"),
           ("databases_are_protected", DATABASE, "deletion_protection = false"),
           ("databases_are_private", "aws_(db|rds_cluster|neptune_cluster)_instance", "publicly_accessible = true"),
           ("buckets_are_private", "aws_s3_bucket_public_access_block", "block_public_acls = false"),
-          ("everything_has_an_owner", "aws_(s3_bucket|iam_role|security_group|route53_zone|cloudfront_distribution)", ""),
+          ("everything_has_an_owner", "aws_(s3_bucket|iam_role|security_group|route53_zone|cloudfront_distribution)",
+           ""),
           ("instances_require_tokens", "aws_(instance|launch_template|launch_configuration)",
            'metadata_options {\nhttp_tokens = "optional"\n}'),
           ("images_are_our_own", r"data\.aws_ami", 'owners = ["amazon"]')]
@@ -90,8 +92,8 @@ def main() -> int:
     if len(sys.argv) != 4:
         sys.exit(__doc__)
     program, schemas, checkouts = (Path(argument).resolve() for argument in sys.argv[1:])
-    roots = [str(Path(entry["repository"], root))
-             for entry in json.loads(Path(__file__).with_name("roots.json").read_text("utf-8")) for root in entry["roots"]]
+    entries = json.loads(Path(__file__).with_name("roots.json").read_text("utf-8"))
+    roots = [str(Path(entry["repository"], root)) for entry in entries for root in entry["roots"]]
     command = [str(program), str(schemas), *roots]
     before = results(command, checkouts)
     with tempfile.TemporaryDirectory() as scratch:

@@ -5,7 +5,9 @@
 #include <source_location>
 #include <string>
 
+#ifndef __clang_analyzer__  // The linter has the usual include path.
 static_assert(sizeof(std::source_location) == 8 + 2 * sizeof(void*));
+#endif
 
 int main() try {
   tfpp::Resource block("a_b", "c");

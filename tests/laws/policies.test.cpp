@@ -104,7 +104,7 @@ tfpp_test::Files files_of(const Policy& policy, tfpp_test::Random& random) {
 std::string result_for(const Plan& plan, const char* action_key = "Action") {
   const Matcher allows_all = superset({{"Effect", "Allow"}, {action_key, is_or_contains("*")}});
   const Expectation too_wide = with("assume_role_policy", with_statement(allows_all));
-  const std::string result = result_of(none(plan, creates("aws_iam_role"), too_wide));
+  std::string result = result_of(none(plan, creates("aws_iam_role"), too_wide));
   // A condition of the selector means what an expectation does.
   BOOST_TEST(result_of(none(plan, creates("aws_iam_role").where(too_wide))) == result);
   return result;

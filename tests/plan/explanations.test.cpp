@@ -31,7 +31,7 @@ std::string printed_by(const F& run) {
   close(original);
   std::array<char, 512> text{};
   const bool is_at_start = std::fseek(file, 0, SEEK_SET) == 0;
-  const std::string out(text.data(), std::fread(text.data(), 1, text.size(), file));
+  std::string out(text.data(), std::fread(text.data(), 1, text.size(), file));
   return std::fclose(file) == 0 && is_at_start ? out : "";
 }
 

@@ -29,7 +29,7 @@ std::string in_plan(const std::string& value, const Matcher& matcher) {
 
 /// Returns the result on which the document and its plan agree.
 std::string in_both(const std::string& value, const Matcher& matcher) {
-  const std::string result = in_plan(value, matcher);
+  std::string result = in_plan(value, matcher);
   BOOST_TEST(result == result_of(has_resource(load(with_input(value), {.name = "main.tf"}),
                                               "terraform_data.b", with("input", matcher))),
              value);

@@ -73,7 +73,7 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::template_loop(const SyntaxNode& node) 
   }
   // Terraform keeps neither a prefix of a loop nor the marks of its pieces.
   if (!is_known) text.clear();
-  const EvaluatedValue result =
+  EvaluatedValue result =
       text_or_unknown(is_known, text)
           .with_marks(texts.is_wholly_known() ? texts.deep_marks() : texts.marks());
   if (is_known || !scope_.keeps_text_parts()) return result;

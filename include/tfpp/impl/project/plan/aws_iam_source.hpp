@@ -64,7 +64,7 @@ class SourceDocument {
   }
 
   static EvaluatedValue in_any_case(const EvaluatedValue& object, std::string_view name) {
-    const EvaluatedValue exact = member(object, name);
+    EvaluatedValue exact = member(object, name);
     for (std::size_t i = 0; exact.is_null() && is_object(object) && i < object.size(); ++i)
       if (in_lowercase(object.key(i)) == in_lowercase(name)) return object.elements()[i];
     return exact;
