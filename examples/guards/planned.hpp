@@ -27,7 +27,7 @@ struct Stack {
 inline constexpr const char* own_account = "000000000000";
 
 /// Returns the policies, ids and ARNs that the provider would compute.
-inline Mocks aws_mocks() {
+inline Mocks shared_mocks() {
   const auto arn_of = [](const MockedInstance& it) {
     return std::string("arn:aws:mock:mock:") + own_account + ":" + it.type + "/" + it.address;
   };
@@ -67,19 +67,19 @@ inline OfflineOptions options_for(const Schemas& schemas, const Object& variable
 
 /// Plans a document. Its module calls are left out.
 inline Stack planned(const Document& document, const Schemas& schemas, const Object& variables = {},
-                     const Mocks& mocks = aws_mocks()) {
+                     const Mocks& mocks = shared_mocks()) {
   return {document, plan_offline(document, options_for(schemas, variables, mocks))};
 }
 
 /// Plans `load_directory(path)`, with its variable files and its local and installed modules.
 inline Stack planned(const LoadedDirectory& root, const Schemas& schemas,
-                     const Object& variables = {}, const Mocks& mocks = aws_mocks()) {
+                     const Object& variables = {}, const Mocks& mocks = shared_mocks()) {
   return {*root, plan_offline(root, options_for(schemas, variables, mocks))};
 }
 
 /// Plans each root of a project. For its installed modules, call `Project::saved_in` first.
 inline Stack planned(const Project& project, const Schemas& schemas, const Object& variables = {},
-                     const Mocks& mocks = aws_mocks()) {
+                     const Mocks& mocks = shared_mocks()) {
   const ProjectPlans plans = plan_offline(project, options_for(schemas, variables, mocks));
   return {Document(), plans, plans};
 }
