@@ -81,7 +81,7 @@ constexpr std::pair<const char*, const char*> places[] = {
     {"tests/b.tftest.hcl",
      "run r {\n  module {\n    source = \"./m\"\n  }\n  variables {\n    pin = \"#\"\n  }\n}\n"},
     {"a.tf", "resource t r {\n  c = <<E\n[{\"value\": \"#\",\n\"name\": \"TOKEN\"}]\nE\n}\n"},
-    {"a.tf", "resource t r {\n  c = <<E\na: 1\npassword: |\n  b\n  #\nE\n}\n"},
+    {"a.tf", "resource t r {\n  c = <<E\na: \"1\"\npassword: |\n  b\n  #\nE\n}\n"},
     {"a.tf", "provider p {\n  exec {\n    args = [\"--client-secret\", \"#\"]\n  }\n}\n"},
     {"a.tf",
      "variable db_pass {\n  default = \"#\"\n}\nresource t r {\n  c = "

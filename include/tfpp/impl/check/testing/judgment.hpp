@@ -3,6 +3,7 @@
 
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/printable.hpp>
+#include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/testing/verdict.hpp>
 
 #include <cstdio>
@@ -29,8 +30,9 @@ struct Judgment {
   /// Returns the whole verdict. Prints one that passes with a warning, because test frameworks
   /// show only those that fail.
   [[nodiscard]] testing::Verdict announced() const {
-    if (verdict.undecided()) return verdict;
-    std::string message = verdict.message();
+    // The key of an instance may be a URL.
+    std::string message = without_passwords(verdict.message());
+    if (verdict.undecided()) return testing::Verdict::cannot_tell(std::move(message));
     for (const std::string& warning : warnings) message += "\nwarning: " + text::printable(warning);
     testing::Verdict whole(static_cast<bool>(verdict), message + remarks);
     if (whole && !warnings.empty())

@@ -118,15 +118,16 @@ class SubjectSearch {
     if (secrets_ != nullptr) return *secrets_;
     if (trees_ == nullptr && subject_.directory() != nullptr)
       trees_ = subject_.read_modules_(subject_);
-    std::vector<const Document*> documents;
+    SubjectSecrets::Files files;
     if (trees_ == nullptr) {
-      documents.push_back(&subject_.document());
+      files.emplace_back(&subject_.document(), "");
     } else {
       for (const ModuleTree& tree : trees_->all)
         for (const ModuleTree::TreeNode& node : tree.nodes())
-          documents.push_back(node.scope.document);
+          files.emplace_back(node.scope.document, node.directory->path() + "/main.tf");
     }
-    return *(secrets_ = SubjectSecrets::of(documents, indexes_.front()->secrets()));
+    const HeldFiles* const held = subject_.held() == nullptr ? nullptr : &subject_.held()->files();
+    return *(secrets_ = SubjectSecrets::of(files, held, indexes_.front()->secrets()));
   }
 
   [[nodiscard]] bool has_type(const grammar::BlockType& row) const {

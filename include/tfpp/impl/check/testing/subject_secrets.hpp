@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/check/stamp.hpp>
+#include <tfpp/impl/files/places/secret_templates.hpp>
 #include <tfpp/impl/meaning/compare/secrets.hpp>
 
 #include <algorithm>
@@ -57,20 +59,39 @@ class SecretStrings {
 
 /// What a diff of some documents would hide.
 struct SubjectSecrets {
+  /// A document, and a path in the folder of its templates. Without a path, it stands alone.
+  using Files = std::vector<std::pair<const Document*, std::string>>;
+
   /// Returns the secrets that `memo` keeps until the documents change.
-  static std::shared_ptr<const SubjectSecrets> of(const std::vector<const Document*>& documents,
+  static std::shared_ptr<const SubjectSecrets> of(const Files& files, const HeldFiles* held,
                                                   const Memo& memo) {
     Stamp stamp;
-    for (const Document* document : documents) stamp.add(*document);
-    return recall<SubjectSecrets>(memo, std::move(stamp), documents);
+    for (const auto& [document, path] : files) {
+      stamp.add(*document);
+      stamp.add(path);
+    }
+    return recall<SubjectSecrets>(memo, std::move(stamp), files, held);
   }
 
-  explicit SubjectSecrets(const std::vector<const Document*>& documents) {
+  /// @param held has the templates that are not on the disk, unless it is null
+  explicit SubjectSecrets(const Files& files, const HeldFiles* held = nullptr) {
+    SecretTemplates templates;
+    if (held != nullptr)
+      for (const auto& [path, text] : held->texts) templates.add_file(path, text);
     Secrets secrets(/*keeps_strings=*/true);
     std::vector<Secrets::Candidates> candidates;
-    candidates.reserve(documents.size());
-    for (const Document* document : documents) candidates.push_back(secrets.add(*document));
+    candidates.reserve(files.size());
+    for (const auto& [document, path] : files)
+      candidates.push_back(path.empty() ? secrets.add(*document)
+                                        : templates.add_to(secrets, path, *document, nullptr));
+    if (!files.back().second.empty()) secrets.hide_undeclared_inputs();
     for (const Secrets::Candidates& own : candidates) nodes = secrets.among(own, std::move(nodes));
+    // Any local value may be the one that a secret names by mistake.
+    if (!files.back().second.empty() && secrets.lacks_local()) {
+      for (const auto& file : files)
+        for (const ArgumentView& local : file.first->locals())
+          nodes.hide_wholly(local.value.node());
+    }
     for (const std::string_view text : secrets.strings()) {
       const Value value(text);
       strings.add(ValueReader(value.node(), {}));

@@ -125,7 +125,7 @@ class PasswordSettings {
       constexpr std::size_t longest = 256;
       const std::string_view word = word_at(setting.start(), longest);
       entry.names_credential = entry.names_credential ||
-                               names_credential(word.substr(0, word.find_last_not_of(",}") + 1));
+                               names_credential(word.substr(0, word.find_last_not_of(",}]") + 1));
     } else {
       entry.value = setting;
       quoted_until_ = closing_quote(setting);

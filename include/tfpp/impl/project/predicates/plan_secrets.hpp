@@ -44,9 +44,10 @@ class PlanSecrets {
       VariableValues values;
       for (const ObjectMember& one : origin.variables.members())
         values.set(one.name, one.value.to_value());
-      std::vector<const Document*> documents{&static_cast<const Document&>(values)};
-      for (const Document& file : origin.files) documents.push_back(&file);
-      strings = SubjectSecrets(documents).strings;
+      SubjectSecrets::Files files{{&static_cast<const Document&>(values), ""}};
+      for (const Document& file : origin.files)
+        files.emplace_back(&file, DocumentAccess::source(file).name);
+      strings = SubjectSecrets(files).strings;
     }
 
     SecretStrings strings{};
