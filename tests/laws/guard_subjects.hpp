@@ -123,6 +123,9 @@ class Subjects {
         return testing::none(subject, selector, each...);
       return testing::count_is(subject, selector, 0, each...);
     };
+    // A condition of the selector means what an expectation of `none` does.
+    if (guard.quantifier == Guard::Quantifier::none && expected.size() == 2)
+      return testing::none(subject, selector.where(expected[0]), expected[1]);
     return expected.size() == 1 ? with(expected[0]) : with(expected[0], expected[1]);
   }
 
