@@ -47,6 +47,13 @@ fs::path installed_module(const Options& options, const fs::path& scratch) {
     for (const boost::json::value& entry : manifest.at("Modules").as_array())
       if (entry.at("Key") == "wanted") return scratch / entry.at("Dir").as_string().c_str();
   }
+  // Newer versions of Terraform install the module, and then fail because the call sets no input.
+  // They write no manifest, but they have said where the module is.
+  constexpr std::string_view installed = "- wanted in ";
+  if (const std::size_t line = output.out.find(installed); line != std::string::npos) {
+    const std::size_t start = line + installed.size();
+    return scratch / output.out.substr(start, output.out.find_first_of("\r\n", start) - start);
+  }
   fail_with_report({options.module, " is not a directory, and ", options.program,
                     " cannot install it as a module"},
                    tfpp::detail::printable_output(output.err));

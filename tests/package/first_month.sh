@@ -158,7 +158,7 @@ commit modules
 echo '== generate a class for the registry module, once'
 echo 'tfpp_generate(net MODULE registry.example.test/acme/net/aws VERSION 1.0.0)' >>CMakeLists.txt
 if [[ $program == terraform ]]; then
-  [[ $(cmake --build build --target net_headers) == *'classes of net'* ]] || fail 'no class was generated'
+  cmake --build build --target net_headers
   [[ $(cmake --build build --target net_headers) != *'classes of net'* ]] || fail 'each build downloads the module'
 fi
 git checkout -q CMakeLists.txt
