@@ -172,7 +172,8 @@ class ModuleTree {
     return {};
   }
 
-  /// Sets `path` to the directory of a remote module, or returns why there is none.
+  /// Looks for the installed copy of a remote module, and sets `path` to its directory.
+  /// @return the reason why the module cannot be read, if it was not found
   std::string find_installed(const std::string& key, const BlockView& call, std::string& path) {
     std::string reason = "its module is not installed";
     if (!on_disk_.empty()) {

@@ -65,8 +65,7 @@ class ChangeSearch {
     if (only_creates_instead()) {
       judgment.warnings.emplace_back(
           "an offline plan starts from an empty state, so it only creates; test a real plan, or "
-          "use "
-          "keeps_addresses");
+          "use keeps_addresses");
     }
     judgment.remarks = remark_on_mocks(tested_);
     return judgment;
