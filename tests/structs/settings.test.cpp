@@ -114,6 +114,35 @@ s.json:5: services[2].tags["a b"]: expected a string, but found null
 s.json:5: services[3]: expected an object, but found a number)");
 }
 
+struct Backup {
+  std::string vault;
+};
+
+struct Cluster {
+  std::string name;
+  bool is_public = false;
+  std::vector<std::string> zones{};
+  int spare = 0;
+  std::optional<Backup> backup{};
+};
+
+BOOST_AUTO_TEST_CASE(each_struct_gets_one_suggestion_for_its_optional_members) {
+  const auto missing = [](const std::string& place, const char* name, const char* list) {
+    return "s.json:" + place + ": the required attribute \"" + name +
+           "\" is missing; add it, or make it optional in the struct: "
+           "static constexpr auto optional_members = {" +
+           list + "};";
+  };
+  const char* const all = R"("is_public", "zones", "spare")";
+  const std::string text = R"([{"name": "a", "spare": 1},
+    {"name": "b", "is_public": true,
+     "backup": {}}])";
+  BOOST_TEST(problems<std::vector<Cluster>>(text) ==
+             missing("1: [0]", "is_public", all) + '\n' + missing("1: [0]", "zones", all) + '\n' +
+                 missing("2: [1]", "zones", all) + '\n' + missing("2: [1]", "spare", all) + '\n' +
+                 missing("3: [1].backup", "vault", R"("vault")"));
+}
+
 BOOST_AUTO_TEST_CASE(half_a_surrogate_pair_is_an_error) {
   for (const char* text : {R"("\ud800")", R"({"\udc00": 1})", R"(["\n\ud800\u0041"])"})
     BOOST_TEST(says(problems<Value>(text), {"s.json:1", "surrogate"}));

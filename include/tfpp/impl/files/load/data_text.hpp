@@ -148,17 +148,17 @@ class DataText final : public DataFile {
     return word == spellings_.end() ? scalar.json() : word->second;
   }
 
-  void report_missing(ValueRef object, std::string_view name, std::string_view remedy) override {
+  void report_missing(ValueRef object, std::string_view name,
+                      const std::string* optional) override {
+    const std::size_t count = problems_.size();
     if (!header_) {
-      report(object,
-             joined({"the required attribute \"", name, "\" is missing; add it, or ", remedy}));
+      report(object, joined({"the required attribute \"", name, "\" is missing; add it"}));
     } else if (columns_.contains(name)) {
-      report(object,
-             joined({"the required cell \"", name, "\" is empty; fill it in, or ", remedy}));
+      report(object, joined({"the required cell \"", name, "\" is empty; fill it in"}));
     } else if (missing_columns_.emplace(name).second) {
-      add(*header_, no_node,
-          joined({"the required column \"", name, "\" is missing; add it, or ", remedy}));
+      add(*header_, no_node, joined({"the required column \"", name, "\" is missing; add it"}));
     }
+    if (problems_.size() > count) problems_.back().optional = optional;
   }
 
   void check_keys(ValueRef object, MemberNames members) override {
@@ -198,6 +198,10 @@ class DataText final : public DataFile {
       if (!lines.empty()) lines += '\n';
       lines += printable_line(joined({name_, ":", line_of(problem.offset), ": ", path,
                                       path.empty() ? "" : ": ", problem.message}));
+      if (problem.optional != nullptr)
+        lines += joined(
+            {", or make it optional in the struct: static constexpr auto optional_members = {",
+             *problem.optional, "};"});
     }
     if (has_more) lines += joined({"\n", printable_line(name_), ": more problems are not shown"});
     return lines;
@@ -216,6 +220,8 @@ class DataText final : public DataFile {
     std::size_t offset = 0;
     std::size_t node = no_node;
     std::string message{};
+    /// For a missing member, the entries to suggest for `optional_members`.
+    const std::string* optional = nullptr;
   };
 
   void add(std::size_t offset, std::size_t node, std::string_view problem) {

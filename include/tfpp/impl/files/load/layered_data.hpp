@@ -52,9 +52,10 @@ class LayeredData final : public DataFile {
     const Part part = parts_of(node).back();
     part.layer->report(part.value, problem);
   }
-  void report_missing(ValueRef object, std::string_view name, std::string_view remedy) override {
+  void report_missing(ValueRef object, std::string_view name,
+                      const std::string* optional) override {
     const Part part = parts_of(object).back();
-    part.layer->report_missing(part.value, name, remedy);
+    part.layer->report_missing(part.value, name, optional);
   }
   void check_keys(ValueRef object, MemberNames members) override {
     for (const Part& part : parts_of(object)) part.layer->check_keys(part.value, members);

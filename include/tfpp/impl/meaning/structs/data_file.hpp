@@ -6,6 +6,7 @@
 #include <tfpp/view/value_reader.hpp>
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -32,7 +33,12 @@ class DataFile {
   /// Records a problem of a value or key. The file adds its line and path.
   virtual void report(ValueRef node, std::string_view problem) = 0;
   /// Reports that `object` lacks a required member.
-  virtual void report_missing(ValueRef object, std::string_view name, std::string_view remedy) = 0;
+  /// @param optional the `optional_list` of its struct, which is read when the problems are shown
+  virtual void report_missing(ValueRef object, std::string_view name,
+                              const std::string* optional) = 0;
+  /// Returns the entries that the messages suggest for the `optional_members` of a struct. A struct
+  /// can have only one such list, so all its messages share it.
+  std::string& optional_list(MemberNames members) { return optional_lists_[members.first]; }
   /// Reports the keys of `object` that are not among the `members` of its struct.
   virtual void check_keys(ValueRef object, MemberNames members) = 0;
   /// Returns a question if one of `names` is similar to `found`. It does not quote `found`.
@@ -42,6 +48,9 @@ class DataFile {
 
  protected:
   ~DataFile() = default;
+
+ private:
+  std::map<const std::string_view*, std::string> optional_lists_{};
 };
 
 /// Returns the names that are not empty, separated by commas.

@@ -154,13 +154,15 @@ TFPP_INLINE void StructReader::report_missing(const ValueReader& object,
                                               std::size_t index) const {
   const std::string_view name = members.names.first[index];
   if (file_ == nullptr) fail_at({"the required attribute \"", name, "\" is missing"});
-  std::string list;
+  std::string& list = file_->optional_list(members.names);
+  const auto suggest = [&](std::string_view member) {
+    const std::string entry = joined({"\"", member, "\""});
+    if (list.find(entry) == std::string::npos) list += joined({list.empty() ? "" : ", ", entry});
+  };
   for (std::size_t i = 0; i < members.names.size; ++i)
-    if (members.defaults[i].is_listed) list += joined({"\"", members.names.first[i], "\", "});
-  file_->report_missing(
-      object.node(), name,
-      joined({"make it optional in the struct: static constexpr auto optional_members = {", list,
-              "\"", name, "\"};"}));
+    if (members.defaults[i].is_listed) suggest(members.names.first[i]);
+  suggest(name);
+  file_->report_missing(object.node(), name, &list);
 }
 
 TFPP_INLINE void StructReader::read_list(const ValueReader& list, std::size_t size,
