@@ -62,7 +62,8 @@ if(NOT TFPP_CORE_ONLY)
   include(cmake/tfppFunctions.cmake)
   tfpp_define_library(functions)
 
-  # Targets that link this compile one extra source file. Only that file includes Boost.Process.
+  # Targets that link this compile one extra source file, unless an installation has it ready built.
+  # Only that file includes Boost.Process.
   find_package(Threads REQUIRED)
   set(tfpp_terraform_source src/terraform/run_program.cpp)
   add_library(tfpp_terraform INTERFACE)

@@ -66,8 +66,9 @@ add_library(tfpp_found_functions INTERFACE)
 target_link_libraries(tfpp_found_functions INTERFACE $<TARGET_NAME_IF_EXISTS:tfpp_functions>)
 
 # Shared by tfpp's programs that run Terraform; `tfpp::terraform` would compile it for each of them.
+# It is installed with the other static libraries.
 if(TARGET tfpp_terraform)
-  add_library(tfpp_run_program STATIC EXCLUDE_FROM_ALL ${tfpp_terraform_source})
+  tfpp_add_static_library(tfpp_run_program ${tfpp_terraform_source})
   target_link_libraries(tfpp_run_program
     PUBLIC tfpp::compiled Threads::Threads PRIVATE tfpp_developer_warnings)
   tfpp_optimize_less(-O0 ${tfpp_terraform_source})

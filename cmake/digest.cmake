@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: BSL-1.0
 # Writes a digest of all that the static libraries are compiled from to the file ${digest_file}.
 get_filename_component(digest_root ${CMAKE_CURRENT_LIST_DIR} DIRECTORY)
-file(GLOB_RECURSE digest_paths ${digest_root}/include/*.[hi]pp ${digest_root}/include/*.def ${digest_root}/src/*.cpp)
-list(FILTER digest_paths EXCLUDE REGEX "/src/(generate|terraform)/[^/]*$")
+file(GLOB_RECURSE digest_paths ${digest_root}/include/*.[hi]pp ${digest_root}/include/*.def ${digest_root}/src/*.[ch]pp)
+list(FILTER digest_paths EXCLUDE REGEX "/src/generate/[^/]*$")
 set(digest_text "")
 foreach(digest_path IN LISTS digest_paths)
   file(SHA1 ${digest_path} digest_part)

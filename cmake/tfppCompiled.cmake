@@ -27,7 +27,7 @@ function(tfpp_sources variable folder)
   set(${variable} ${sources} PARENT_SCOPE)
 endfunction()
 
-# tfpp_add_static_library(NAME SOURCE...): the settings that both libraries share.
+# tfpp_add_static_library(NAME SOURCE...): the settings that the libraries share.
 function(tfpp_add_static_library name)
   add_library(${name} STATIC EXCLUDE_FROM_ALL ${ARGN})
   # It may become part of a shared library.

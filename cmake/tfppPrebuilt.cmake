@@ -69,9 +69,31 @@ function(tfpp_abi_of target variable)
     system=${CMAKE_SYSTEM_NAME}-${CMAKE_SYSTEM_PROCESSOR} ${abi} "instrumentation=${runtime}" PARENT_SCOPE)
 endfunction()
 
+# tfpp_unmap_configurations(TARGET): makes the imported TARGET serve every configuration, although the
+# project maps some to others.
+function(tfpp_unmap_configurations target)
+  get_cmake_property(mappings VARIABLES)
+  list(FILTER mappings INCLUDE REGEX "^CMAKE_MAP_IMPORTED_CONFIG_")
+  foreach(mapping IN LISTS mappings)
+    string(REPLACE CMAKE_MAP MAP mapping ${mapping})
+    set_property(TARGET ${target} PROPERTY ${mapping})
+  endforeach()
+endfunction()
+
 # tfpp_link_to(NAME LIBRARY...): decides what tfpp::NAME stands for.
 function(tfpp_link_to name)
   set_target_properties(tfpp::${name} PROPERTIES INTERFACE_LINK_LIBRARIES "${ARGN}" TFPP_IS_CHOSEN ON)
+endfunction()
+
+# tfpp_link_archive(NAME ARCHIVE LIBRARY...): makes tfpp::NAME stand for the file ARCHIVE, which needs these
+# libraries. Only for a target does CMake keep the archive before them, in whatever order a project links.
+function(tfpp_link_archive name archive)
+  cmake_path(GET archive STEM file)
+  add_library(tfpp::installed_${file} STATIC IMPORTED GLOBAL)
+  set_target_properties(tfpp::installed_${file} PROPERTIES
+    IMPORTED_LOCATION ${archive} INTERFACE_LINK_LIBRARIES "${ARGN}")
+  tfpp_unmap_configurations(tfpp::installed_${file})
+  tfpp_link_to(${name} tfpp::installed_${file})
 endfunction()
 
 # tfpp_use_sources(NAME): makes tfpp::NAME, and its file if it has one, the archive that tfpp_NAME builds.
@@ -102,6 +124,19 @@ function(tfpp_choose_functions archive abi)
   else()
     message(STATUS "tfpp: building tfpp::functions from source, because the installed one uses other libraries")
     tfpp_link_to(functions tfpp_functions)
+  endif()
+endfunction()
+
+# tfpp_offer_run_program(FOLDER): makes tfpp::compiled bring the archive in FOLDER that runs Terraform, if there
+# is one. It was compiled for tfpp::compiled, so it does not serve a header-only user of tfpp::terraform.
+function(tfpp_offer_run_program folder)
+  set(archive ${folder}/${CMAKE_STATIC_LIBRARY_PREFIX}tfpp_run_program${CMAKE_STATIC_LIBRARY_SUFFIX})
+  if(EXISTS ${archive})
+    get_property(libraries TARGET tfpp::compiled PROPERTY INTERFACE_LINK_LIBRARIES)
+    tfpp_link_archive(compiled ${archive} ${libraries})
+    # Each target that links tfpp::compiled inherits this property, which tfpp::terraform reads.
+    set_target_properties(tfpp::compiled PROPERTIES
+      COMPATIBLE_INTERFACE_BOOL TFPP_HAS_RUN_PROGRAM INTERFACE_TFPP_HAS_RUN_PROGRAM ON)
   endif()
 endfunction()
 
@@ -158,7 +193,10 @@ function(tfpp_choose_libraries folder)
       tfpp_choose_functions(${archive} "${built}")
     else()
       target_compile_definitions(tfpp::${name} INTERFACE TFPP_SEPARATE_COMPILATION)
-      tfpp_link_to(${name} ${archive} ${interface})
+      tfpp_link_archive(${name} ${archive} ${interface})
+      if(name STREQUAL "compiled")
+        tfpp_offer_run_program(${folder})
+      endif()
     endif()
   endforeach()
 endfunction()
@@ -182,13 +220,7 @@ function(tfpp_offer_library name folder)
     set(empty ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/tfpp_empty${CMAKE_STATIC_LIBRARY_SUFFIX})
     file(WRITE ${empty} "!<arch>\n")
     set_property(TARGET tfpp::${name} PROPERTY IMPORTED_LOCATION ${empty})
-    # It is built in every configuration, so none is mapped to another.
-    get_cmake_property(mappings VARIABLES)
-    list(FILTER mappings INCLUDE REGEX "^CMAKE_MAP_IMPORTED_CONFIG_")
-    foreach(mapping IN LISTS mappings)
-      string(REPLACE CMAKE_MAP MAP mapping ${mapping})
-      set_property(TARGET tfpp::${name} PROPERTY ${mapping})
-    endforeach()
+    tfpp_unmap_configurations(tfpp::${name})
   endif()
   set_property(TARGET tfpp::${name} PROPERTY INTERFACE_LINK_LIBRARIES ${ARGN})
   cmake_language(DEFER CANCEL_CALL tfpp_choice)

@@ -9,13 +9,17 @@ prefix=$1
 
 configure() { cmake -S . -B "$work/build" -G Ninja --fresh -DCMAKE_PREFIX_PATH="$prefix" "$@" | tee "$work/log"; }
 builds_tfpp() { [[ $(ninja -C "$work/build" -t commands core whole) == *share/tfpp/src/* ]]; }
+builds_runner() { [[ $(ninja -C "$work/build" -t commands "$1") == *run_program.cpp* ]]; }
 fail() { echo "$1" && exit 1; }
 
 configure -DCMAKE_BUILD_TYPE=Debug
 ! builds_tfpp || fail 'the installed libraries were not used'
+! builds_runner running || fail 'the installed code that runs Terraform was not used'
+builds_runner running_header_only || fail 'a header-only program got code that was built for tfpp::compiled'
+builds_runner running_library || fail 'a static library depends on what its users find installed'
 ! grep 'from source' "$work/log" || fail 'a build from source was announced'
 cmake --build "$work/build"
-for program in core whole small; do "$work/build/$program" | diff ../expected.tf.json -; done
+for program in core whole small running; do "$work/build/$program" | diff ../expected.tf.json -; done
 [[ $(nm -C "$work/build/whole") == *JsonLoader* ]] || fail 'the loader has another name'
 [[ $(nm -C "$work/build/small") != *JsonLoader* ]] || fail 'a program that only writes links the loader'
 # A version script for `tfpp::*` would hide the variables but not their guards.
@@ -30,6 +34,7 @@ from_source() {
 }
 from_source __SANITIZE_ADDRESS__ '-DEARLY_OPTIONS=$<$<COMPILE_LANGUAGE:CXX>:-fsanitize=address>'
 from_source layout -DCMAKE_CXX_FLAGS=-fshort-enums
+builds_runner running || fail 'the installed code that runs Terraform was used despite another layout'
 from_source _GLIBCXX_DEBUG -DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_FLAGS_DEBUG=-D_GLIBCXX_DEBUG
 [[ $(uname -m) != x86_64 ]] || from_source __CHAR_UNSIGNED__ -DLATE_OPTIONS=-funsigned-char
 from_source instrumentation -DCMAKE_CXX_FLAGS=--coverage
