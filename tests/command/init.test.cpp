@@ -28,18 +28,26 @@ tfpp_test::ProcessResult run(const std::string& script) {
 BOOST_AUTO_TEST_SUITE(command_init)
 
 BOOST_AUTO_TEST_CASE(a_project_gets_the_providers_of_a_file_of_schemas) {
-  const std::string all = run("tfpp init p --schemas new.json && cat p/CMakeLists.txt p/*.hpp && "
+  const std::string all = run("tfpp init p --schemas new.json && cat p/CMakeLists.txt p/*.cpp && "
                               "tfpp schema show random_pet --schemas p/providers.tfpp-schemas")
                               .out;
   for (const char* part : {"\"example.com/acme/other\"", "#include <infra/random/pet.hpp>",
                            "Pet(\"example\").prefix(", "optional"})
     BOOST_TEST(has(all, part), part << " in " << all);
   const std::string one = run("tfpp init p --schemas old.json --provider 'hashicorp/random=~> 3.0' "
-                              "&& cat p/CMakeLists.txt p/*.hpp")
+                              "&& cat p/CMakeLists.txt p/*.cpp")
                               .out;
   BOOST_TEST((has(one, "\"hashicorp/random=~> 3.0\"") && has(one, "{.prefix = ") &&
               !has(one, "acme/other")),
              one);
+}
+
+BOOST_AUTO_TEST_CASE(only_the_source_file_that_uses_typed_classes_includes_them) {
+  for (const char* options : {"", " --env dev"}) {
+    const auto result = run(std::string("tfpp init p --schemas new.json") + options +
+                            " >&2 && grep -l '#include <infra/' p/*pp");
+    BOOST_TEST(result.out == "p/configuration.cpp\n", options << ": " << result.out << result.err);
+  }
 }
 
 BOOST_AUTO_TEST_CASE(a_mistake_creates_nothing) {

@@ -53,7 +53,12 @@ tfpp init infra --env dev --env prod --provider hashicorp/random --program "$pro
 cd infra
 git init -qb main
 cmake -S . -B build -G Ninja
-cmake --build build
+cmake --build build 2>&1 | tee "$work/log"
+[[ $(grep -c 'Building.*cmake_pch' "$work/log") == 1 ]] || fail 'the targets do not share one precompiled header'
+! grep -E 'warning|run_program' "$work/log" || fail 'the build warns, or compiles the code that runs Terraform'
+echo '// An edit.' >>service.cpp
+compiled=$(cmake --build build | grep -o 'Building.*')
+[[ $compiled == 'Building CXX object CMakeFiles/configuration.dir/service.cpp.o' ]] || fail "an edit compiles more: $compiled"
 build/generate
 deploy 6
 commit start
@@ -83,7 +88,7 @@ sed -i 's/"api": 8080/"orders": 8081/' settings.json
 ! build/generate 2>"$work/log" || fail 'a loss was saved'
 [[ -z $(git status --porcelain terraform) ]] || fail 'the refused save wrote something'
 line=$(grep -om1 'Moved(.*)' "$work/log")
-sed -i "s/^  return root;/  if (!given.services.contains(\"api\")) root.add($line);\n&/" configuration.hpp
+sed -i "s/^  return root;/  if (!given.services.contains(\"api\")) root.add($line);\n&/" configuration.cpp
 cmake --build build --target generate tests
 build/generate
 deploy 0
@@ -135,7 +140,7 @@ coproc registry { "$source_dir/tests/package/module_registry.py" "$work/net"; }
 read -r port <&"${registry[0]}"
 printf 'host "registry.example.test" {\n  services = { "modules.v1" = "http://127.0.0.1:%s/v1/modules/" }\n}\n' "$port" \
   >>"$work/mirror.tfrc"
-add_line() { sed -i "s|^  return root;|  $1\n&|" configuration.hpp; }
+add_line() { sed -i "s|^  return root;|  $1\n&|" configuration.cpp; }
 add_line 'root.add(Module("net").source("registry.example.test/acme/net/aws").version("1.0.0").set("name", env));'
 add_line "root.add(Module(\"dns\").source(\"git::file://$work/dns?ref=v1.0.0\").set(\"name\", env));"
 add_line 'Scope(root, "blue").add(service("blue", 2000), service("cache", 2001));'
@@ -169,12 +174,12 @@ cp -R terraform/dev/.terraform/modules/dns dns && rm -rf dns/.git
 sed -i -e 's/version("1.0.0")/version("1.1.0")/' -e 's/"blue", 2000), service("cache", 2001/"blue", 3000), service("cache", 3001/' \
   -e 's/Scope(root, "blue")/Scope(root, "green")/' \
   -e 's|Module("dns").source([^)]*)|root.call("dns", LocalModule("modules/dns"))|' \
-  -e 's|^  tfpp::Project project;|&\n  project.add(tfpp::LocalModule("modules/dns").copy(".", PROJECT_DIRECTORY "/dns"));|' configuration.hpp
+  -e 's|^  tfpp::Project project;|&\n  project.add(tfpp::LocalModule("modules/dns").copy(".", PROJECT_DIRECTORY "/dns"));|' configuration.cpp
 cmake --build build --target generate
 ! build/generate 2>"$work/log" || fail 'a loss was saved'
 line=$(grep -o 'project.move_scope(.*)' "$work/log")
 [[ $line == 'project.move_scope("blue", "green")' ]] || fail "$(<"$work/log")"
-sed -i "s/^  return project;/  $line;\n&/" configuration.hpp
+sed -i "s/^  return project;/  $line;\n&/" configuration.cpp
 rebuild
 build/generate
 [[ $(build/tests 2>&1) == *'1.0.0 does not satisfy'* ]] || fail 'an old module went unnoticed'
@@ -200,3 +205,10 @@ passes_tests
 sed -i 's/"3.2.0"/"3.3.0"/' terraform/prod/.terraform.lock.hcl
 [[ $(build/validate) == *'dev: terraform validate succeeded'*'prod: terraform validate failed'* ]] ||
   fail 'validate ignores the lock file'
+
+echo '== throw an exception that does not come from tfpp'
+sed -i 's/^  tfpp::Project project;/  static_cast<void>(environments.at("misspelled"));\n&/' configuration.cpp
+cmake --build build --target generate validate
+for each in generate validate; do
+  [[ $(build/$each 2>&1 || echo "status $?") == *'map::at'*'status 1' ]] || fail "$each does not report the exception"
+done

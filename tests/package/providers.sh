@@ -24,11 +24,14 @@ grep -q '"version": ">= 4.0"' main.tf.json || fail 'the constraint is not requir
   fail 'without Terraform, the test is not reported as skipped'
 
 # Only the provider knows its algorithms, and the schemas know its arguments.
-sed -i 's/ED25519/ED2/' configuration.hpp
+sed -i 's/ED25519/ED2/' configuration.cpp
 cmake --build build --target validate
 output=$(build/validate) && fail 'a value that the provider refuses went unnoticed'
-[[ $output == *algorithm*'configuration.hpp:'* ]] || fail "$output"
-sed -i 's/"ED2"})/&.set("bitz", 1)/' configuration.hpp
+[[ $output == *algorithm*'configuration.cpp:'* ]] || fail "$output"
+sed -i 's/"ED2"})/&.set("bitz", 1)/' configuration.cpp
 cmake --build build --target generate
 build/generate other.tf.json && fail 'the generator saved an unknown argument'
 [[ ! -e other.tf.json ]]
+sed -i 's/^  Document doc;/  static_cast<void>(ports.at("misspelled"));\n&/' configuration.cpp
+cmake --build build --target generate
+[[ $(build/generate 2>&1 || echo "status $?") == *'map::at'*'status 1' ]] || fail 'the generator does not report an exception'

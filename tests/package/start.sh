@@ -14,9 +14,9 @@ cat ./*.sh >commands
 bash -e commands 2>&1 | tee log
 shown=$(cat ./*.hcl)
 [[ $(<log) == *"$shown"* ]] || { echo 'docs/start.md shows another configuration'; exit 1; }
-grep -q 'configuration.hpp:[0-9]*: error' log
+grep -q 'configuration.cpp:[0-9]*: error' log
 grep -q 'Did you mean "prefix"?' log
-grep -q 'configuration.hpp:[0-9]*: warning: .*reference-in-text' log
+grep -q 'configuration.cpp:[0-9]*: warning: .*reference-in-text' log
 
 # CMake treats a number sign in a definition and in a build folder specially.
 tfpp init 'a#b' >/dev/null

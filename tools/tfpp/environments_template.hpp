@@ -19,7 +19,12 @@ inline constexpr TemplateFile environment_files[] = {
 #include <string>
 
 /// A component that all environments share: the blocks of one service.
-inline tfpp::Document service(const std::string& name, int port) {
+tfpp::Document service(const std::string& name, int port);
+)file"},
+
+    {"service.cpp", R"file(#include "service.hpp"
+
+tfpp::Document service(const std::string& name, int port) {
   using namespace tfpp;
   return Document().add(
       Resource("terraform_data", name).set("input", {{"prefix", local("prefix")}, {"port", port}}));
@@ -28,11 +33,7 @@ inline tfpp::Document service(const std::string& name, int port) {
 
     {"configuration.hpp", R"file(#pragma once
 
-#include "service.hpp"
-
 #include <tfpp/all.hpp>
-?
-?@includes@#include <infra/providers.hpp>
 
 #include <map>
 #include <string>
@@ -45,39 +46,58 @@ struct Environment {
 /// The environments by name. To add one, add it to settings.json.
 using Settings = std::map<std::string, Environment>;
 
-inline Settings settings() {
-  return tfpp::load_value(PROJECT_DIRECTORY "/settings.json").as<Settings>();
-}
+/// Reads settings.json.
+Settings settings();
 
 inline constexpr const char* output_folder = PROJECT_DIRECTORY "/terraform";
 
 ?/// The schemas of the providers, as the target refresh_schemas has saved them.
-?inline const tfpp::Schemas& schemas() {
+?const tfpp::Schemas& schemas();
+?
+/// The options with which the generator and the tests check the project.
+tfpp::CheckOptions check_options();
+
+/// The options with which the generator saves the project.
+tfpp::ProjectOptions save_options();
+
+/// Builds a root for each environment.
+tfpp::Project configuration(const Settings& environments);
+)file"},
+
+    {"configuration.cpp", R"file(#include "configuration.hpp"
+
+#include "service.hpp"
+?
+?@includes@#include <infra/providers.hpp>
+
+Settings settings() { return tfpp::load_value(PROJECT_DIRECTORY "/settings.json").as<Settings>(); }
+
+?const tfpp::Schemas& schemas() {
 ?  static const tfpp::LoadedSchemas loaded = tfpp::load_schemas(PROJECT_DIRECTORY "/@schemas@");
 ?  if (!loaded) throw tfpp::Error(loaded.diagnostics().text());
 ?  return *loaded;
 ?}
 ?
-/// Lint finds mistakes that Terraform accepts, such as "${var.env}" in a C++ string.
-inline tfpp::CheckOptions check_options() {
+// Lint finds mistakes that Terraform accepts, such as "${var.env}" in a C++ string.
+tfpp::CheckOptions check_options() {
   return {.lint = true, .disabled = {"unused-data", "unused-local", "unused-variable"}};
 }
 
-/// A renamed resource gets a moved block. Any other address that disappears stops the save, until
-/// you add a move or accept the loss, as in {"ROOT:terraform_data.web"}. A changed argument can
-/// still replace a resource, so read the plan.
-inline tfpp::ProjectOptions save_options() {
+// A renamed resource gets a moved block. Any other address that disappears stops the save, until
+// you add a move or accept the loss, as in {"ROOT:terraform_data.web"}. A changed argument can
+// still replace a resource, so read the plan.
+tfpp::ProjectOptions save_options() {
   return {.write = {.line_width = 100},
           .moves = tfpp::MoveHistory{.version = 1},
           .refuse_losses = true,
           .accepted_losses = {}};
 }
 
-/// Builds the root of one environment. For a shared state, add root.backend("s3", {...}).
-inline tfpp::Root root_of(const std::string& env, const Environment& given) {
+// Builds the root of one environment. For a shared state, add root.backend("s3", {...}).
+static tfpp::Root root_of(const std::string& env, const Environment& given) {
   using namespace tfpp;
   Root root(env);
-  root.document().comment("Generated from configuration.hpp; edit that instead.");
+  root.document().comment("Generated from configuration.cpp; edit that instead.");
   root.add(Locals({{"prefix", "acme-" + env}}));
   for (const auto& [name, port] : given.services) root.add(service(name, port));
 ?  // Required arguments go in braces, and optional ones to setters. To find a class, run
@@ -85,7 +105,7 @@ inline tfpp::Root root_of(const std::string& env, const Environment& given) {
 @examples@  return root;
 }
 
-inline tfpp::Project configuration(const Settings& environments) {
+tfpp::Project configuration(const Settings& environments) {
   tfpp::Project project;
   // Checks and tests find the installed modules of each root there.
   project.saved_in(output_folder);
@@ -98,13 +118,13 @@ inline tfpp::Project configuration(const Settings& environments) {
 
     {"main.cpp", R"file(#include "configuration.hpp"
 
+#include <exception>
 #include <iostream>
 #include <string_view>
 
 int main(int argc, char** argv) {
-  tfpp::ProjectOptions options = save_options();
-  options.overwrite_edits = argc == 2 && std::string_view(argv[1]) == "--overwrite-edits";
-  if (argc > 1 && !options.overwrite_edits) {
+  const bool overwrite_edits = argc == 2 && std::string_view(argv[1]) == "--overwrite-edits";
+  if (argc > 1 && !overwrite_edits) {
     std::cerr << "usage: generate [--overwrite-edits]\n";
     return 2;
   }
@@ -113,8 +133,10 @@ int main(int argc, char** argv) {
     const tfpp::Diagnostics found = check(project, check_options());
     std::cerr << found;
     if (found.has_errors()) return 1;
+    tfpp::ProjectOptions options = save_options();
+    options.overwrite_edits = overwrite_edits;
     std::cout << project.save(output_folder, options);
-  } catch (const tfpp::Error& error) {
+  } catch (const std::exception& error) {
     const std::string_view message = error.what();
     std::cerr << message << '\n';
     if (message.find("overwrite_edits") != std::string_view::npos)
@@ -126,6 +148,8 @@ int main(int argc, char** argv) {
 
     {"configuration.test.cpp", R"file(#include "configuration.hpp"
 
+// This defines main, so leave it out of any further file of tests.
+#define BOOST_TEST_MODULE infra
 #include <boost/test/unit_test.hpp>
 
 using namespace tfpp::testing;

@@ -113,6 +113,7 @@ void add_environments(Parts& parts, const std::vector<std::string>& names) {
          "\": {\n    \"services\": {\n      \"api\": 8080,\n      \"web\": 8000\n    }\n  }"});
   }
   parts["first"] = names.front();
+  parts["sources"] = "configuration.cpp service.cpp";
   parts["holder"] = "root";
   parts["in_each_root"] = " in each root";
   parts["output"] = "output_folder";
@@ -150,6 +151,7 @@ Exit init(const std::string& directory, const SchemaSources& sources,
               {"schemas", project_schemas_file},
               {"command", tfpp::detail::shell_word(sources.program)},
               {"cmake_output", "."},
+              {"sources", "configuration.cpp"},
               {"holder", "doc"},
               {"output", "PROJECT_DIRECTORY"}};
   if (sources.program != "terraform") {

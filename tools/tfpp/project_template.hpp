@@ -25,15 +25,25 @@ inline constexpr TemplateFile common_files[] = {
 project(infra LANGUAGES CXX)
 
 find_package(tfpp @version@ REQUIRED)
-add_library(configuration INTERFACE)
-target_link_libraries(configuration INTERFACE tfpp::compiled)
+find_package(Threads REQUIRED)
+# With this option, a library and a program cannot share a precompiled header.
+set(CMAKE_POSITION_INDEPENDENT_CODE OFF)
+
+# All programs link this library. Add the .cpp file of each new component here.
+add_library(configuration STATIC @sources@)
+target_link_libraries(configuration PUBLIC tfpp::compiled)
 # CMake drops a definition that has a number sign, so that is written as an escape.
 string(REPLACE "#" "\\043" project_directory "${PROJECT_SOURCE_DIR}")
-target_compile_definitions(configuration INTERFACE "PROJECT_DIRECTORY=\"${project_directory}\"")
+target_compile_definitions(configuration PUBLIC "PROJECT_DIRECTORY=\"${project_directory}\"")
 # Lets settings be YAML, and lets checks and plans run functions such as regex and sha256.
 if(TARGET tfpp::functions)
-  target_link_libraries(configuration INTERFACE tfpp::functions)
+  target_link_libraries(configuration PUBLIC tfpp::functions)
 endif()
+
+# The programs reuse this precompiled header, so they need the library's flags. Give any compile
+# option to the library, as PUBLIC.
+target_precompile_headers(configuration PRIVATE <tfpp/all.hpp>)
+target_link_libraries(configuration PUBLIC Threads::Threads)
 
 # Downloads the registry and Git modules of the generated files, for checks and tests.
 tfpp_install_modules(install_modules DIRECTORY @cmake_output@@cmake_program@)
@@ -49,30 +59,26 @@ tfpp_install_modules(install_modules DIRECTORY @cmake_output@@cmake_program@)
 ?
 ?# A typed class for each resource type: <infra/PROVIDER/TYPE.hpp>.
 ?tfpp_generate(infra SCHEMA @schemas@ REQUIRE ${providers})
-?target_link_libraries(configuration INTERFACE infra)
+?target_link_libraries(configuration PUBLIC infra)
 
 add_executable(generate main.cpp)
 target_link_libraries(generate PRIVATE configuration)
-target_precompile_headers(generate PRIVATE <tfpp/all.hpp>)
+target_precompile_headers(generate REUSE_FROM configuration)
 
 find_package(Boost REQUIRED CONFIG COMPONENTS unit_test_framework)
-add_executable(tests test_main.cpp configuration.test.cpp)
+add_executable(tests configuration.test.cpp)
 target_link_libraries(tests PRIVATE configuration Boost::unit_test_framework)
-target_precompile_headers(tests PRIVATE <tfpp/all.hpp> <boost/test/unit_test.hpp>)
-set_source_files_properties(test_main.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
+target_precompile_headers(tests REUSE_FROM configuration)
 enable_testing()
 add_test(NAME tests COMMAND tests)
 !
 !if(TARGET tfpp::terraform AND NOT WIN32)
 !  add_executable(validate validate.cpp)
 !  target_link_libraries(validate PRIVATE configuration tfpp::terraform)
+!  target_precompile_headers(validate REUSE_FROM configuration)
 !  add_test(NAME validate COMMAND validate)
 !  set_tests_properties(validate PROPERTIES SKIP_RETURN_CODE 77)
 !endif()
-)file"},
-
-    {"test_main.cpp", R"file(#define BOOST_TEST_MODULE infra
-#include <boost/test/unit_test.hpp>
 )file"},
 
     {"validate.cpp",
@@ -81,6 +87,7 @@ add_test(NAME tests COMMAND tests)
 !
 !#include <tfpp/terraform.hpp>
 !
+!#include <exception>
 !#include <iostream>
 !
 !int main() try {
@@ -93,6 +100,9 @@ add_test(NAME tests COMMAND tests)
 !} catch (const tfpp::TerraformError& error) {
 !  std::cout << error.what() << '\n';
 !  return error.failure() == tfpp::TerraformFailure::not_found ? 77 : 1;
+!} catch (const std::exception& error) {
+!  std::cerr << error.what() << '\n';
+!  return 1;
 !}
 )file"},
 
@@ -107,8 +117,8 @@ add_test(NAME tests COMMAND tests)
 
     {"README.md", R"file(# Infrastructure
 
-^`configuration.hpp` generates `main.tf.json` with tfpp. Commit both.
-+`configuration.hpp` generates a root in `terraform/` for each environment in `settings.json`, with tfpp.
+^`configuration.cpp` generates `main.tf.json` with tfpp. Commit both.
++`configuration.cpp` generates a root in `terraform/` for each environment in `settings.json`, with tfpp.
 +Commit that folder too: it records the moves of renamed resources.
 
     cmake -S . -B build && cmake --build build
@@ -131,8 +141,6 @@ inline constexpr TemplateFile document_files[] = {
     {"configuration.hpp", R"file(#pragma once
 
 #include <tfpp/all.hpp>
-?
-?@includes@#include <infra/providers.hpp>
 
 #include <map>
 #include <string>
@@ -140,28 +148,42 @@ inline constexpr TemplateFile document_files[] = {
 /// The port of each service.
 using Settings = std::map<std::string, int>;
 
-inline Settings settings() { return {{"api", 8080}, {"web", 8000}}; }
+Settings settings();
 
 ?/// The schemas of the providers, as the target refresh_schemas has saved them.
-?inline const tfpp::Schemas& schemas() {
+?const tfpp::Schemas& schemas();
+?
+/// The options with which the generator and the tests check the configuration.
+tfpp::CheckOptions check_options();
+
+/// Builds one resource for each service.
+tfpp::Document configuration(const Settings& ports);
+)file"},
+
+    {"configuration.cpp", R"file(#include "configuration.hpp"
+?
+?@includes@#include <infra/providers.hpp>
+
+Settings settings() { return {{"api", 8080}, {"web", 8000}}; }
+
+?const tfpp::Schemas& schemas() {
 ?  static const tfpp::LoadedSchemas loaded = tfpp::load_schemas(PROJECT_DIRECTORY "/@schemas@");
 ?  if (!loaded) throw tfpp::Error(loaded.diagnostics().text());
 ?  return *loaded;
 ?}
 ?
-/// Lint finds mistakes that Terraform accepts, such as "${var.env}" in a C++ string.
-inline tfpp::CheckOptions check_options() {
+// Lint finds mistakes that Terraform accepts, such as "${var.env}" in a C++ string.
+tfpp::CheckOptions check_options() {
   return {@with_schemas@.directory = PROJECT_DIRECTORY,
           .lint = true,
           .disabled = {"unused-data", "unused-local", "unused-variable"}};
 }
 
-/// Builds one resource for each service.
-inline tfpp::Document configuration(const Settings& ports) {
+tfpp::Document configuration(const Settings& ports) {
   using namespace tfpp;
   const auto env = Variable("env").type(types::string).default_("dev");
   Document doc;
-  doc.comment("Generated from configuration.hpp; edit that instead.");
+  doc.comment("Generated from configuration.cpp; edit that instead.");
   doc.add(env, Locals({{"prefix", tmpl("acme-{}", env)}}));
   for (const auto& [name, port] : ports) {
     doc.add(Resource("terraform_data", name)
@@ -176,6 +198,7 @@ inline tfpp::Document configuration(const Settings& ports) {
 
     {"main.cpp", R"file(#include "configuration.hpp"
 
+#include <exception>
 #include <iostream>
 
 int main(int argc, char** argv) {
@@ -187,7 +210,7 @@ int main(int argc, char** argv) {
     std::cerr << found;
     if (found.has_errors()) return 1;
     doc.save(file, {.write = {.line_width = 100}});
-  } catch (const tfpp::Error& error) {
+  } catch (const std::exception& error) {
     std::cerr << error.what() << '\n';
     return 1;
   }
@@ -196,6 +219,8 @@ int main(int argc, char** argv) {
 
     {"configuration.test.cpp", R"file(#include "configuration.hpp"
 
+// This defines main, so leave it out of any further file of tests.
+#define BOOST_TEST_MODULE infra
 #include <boost/test/unit_test.hpp>
 
 using namespace tfpp::testing;
