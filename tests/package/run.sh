@@ -129,6 +129,7 @@ try 'tfpp::functions' functions/run.sh "$work/command"
 try 'the Debian package' packs_for_debian
 try 'docs/start.md with that package' ./start.sh "$work/root/usr"
 try 'a new project with two providers' ./providers.sh "$work/command"
+try 'the shared components of docs/components.md' ./sharing.sh "$work/command"
 try "a team's first month with Terraform" ./first_month.sh "$work/command" terraform
 try "a team's first month with OpenTofu" ./first_month.sh "$work/command" tofu
 try 'install of the headers alone' installs_headers_only

@@ -96,6 +96,8 @@ def blocks_of(page: Path, records: Path, scratch: Path) -> Iterator[Block]:
         elif block.language == "cpp" and is_named:
             # The next program includes this header.
             block.documents = documents_in(run.with_name(f"{number + 1:02}"))
+            # package/sharing.sh builds the named files of that page, and checks what they generate.
+            block.is_compiled = page.stem == "components"
         elif block.language == "c++":
             block.is_compiled = is_excerpt(block.text)
         yield block
