@@ -555,10 +555,11 @@ set(tool_tests
   typed/argument.test.cpp
   typed/block.test.cpp
   typed/blocks_argument.test.cpp
+  typed/braces.test.cpp
   typed/collisions.test.cpp
   typed/reference.test.cpp)
 if(TARGET tfpp_command)
-  tfpp_generate(fixtures SCHEMA schema/shapes.json typed/collisions.json)
+  tfpp_generate(fixtures SCHEMA schema/shapes.json typed/collisions.json typed/required.json)
   tfpp_generate(network MODULE typed/network SOURCE ./network)
   tfpp_add_test(tool RANDOM ${tool_tests})
   target_link_libraries(tfpp_tool_tests PRIVATE fixtures network)

@@ -18,6 +18,13 @@ using Kind = SchemaType::Kind;
 /// same, but clang instantiates it even for type traits.
 constexpr std::string_view omission_comment = "  // Reports what is missing.";
 
+/// Designators may fit two overloads, and then the one that is a template yields.
+constexpr std::string_view yielding = "template <class = void>";
+
+/// Each form of the braces is an overload. Beyond this many, the required blocks of a class are
+/// either all designators, or none of them is.
+constexpr int max_forms = 16;
+
 /// Returns the type inside all levels of lists, sets and maps.
 SchemaType innermost(SchemaType type) {
   return type.is_collection() ? innermost(type.element()) : type;
@@ -47,6 +54,13 @@ std::string spelling(SchemaType type, const std::string& object) {
     default:
       return "tf::Any";
   }
+}
+
+/// Returns the names of a member's functions. Unlike a designator or a constant, a function may
+/// share its name with the struct `names`.
+std::vector<std::string> spellings_of(const std::string& name) {
+  if (name == "names_") return {"names", name};
+  return {name};
 }
 
 /// Returns the sentences that a doc comment adds to an item's description.
@@ -104,26 +118,41 @@ void ClassWriter::add_builders(Members& members, Role role) {
     member.alias = aliases.claim(pascal_case(item.name()));
     member.builder = builder_of(item);
     if (const auto found = braces_.find(member.builder); found != braces_.end())
-      member.braces = found->second;
+      member.braces = &found->second;
   }
 }
 
-std::string ClassWriter::parameter_of(const Member& member) {
+std::string ClassWriter::parameter_of(const Member& member, const std::string& owner) {
   const SchemaItem item = member.item;
+  const std::string end = owner.empty() ? ">" : joined({", ", owner, ">"});
   std::string flags;
   const auto add = [&](bool is_set, std::string_view flag) {
     if (is_set) flags.append(flags.empty() ? ", tf::" : " | tf::").append(flag);
   };
   add(member.is_required, "required");
+  add(!owner.empty() && is_bare_block(member) && !item.is_block(), "overloaded");
   add(member.is_required && item.is_nullable(), "nullable");
   if (!item.is_block()) {
     const std::string type = spelling(item.type(), joined({"tf::Object<", member.alias, ">"}));
-    return joined({"tf::Argument<names::", member.name, ", ", type, flags, ">"});
+    return joined({"tf::Argument<names::", member.name, ", ", type, flags, end});
   }
   const bool is_map = item.type().kind() == Kind::map;
   add(is_map, "labeled");
   add(!is_map && item.max_items() == 1, "single");
-  return joined({"tf::Blocks<names::", member.name, ", ", member.alias, flags, ">"});
+  return joined({"tf::Blocks<names::", member.name, ", ", member.alias, flags, end});
+}
+
+/// Returns whether the setter without a key takes the required arguments of one nested object.
+bool ClassWriter::takes_designators(const Member& member) {
+  const SchemaType type = member.item.type();
+  return member.braces != nullptr &&
+         (type.kind() == Kind::object ||
+          (type.kind() != Kind::map && type.element().kind() == Kind::object));
+}
+
+/// Returns whether the constructor takes them too.
+bool ClassWriter::is_bare_block(const Member& member) {
+  return member.is_required && takes_designators(member) && !member.braces->usage.empty();
 }
 
 /// C++ does not let a class have the name of one of its members.
@@ -162,9 +191,10 @@ std::string ClassWriter::write_getters(std::string_view name, const Members& mem
         !tfpp::detail::text::is_identifier(item.name()) || members[i].name == "count_";
     code_.comment(
         joined({documents_all || item.is_read_only() ? item.description() : "", marks_of(item)}));
-    code_.function(joined({deprecation_of(item), "auto ", members[i].name, "() const"}),
-                   joined({needs_lookup ? "return tf::look_up<" : "return tf::refer<", types[i],
-                           ">(*this, ", string_literal(item.name()), ");"}));
+    for (const std::string& getter : spellings_of(members[i].name))
+      code_.function(joined({deprecation_of(item), "auto ", getter, "() const"}),
+                     joined({needs_lookup ? "return tf::look_up<" : "return tf::refer<", types[i],
+                             ">(*this, ", string_literal(item.name()), ");"}));
   }
   code_.close("};");
   return claimed;
@@ -188,7 +218,7 @@ const std::string& ClassWriter::builder_of(SchemaItem item) {
   code_.line({"template <class Lazy = void>"});
   code_.open({"struct ", name, role == Role::block ? " : tf::TypedBody<" : " : tf::NestedObject<",
               name, "<Lazy>> {"});
-  write_declarations(members);
+  write_declarations(name, members, usage_of(name, pascal_case(item.name()), /*is_named=*/false));
   write_nested_constructors(name, members, role);
   write_setters(name, members, role);
   code_.close("};");
@@ -197,69 +227,141 @@ const std::string& ClassWriter::builder_of(SchemaItem item) {
 
 /// Writes the struct that has a designator for each argument of the class `name`. It is a template
 /// of its own, so that a setter can name it without instantiating the class.
+///
+/// `Form` has a digit for each required block that takes designators: the form of its braces, or
+/// their number if the block is given otherwise. `Owner` is the class whose call an error shows.
 void ClassWriter::write_braces(const std::string& name, const Members& members, bool is_nested) {
-  const std::string& braces = braces_[name] = classes_.claim(name + "Braces");
+  Braces& braces = braces_[name] = {classes_.claim(name + "Braces")};
+  for (const Member& member : members)
+    if (is_bare_block(member) && braces.forms <= max_forms)
+      braces.forms *= member.braces->forms + 1;
+  const bool mixes = braces.forms <= max_forms;
+  if (!mixes) braces.forms = 2;
+
   code_.blank();
-  code_.line({"template <class Base>"});
-  code_.open({"struct ", braces, " {"});
+  const bool has_required = std::ranges::any_of(members, &Member::is_required);
+  code_.line({"template <class Base, int Form = 0, class Owner = ",
+              has_required ? "Base>" : "tf::NothingRequired<Base>>"});
+  code_.open({"struct ", braces.name, " {"});
   code_.line({"tf::ByName tfpp{};"});
   std::string optional;
-  std::string required;
+  std::string values;
   const auto flush = [&] {
-    if (!optional.empty()) code_.line({"tf::NotRequired ", optional, ";"});
+    if (!optional.empty()) code_.line({"tf::Unexpected<Owner> ", optional, ";"});
     optional.clear();
   };
+  int unit = 1;
   for (const Member& member : members) {
-    if (member.is_required) {
-      flush();
-      code_.line({"decltype(Base::Required::", member.name, ") ", member.name, ";"});
-      required.append(required.empty() ? "" : ", ").append(member.name);
-    } else if (!member.item.is_read_only()) {
-      if (optional.size() + member.name.size() > 76) flush();
-      optional.append(optional.empty() ? "" : ", ").append(member.name).append("{}");
+    if (!member.is_required) {
+      if (member.item.is_read_only()) continue;
+      if (optional.size() + member.name.size() > 70) flush();
+      optional.append(optional.empty() ? "" : ", ").append(member.name).append(" = tfpp");
+      continue;
     }
+    flush();
+    const std::string type = joined({"decltype(Base::Required::", member.name, ")"});
+    values.append(values.empty() ? "" : ", ").append(member.name);
+    braces.usage += joined({braces.usage.empty() ? "{." : ", .", member.name, " = ",
+                            is_bare_block(member) ? member.braces->usage : "..."});
+    if (!is_bare_block(member)) {
+      code_.line({"typename ", type, "::template OwnedBy<Owner> ", member.name, ";"});
+      continue;
+    }
+    const std::string given = std::to_string(member.braces->forms);
+    const std::string digit = mixes ? joined({"Form / ", std::to_string(unit), " % ",
+                                              std::to_string(member.braces->forms + 1)})
+                                    : "Form * " + given;
+    if (mixes) unit *= member.braces->forms + 1;
+    code_.line({"::std::conditional_t<", digit, " == ", given, ", tf::Given<", type, ">,"});
+    code_.line({"    ", scope_, "::", member.braces->name, "<typename Base::", member.alias, ", ",
+                digit, ", Owner>> ", member.name, ";"});
+    values += joined({".template tfpp_as<", type, ">(tfpp_where)"});
   }
   flush();
-  if (is_nested)
-    code_.function("auto tfpp_required() const",
-                   joined({"return typename Base::Required{", required, "};"}));
+  if (!has_required) return code_.close("};");
+  braces.usage += '}';
+  if (is_nested || braces.forms > 1)
+    code_.function("auto tfpp_required([[maybe_unused]] tf::Location tfpp_where) const",
+                   joined({"return typename Base::Required{", values, "};"}));
+  if (is_nested) {
+    code_.line({"template <class Pending>"});
+    code_.function("Pending tfpp_as(tf::Location tfpp_where) const",
+                   "return Pending(Base(tfpp_required(tfpp_where)), tfpp_where);");
+  }
   code_.close("};");
 }
 
-/// Writes the constructor that explains an optional argument in braces. As a template, it yields to
-/// the real one.
-void ClassWriter::write_misuse(const std::string& name, bool is_named) {
-  code_.line({"TFPP_MISTAKE(TFPP_USE_SETTER, explicit ", name,
-              is_named ? "(std::string_view, " : "(", "const ", scope_, "::", braces_.at(name), "<",
-              name, ">&));"});
+/// Returns the parameter type for one form of the designators of the class `owner`.
+std::string ClassWriter::form_of(const Braces& braces, const std::string& owner, int form) const {
+  return joined({"const ", scope_, "::", braces.name, "<", owner,
+                 form == 0 ? "" : ", " + std::to_string(form), ">&"});
+}
+
+std::string ClassWriter::usage_of(const std::string& name, std::string_view shown_name,
+                                  bool is_named) const {
+  const auto found = braces_.find(name);
+  if (found == braces_.end() || found->second.usage.empty()) return {};
+  return joined({shown_name, is_named ? "(\"name\", " : "(", found->second.usage, ")"});
+}
+
+/// Writes the constructors for designators that `Required` does not take. If they can only be a
+/// mistake, the constructor is a template, which yields to the real one.
+void ClassWriter::write_other_forms(const std::string& name, const Members& members, bool is_named,
+                                    bool has_location) {
+  const Braces& braces = braces_.at(name);
+  const std::string_view label = is_named ? "std::string_view name, " : "";
+  if (braces.forms == 1) {
+    if (has_location || !std::ranges::all_of(members, &Member::is_required))
+      code_.line({yielding, " explicit ", name, is_named ? "(std::string_view, " : "(",
+                  form_of(braces, name, 0), ");"});
+    return;
+  }
+  for (int form = 0; form < braces.forms; ++form) {
+    code_.line({has_location ? "[[nodiscard]] " : "", "explicit ", name, "(", label,
+                form_of(braces, name, form), " given,"});
+    code_.line({"    tf::Location where = tf::Location::current())"});
+    code_.line({"    : ", name, is_named ? "(name, " : "(", "given.tfpp_required(where)",
+                has_location ? ", where" : "", ") {}"});
+  }
 }
 
 void ClassWriter::write_names(const Members& members) {
   if (members.empty()) return;
   code_.blank();
-  // A call of `names()` cannot be intercepted, but compilers show the target of an alias.
-  const bool is_taken = std::ranges::any_of(
-      members, [](const Member& member) { return member.item.name() == "names"; });
-  const std::string_view type = is_taken ? "For_the_attribute_write_names_" : "names";
-  code_.open({"struct ", type, " {"});
+  code_.open({"struct names {"});
   for (const Member& member : members)
     code_.line(
         {"static constexpr char ", member.name, "[] = ", string_literal(member.item.name()), ";"});
   code_.close("};");
-  if (is_taken) code_.line({"using names = ", type, ";"});
 }
 
 /// Writes the nested classes, the names and the `Required` struct.
-void ClassWriter::write_declarations(const Members& members) {
+///
+/// For designators in the wrong order, g++ also initializes members as if they were omitted. So all
+/// slips share one error, which shows the whole call and calls no single argument missing.
+void ClassWriter::write_declarations(const std::string& name, const Members& members,
+                                     const std::string& usage) {
   for (const Member& member : members)
     if (!member.alias.empty())
       code_.line({"using ", member.alias, " = ", scope_, "::", member.builder, "<Lazy>;"});
   write_names(members);
-  if (std::ranges::none_of(members, &Member::is_required)) return;
+  if (usage.empty()) return;
+  const bool has_blocks = std::ranges::any_of(
+      members, [](const Member& member) { return member.is_required && !member.alias.empty(); });
   code_.blank();
+  code_.open({"static void tfpp_usage() {"});
+  code_.line({"static_assert(!std::is_void_v<Lazy>,"});
+  code_.line({"    ",
+              string_literal(joined(
+                  {"write ", usage,
+                   " with exactly these arguments, in this order; pass each optional one to its "
+                   "setter",
+                   has_blocks ? "; a required block may also be [](auto& it) { ... }" : ""})),
+              ");"});
+  code_.close("}");
   code_.open({"struct Required {"});
   for (const Member& member : members)
-    if (member.is_required) code_.line({parameter_of(member), " ", member.name, ";"});
+    if (member.is_required) code_.line({parameter_of(member, name), " ", member.name, ";"});
   code_.close("};");
 }
 
@@ -280,50 +382,47 @@ void ClassWriter::write_nested_constructors(const std::string& name, const Membe
   code_.line({"static constexpr char ", is_plain ? "tfpp_nulls" : "tfpp_required",
               "[] = ", string_literal(names), ";"});
   if (is_plain) return;
+  code_.comment("Write " + usage_of(name, name, /*is_named=*/false) + '.');
+  if (braces_.at(name).forms > 1) code_.line({yielding});
   code_.open({"explicit ", name, "(const Required& required) {"});
   write_stores(members);
   code_.close("}");
   code_.line({name, "() : ", name, "(Required{}) {}", omission_comment});
   code_.line({"explicit ", name, "(tf::Blank) {}"});
-  if (!std::ranges::all_of(members, &Member::is_required)) write_misuse(name, /*is_named=*/false);
+  write_other_forms(name, members, /*is_named=*/false, /*has_location=*/false);
 }
 
 /// Writes a setter, and its overload for the required arguments of a nested class in braces.
 /// @param start the declaration up to the opening parenthesis
 void ClassWriter::write_setter(const std::string& start, const Member& member,
                                const std::string& parameter, bool has_key) {
-  const SchemaType type = member.item.type();
-  const bool takes_one_object =
-      has_key || type.kind() == Kind::object ||
-      (type.kind() != Kind::map && type.is_collection() && type.element().kind() == Kind::object);
   const std::string head = has_key ? start + "std::string_view key, " : start;
   const std::string store =
       has_key ? "return tf::store(*this, key, value);" : "return tf::store(*this, value);";
-  const auto plain = [&](const std::string& type_of_value) {
-    code_.function(joined({head, type_of_value, " value) TFPP_LIFETIMEBOUND"}), store);
+  const auto plain = [&] {
+    code_.function(joined({head, parameter, " value) TFPP_LIFETIMEBOUND"}), store);
   };
-  if (!takes_one_object || member.braces.empty()) return plain(parameter);
+  if (has_key ? member.braces == nullptr : !takes_designators(member)) return plain();
+  const bool is_empty = member.braces->usage.empty();
   const auto overload = [&](const std::string& given, const std::string& value) {
-    code_.line({head, given, " given,"});
+    code_.line({head, given, is_empty ? "," : " given,"});
     code_.open({"    tf::Location where = tf::Location::current()) TFPP_LIFETIMEBOUND {"});
     code_.line({parameter, " value(", value, ", where);"});
     code_.line({store});
     code_.close("}");
   };
   if (member.item.is_block()) {
-    // Designators fit both overloads, and then the template yields.
-    code_.line({"template <class = void>"});
-    const bool has_flags = !parameter.ends_with(joined({" ", member.alias, ">"}));
-    plain(joined({std::string_view(parameter).substr(0, parameter.size() - 1),
-                  has_flags ? " | " : ", ", "tf::overloaded>"}));
+    code_.line({yielding});
+    plain();
   } else {
     // An `Argument` parameter would fail on any designator, even one meant for the last overload.
     code_.line({"template <class Given_>"});
     overload("const Given_&", "given");
     overload("std::initializer_list<tfpp::MemberView>", "given");
   }
-  overload(joined({"const ", scope_, "::", member.braces, "<", member.alias, ">&"}),
-           joined({member.alias, "(given.tfpp_required())"}));
+  for (int form = 0; form < member.braces->forms; ++form)
+    overload(form_of(*member.braces, member.alias, form),
+             joined({member.alias, is_empty ? "()" : "(given.tfpp_required(where))"}));
 }
 
 /// @param getters the members of the base class that the setters must not hide
@@ -332,27 +431,33 @@ void ClassWriter::write_setters(const std::string& name, const Members& members,
   NameSet inherited;
   for (const Member& getter : getters) inherited.insert(getter.name);
   for (const Member& member : members) {
-    const SchemaItem item = member.item;
-    const std::string start = joined({deprecation_of(item), name, "& ", member.name, "("});
-    code_.blank();
-    if (item.is_read_only()) {
-      code_.line({name, "& ", member.name, "(tf::ReadOnly<names::", member.name, ">) const;"});
-    } else {
-      code_.comment(setter_comment(item, item.is_required() && role != Role::plain_object));
-      write_setter(start, member, parameter_of(member), /*has_key=*/false);
-    }
-    if (!member.alias.empty() && item.type().kind() == Kind::map &&
-        item.type().element().kind() == Kind::object) {
-      const std::string entry =
-          item.is_block()
-              ? joined({"tf::Blocks<names::", member.name, ", ", member.alias,
-                        ", tf::required | tf::labeled | tf::single>"})
-              : joined({"tf::Argument<names::", member.name, ", tf::Object<", member.alias, ">>"});
-      code_.comment("Sets one entry of the map.");
-      write_setter(start, member, entry, /*has_key=*/true);
+    for (const std::string& setter : spellings_of(member.name)) {
+      code_.blank();
+      write_setters_of(member, joined({name, "& ", setter, "("}), role);
     }
     if (inherited.contains(member.name)) code_.line({"using Base::", member.name, ";"});
   }
+  if (inherited.contains("names_")) code_.line({"using Base::names;"});
+}
+
+/// @param head the declaration up to the opening parenthesis, without attributes
+void ClassWriter::write_setters_of(const Member& member, const std::string& head, Role role) {
+  const SchemaItem item = member.item;
+  if (item.is_read_only())
+    return code_.line({head, "tf::ReadOnly<names::", member.name, ">) const;"});
+  const std::string start = deprecation_of(item) + head;
+  code_.comment(setter_comment(item, item.is_required() && role != Role::plain_object));
+  write_setter(start, member, parameter_of(member), /*has_key=*/false);
+  if (member.alias.empty() || item.type().kind() != Kind::map ||
+      item.type().element().kind() != Kind::object)
+    return;
+  const std::string entry =
+      item.is_block()
+          ? joined({"tf::Blocks<names::", member.name, ", ", member.alias,
+                    ", tf::required | tf::labeled | tf::single>"})
+          : joined({"tf::Argument<names::", member.name, ", tf::Object<", member.alias, ">>"});
+  code_.comment("Sets one entry of the map.");
+  write_setter(start, member, entry, /*has_key=*/true);
 }
 
 // Top-level blocks and functions
@@ -366,6 +471,8 @@ void ClassWriter::write_block_constructors(const std::string& name, const Member
   const std::string leading = joined({is_named ? "std::string_view name, " : "",
                                       has_required ? "const Required& required, " : ""});
   code_.blank();
+  if (has_required) code_.comment("Write " + usage_of(name, block.name, is_named) + '.');
+  if (braces_.at(name).forms > 1) code_.line({yielding});
   code_.line({deprecation_of(block.inputs), "[[nodiscard]] explicit ", name, "("});
   code_.line({"    ", leading, "tf::Location where = tf::Location::current())"});
   code_.open({"    : Base(", labels, "where) {"});
@@ -377,7 +484,7 @@ void ClassWriter::write_block_constructors(const std::string& name, const Member
                 is_named ? "(name, " : "(", "Required{}) {}", omission_comment});
   code_.line({name, "(tf::Blank, std::string_view", is_named ? " name" : "", ") : Base(", labels,
               "tf::Location()) {}"});
-  write_misuse(name, is_named);
+  write_other_forms(name, members, is_named, /*has_location=*/true);
 }
 
 std::string ClassWriter::write_block(const BlockClass& block) {
@@ -385,6 +492,13 @@ std::string ClassWriter::write_block(const BlockClass& block) {
   Members members = members_of(block.inputs.type(), block.kind.row);
   const Members getters = members_of(block.outputs.type(), block.kind.row);
   add_builders(members, role);
+  // Designators for a block that requires nothing are a slip, which an overload explains best. The
+  // setters of other classes have no overload yet, so programs may take their address.
+  for (Member& member : members) {
+    if (!block.outputs || !member.item.is_block() || member.braces != nullptr) continue;
+    write_braces(member.builder, members_of(innermost(member.item.type())), /*is_nested=*/true);
+    member.braces = &braces_.at(member.builder);
+  }
   std::string name = claim_class(block.name, members);
   if (role != Role::backend) write_braces(name, members, /*is_nested=*/false);
   std::string base =
@@ -404,7 +518,7 @@ std::string ClassWriter::write_block(const BlockClass& block) {
     code_.line({"static constexpr char tfpp_type[] = ", string_literal(block.type), ";"});
   if (!block.source.empty())
     code_.line({"static constexpr char tfpp_source[] = ", string_literal(block.source), ";"});
-  write_declarations(members);
+  write_declarations(name, members, usage_of(name, block.name, block.kind.is_named));
   if (role != Role::backend) write_block_constructors(name, members, block);
   write_setters(name, members, role, getters);
   code_.close("};");

@@ -53,6 +53,11 @@ class ClassWriter {
   /// Returns the name of the class template.
   std::string write_block(const BlockClass& block);
 
+  /// Returns a call of the constructor of the class template `name`, with the required arguments
+  /// in their order. It is empty if there are none.
+  [[nodiscard]] std::string usage_of(const std::string& name, std::string_view shown_name,
+                                     bool is_named) const;
+
   /// Writes the function `scope`, which calls `full_name` in Terraform.
   void write_function(tfpp::SchemaItem function, const std::string& full_name,
                       const std::string& documentation);
@@ -67,6 +72,15 @@ class ClassWriter {
     getters,       ///< Refers to the attributes.
   };
 
+  /// The template that lists the designators of a class.
+  struct Braces {
+    std::string name{};
+    /// The number of its forms: the ways to give the required blocks as designators or otherwise.
+    int forms = 1;
+    /// The required arguments as a call shows them: `{.size = ...}`.
+    std::string usage{};
+  };
+
   struct Member {
     tfpp::SchemaItem item;
     std::string name{};
@@ -74,13 +88,16 @@ class ClassWriter {
     /// The name of the nested class and the template that it stands for, if there is one.
     std::string alias{};
     std::string builder{};
-    /// The template that lists the designators of the nested class, if it has required arguments.
-    std::string braces{};
+    /// The designators of the nested class, if it has required arguments.
+    const Braces* braces = nullptr;
   };
   using Members = std::vector<Member>;
 
   static Members members_of(tfpp::SchemaType object, const tfpp::grammar::BlockType* row = nullptr);
-  static std::string parameter_of(const Member& member);
+  /// @param owner the class of the `Required` struct, or empty for the parameter of a setter
+  static std::string parameter_of(const Member& member, const std::string& owner = {});
+  static bool takes_designators(const Member& member);
+  static bool is_bare_block(const Member& member);
 
   void add_builders(Members& members, Role role);
   std::string claim_class(const std::string& name, const Members& members);
@@ -88,8 +105,10 @@ class ClassWriter {
   std::string reference_type(std::string_view name, tfpp::SchemaType type);
   std::string write_getters(std::string_view name, const Members& members, bool documents_all);
 
-  void write_declarations(const Members& members);
+  void write_declarations(const std::string& name, const Members& members,
+                          const std::string& usage);
   void write_braces(const std::string& name, const Members& members, bool is_nested);
+  std::string form_of(const Braces& braces, const std::string& owner, int form) const;
   void write_names(const Members& members);
   void write_nested_constructors(const std::string& name, const Members& members, Role role);
   void write_block_constructors(const std::string& name, const Members& members,
@@ -97,9 +116,11 @@ class ClassWriter {
   void write_stores(const Members& members);
   void write_setters(const std::string& name, const Members& members, Role role,
                      const Members& getters = {});
+  void write_setters_of(const Member& member, const std::string& head, Role role);
   void write_setter(const std::string& start, const Member& member, const std::string& parameter,
                     bool has_key);
-  void write_misuse(const std::string& name, bool is_named);
+  void write_other_forms(const std::string& name, const Members& members, bool is_named,
+                         bool has_location);
 
   Code& code_;
   std::string scope_;
@@ -107,7 +128,7 @@ class ClassWriter {
   /// The classes written so far, by role, name and object type.
   std::map<std::tuple<Role, std::string_view, const void*>, std::string> written_{};
   /// For each class that has a constructor of its own, the template that lists its designators.
-  std::map<std::string, std::string> braces_{};
+  std::map<std::string, Braces> braces_{};
 };
 
 }  // namespace tfpp_generate

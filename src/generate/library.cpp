@@ -56,11 +56,14 @@ std::string Library::add_class(const Package& package, const std::string& stem,
   code.line(
       {"// The class ", block.name, " is at the end of this file, after its nested classes."});
   std::string name;
-  write_private(code, package, stem,
-                [&](ClassWriter& writer) { name = writer.write_block(block); });
+  std::string usage;
+  write_private(code, package, stem, [&](ClassWriter& writer) {
+    name = writer.write_block(block);
+    usage = writer.usage_of(name, block.name, block.kind.is_named);
+  });
   code.line({"namespace ", package.scope, " {"});
   code.blank();
-  code.comment(documentation);
+  code.comment(usage.empty() ? documentation : joined({"Write ", usage, ".\n\n", documentation}));
   code.line({"using ", block.name, " = generated::", stem, "::", name, "<>;"});
   code.blank();
   code.line({"}  // namespace ", package.scope});

@@ -9,7 +9,8 @@
 #   #endif
 # Each section must fail with a matching message. Otherwise an unrelated error, such as a misspelled
 # name, would pass the test. With expect-first-error, the pattern must match the first error line,
-# which is the line that users read. In `REMEDY || OTHER`, g++ before 14 must print the remedy.
+# which is the line that users read. With expect-short-error, the whole output may have at most 15
+# lines, apart from those that list the including files. In `REMEDY || OTHER`, g++ before 14 must print the remedy.
 # Other compilers refuse that code by themselves, in their own words.
 # TFPP_CASE_STRIDE=N compiles only the first case and every Nth, counted from TFPP_TEST_SEED, unless
 # TFPP_TEST_EXHAUSTIVE is 1.
@@ -40,6 +41,7 @@ cases=$(awk '
   }
   name != "" && sub(/^[ \t]*\/\/ expect-error: /, "") { print name " all " $0; name = "" }
   name != "" && sub(/^[ \t]*\/\/ expect-first-error: /, "") { print name " first " $0; name = "" }
+  name != "" && sub(/^[ \t]*\/\/ expect-short-error: /, "") { print name " short " $0; name = "" }
   END { if (name != "") print name " " }' "$file")
 [[ -n $cases ]] || fail "contains no case"
 
@@ -63,6 +65,10 @@ while read -r name lines pattern; do
     fail "$name has no '// expect-error: ...'"
   elif output=$(compile "$@" "-D$name" -Wfatal-errors); then
     fail "$name compiles, but must not"
+  elif [[ $lines == short ]]; then
+    output=$(compile "$@" "-D$name" | grep -vE '^(In file included| +) from ')
+    { matches all "$pattern" "$output" && (($(wc -l <<<"$output") <= 15)); } ||
+      fail "$name fails, but not with a short error that matches '$pattern':" "$output"
   elif ! matches "$lines" "$pattern" "$output"; then
     # Stopping at the first error is much faster, but omits its notes.
     output=$(compile "$@" "-D$name")

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
-// What generated classes reject. The first line of each error must name the argument.
+// What generated classes reject. The first line of each error must name the argument, or show the
+// whole call.
 #include <tfpp/built_in.hpp>
 #include <tfpp/edit.hpp>
 
+#include <fixtures/needs.hpp>
 #include <fixtures/odd.hpp>
 #include <fixtures/shapes.hpp>
 #include <network/module.hpp>
@@ -14,6 +16,7 @@
 
 using namespace tfpp;
 using namespace fixtures;
+using needs::Site;
 using shapes::Cluster;
 using shapes::Gateway;
 using shapes::Server;
@@ -153,37 +156,37 @@ void f() { built_in::backend::S3().encrypt(1); }
 #endif
 
 #ifdef CASE_no_required_arguments
-// expect-first-error: names::name[^a-z_].*is required
+// expect-first-error: write Server\(.*\.name =
 void f() { Server("a"); }
 #endif
 
 #ifdef CASE_one_required_argument_omitted
-// expect-first-error: names::owner[^a-z_].*is required
+// expect-first-error: write Module\(.*\.owner =
 void f() { network::Module("a", {.cidr = "c"}); }
 #endif
 
 #ifdef CASE_required_block_omitted
-// expect-first-error: names::node[^a-z_].*is required
+// expect-first-error: write Cluster\(.*\.node =
 void f() { Cluster("a", {.leader = Cluster::Leader()}); }
 #endif
 
 #ifdef CASE_required_in_nested_block
-// expect-first-error: names::size[^a-z_].*is required
+// expect-first-error: write Disk\(.*\.size =
 void f() { Server::Disk(); }
 #endif
 
 #ifdef CASE_required_in_nested_attribute
-// expect-first-error: names::port[^a-z_].*is required
+// expect-first-error: write Main\(.*\.port =
 void f() { Gateway::Main(); }
 #endif
 
 #ifdef CASE_required_in_provider
-// expect-first-error: names::region[^a-z_].*is required
+// expect-first-error: write Provider\(.*\.region =
 void f() { shapes::Provider(); }
 #endif
 
 #ifdef CASE_required_in_action
-// expect-first-error: names::server[^a-z_].*is required
+// expect-first-error: write Restart\(.*\.server =
 void f() { shapes::action::Restart("a"); }
 #endif
 
@@ -314,7 +317,7 @@ void f() { Server("a", {.flavor = "x", .name = "n"}); }
 #endif
 
 #ifdef CASE_optional_out_of_order
-// expect-first-error: pass each optional one to its setter
+// expect-short-error: pass each optional one to its setter
 void f() { Server("a", {.name = "n", .flavor = "x"}); }
 #endif
 
@@ -374,18 +377,13 @@ void f(Server& s) { s.tags({.a = "x", .b = "y"}); }
 void f(Server& s) { s.tags({.a = {{"k", "v"}}}); }
 #endif
 
-#ifdef CASE_designator_for_optional_block
-// expect-first-error: pass the nested class|non-aggregate|no matching|cannot convert|could not convert
-void f(Server& s) { s.boot({.size = 1}); }
-#endif
-
 #ifdef CASE_misspelled_designator_in_attribute
 // expect-first-error: no matching|cannot convert|could not convert|prot
 void f(Gateway& g) { g.main({.prot = var("p")}); }
 #endif
 
 #ifdef CASE_misspelled_designator
-// expect-first-error: pass the nested class|non-aggregate|no matching|cannot convert|could not convert|variadic|sise
+// expect-first-error: the nested class|non-aggregate|no matching|cannot convert|could not convert|variadic|sise
 void f(Server& s) { s.disk({.sise = 1}); }
 #endif
 
@@ -395,7 +393,7 @@ void f(Server& s) { s = Server("a", {.name = {.text = "x"}}); }
 #endif
 
 #ifdef CASE_designator_in_required_block
-// expect-first-error: pass the nested class|non-aggregate|no matching|cannot convert|could not convert
+// expect-error: only required arguments go in braces|no matching
 void f(Server& s) { s.depends_on(Cluster("a", {.leader = {.size = 1}, .node = Cluster::Node()})); }
 #endif
 
@@ -414,7 +412,58 @@ void f() { network::Module("a", {.cidr = {.a = "c"}, .owner = "o"}); }
 void f(Server& s) { const std::string id = s.id(); }
 #endif
 
-#ifdef CASE_attribute_that_is_called_names
-// expect-error: write_names_
-void f(odd::Reserved& block) { block.names(); }
+#ifdef CASE_element_of_wrong_type
+// expect-first-error: names::zones[^a-z_].*cannot convert
+void f(Server& s) { s.zones({s.splat().id()}); }
+#endif
+
+#ifdef CASE_elements_for_string
+// expect-first-error: names::name[^a-z_].*omit the braces
+void f(Server& s) { s.name({"a"}); }
+#endif
+
+#ifdef CASE_elements_for_map
+// expect-first-error: names::tags[^a-z_].*key, value
+void f(Server& s) { s.tags({"a", "b"}); }
+#endif
+
+#ifdef CASE_designator_for_list
+// expect-first-error: pass the nested class|non-aggregate|no matching|cannot convert|could not convert
+void f(Server& s) { s.zones({.a = "x"}); }
+#endif
+
+#ifdef __clang__
+#pragma clang diagnostic error "-Wreorder-init-list"
+#endif
+
+#ifdef CASE_wrong_order
+// expect-short-error: write Module\("name", \{.cidr = \.\.\., .owner = \.\.\.}\) || declaration order
+void f() { (void)network::Module("a", {.owner = "o", .cidr = "c"}); }
+#endif
+
+#ifdef CASE_required_block_in_its_setter
+// expect-short-error: write Site\("name", \{.limits = \{.region = \{.mode = \.\.\.}}, .methods = \.\.\., .origin
+void f() {
+  Site("a", {.limits = {.region = {.mode = "m"}}, .methods = {"a"}}).origin({.host = "h"});
+}
+#endif
+
+#ifdef CASE_optional_in_bare_block
+// expect-short-error: write Site\("name", \{.limits = \{.region = \{.mode = \.\.\.}}, .methods = \.\.\., .origin
+void f() {
+  (void)Site("a", {.limits = {.region = {.mode = "m"}},
+                   .methods = {"a"},
+                   .note = 1,
+                   .origin = {.host = "h", .path = "/"}});
+}
+#endif
+
+#ifdef CASE_optional_in_optional_block
+// expect-short-error: pass each optional one to its setter
+void f(Server& s) { s.boot({.key = "k", .size = 1}); }
+#endif
+
+#ifdef CASE_empty_optional_block_in_braces
+// expect-short-error: write Origin\(\{.host =
+void f(Site& s) { s.origin({.filter = {}, .host = "h"}); }
 #endif

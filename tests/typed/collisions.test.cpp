@@ -67,6 +67,11 @@ BOOST_AUTO_TEST_CASE(keywords_and_macros_get_an_underscore) {
   TFPP_CHECK_MEMBER(Reserved, template_, "template");
 }
 
+BOOST_AUTO_TEST_CASE(an_attribute_shares_its_name_with_the_struct_of_names) {
+  TFPP_CHECK_MEMBER(Reserved, names, "names");
+  BOOST_TEST(std::string(odd::Reserved::names::names_) == "names");
+}
+
 BOOST_AUTO_TEST_CASE(names_that_the_class_needs_get_an_underscore) {
   TFPP_CHECK_MEMBER(Reserved, as_, "as");
   TFPP_CHECK_MEMBER(Reserved, attr_, "attr");

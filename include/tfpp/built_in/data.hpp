@@ -42,10 +42,16 @@ struct Store : tf::TypedBody<Store<Lazy>> {
   }
 };
 
-template <class Base>
+template <class Base, int Form = 0, class Owner = tf::NothingRequired<Base>>
+struct StoreBraces {
+  tf::ByName tfpp{};
+  tf::Unexpected<Owner> input = tfpp, replace = tfpp, sensitive = tfpp, version = tfpp;
+};
+
+template <class Base, int Form = 0, class Owner = tf::NothingRequired<Base>>
 struct DataBraces {
   tf::ByName tfpp{};
-  tf::NotRequired input{}, store{}, triggers_replace{};
+  tf::Unexpected<Owner> input = tfpp, store = tfpp, triggers_replace = tfpp;
 };
 
 template <class Base = tf::ObjectRef<>>
@@ -93,7 +99,7 @@ struct Data
       : Base(tfpp_type, name, where) {
   }
   Data(tf::Blank, std::string_view name) : Base(tfpp_type, name, tf::Location()) {}
-  TFPP_MISTAKE(TFPP_USE_SETTER, explicit Data(std::string_view, const data::DataBraces<Data>&));
+  template <class = void> explicit Data(std::string_view, const data::DataBraces<Data>&);
 
   Data& id(tf::ReadOnly<names::id>) const;
   using Base::id;
@@ -107,7 +113,13 @@ struct Data
   using Base::output;
 
   /// Sets the block.
+  template <class = void>
   Data& store(tf::Blocks<names::store, Store, tf::single> value) TFPP_LIFETIMEBOUND {
+    return tf::store(*this, value);
+  }
+  Data& store(const data::StoreBraces<Store>&,
+      tf::Location where = tf::Location::current()) TFPP_LIFETIMEBOUND {
+    tf::Blocks<names::store, Store, tf::single> value(Store(), where);
     return tf::store(*this, value);
   }
   using Base::store;

@@ -9,7 +9,7 @@
 namespace tfpp::inline v1::built_in::generated::provider {
 namespace tf = ::tfpp::typed;
 
-template <class Base>
+template <class Base, int Form = 0, class Owner = tf::NothingRequired<Base>>
 struct ProviderBraces {
   tf::ByName tfpp{};
 };
@@ -25,7 +25,7 @@ struct Provider
       : Base(tfpp_type, where) {
   }
   Provider(tf::Blank, std::string_view) : Base(tfpp_type, tf::Location()) {}
-  TFPP_MISTAKE(TFPP_USE_SETTER, explicit Provider(const provider::ProviderBraces<Provider>&));
+  template <class = void> explicit Provider(const provider::ProviderBraces<Provider>&);
 };
 
 }  // namespace tfpp::inline v1::built_in::generated::provider

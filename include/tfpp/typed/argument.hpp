@@ -71,9 +71,24 @@ struct DroppedDesignator : std::false_type {
 
 /// Fails to compile for designators, which clang 16 passes on as arguments of the type `void`. It
 /// has no `type`, so a constructor that asks for one is never selected.
-template <class... V>
+template <unsigned Flags, class... V>
 struct VoidDesignators {
-  static_assert(!(std::is_void_v<V> || ...), TFPP_NOT_IN_BRACES);
+  static_assert((Flags & typed::overloaded) != 0 || !(std::is_void_v<V> || ...),
+                TFPP_NOT_IN_BRACES);
+};
+
+/// One element in the braces for the list or set `Name` of the type `T`.
+template <const char* Name, class T>
+struct ListElement {
+  template <class V>
+  ListElement(const V& element) : value(element) {  // NOLINT(google-explicit-constructor)
+    if constexpr (!fits_type<V, typename T::Element>()) typed::wrong_type<Name, T, V>();
+  }
+  // Deduced, because anything converts to this class.
+  friend void emit_value(ValueSink& sink, const std::same_as<ListElement> auto& element) {
+    sink.value(element.value);
+  }
+  ValueView value;
 };
 
 /// A C++ type that may stand for "not set".
@@ -103,22 +118,31 @@ Expr generated_objects(const DynamicBlocks<F>& blocks, typed::Location where) {
 namespace typed {
 
 /// The value of the argument `Name`, whose Terraform type is `T`. It accepts what `set` accepts,
-/// unless the C++ type shows that Terraform would reject the value.
+/// unless the C++ type shows that Terraform would reject the value. For a list or set, braces hold
+/// the elements: `{"a", var("b")}`.
 ///
 /// If `T` is an object or a collection of objects, it also accepts a function that fills the nested
 /// class, and `dynamic_blocks`. A single object for a list or set is appended, and so are the
 /// objects of `dynamic_blocks`.
-template <const char* Name, class T, unsigned Flags = 0>
+///
+/// `Owner` is the generated class that reports it if the argument is omitted from braces.
+template <const char* Name, class T, unsigned Flags = 0, class Owner = void>
 class Argument : public detail::PendingArgument {
+  using Part =
+      std::conditional_t<detail::ListedType<T>, detail::ListElement<Name, T>, detail::NotAMember>;
+
  public:
+  template <class Other>
+  using OwnedBy = Argument<Name, T, Flags, Other>;
+
   // NOLINTBEGIN(google-explicit-constructor): implicit conversion is the purpose of this type.
+  template <unsigned OtherFlags, class Other>
+  Argument(const Argument<Name, T, OtherFlags, Other>& other, Location = {})
+      : PendingArgument(other) {}
   template <class V>
   Argument(const V& value, Location where = Location::current()) : PendingArgument(Name, where) {
-    if constexpr (std::same_as<V, Argument>) {
-      *this = value;
-    } else if constexpr (is_required &&
-                         (detail::MayBeAbsent<V> ||
-                          (std::same_as<V, std::nullptr_t> && (Flags & nullable) == 0))) {
+    if constexpr (is_required && (detail::MayBeAbsent<V> ||
+                                  (std::same_as<V, std::nullptr_t> && (Flags & nullable) == 0))) {
       not_nullable<Name>();
     } else if constexpr (detail::BuiltType<T>) {
       take_objects<typename T::Builder>(value, where);
@@ -133,16 +157,24 @@ class Argument : public detail::PendingArgument {
     if constexpr (!detail::fits_type<detail::Braces, T>()) wrong_type<Name, T, detail::Braces>();
     take(members);
   }
-  template <class V = detail::NotAMember>
-  Argument(std::initializer_list<detail::NotAMember> /*parts*/) : PendingArgument(Name, {}) {
-    detail::reject_braces<V>();
+  /// As a template, this yields to the constructor for members.
+  template <class = void>
+  Argument(std::initializer_list<Part> elements, Location where = Location::current())
+      : PendingArgument(Name, where) {
+    if constexpr (detail::ListedType<T>) {
+      take(elements);
+    } else {
+      not_a_list<Name>();
+    }
   }
   /// Handles `{}`, which is also how C++ initializes an omitted member of a `Required` struct.
   Argument(Location where = Location::current()) : PendingArgument(Name, where) {
-    if constexpr (is_required) {
+    if constexpr (!std::is_void_v<Owner>) {
+      Owner::tfpp_usage();
+    } else if constexpr (is_required) {
       missing<Name>();
     } else {
-      take_value(tfpp::Object());
+      take_value(std::conditional_t<detail::SequenceType<T>, tfpp::List<0>, tfpp::Object>());
     }
   }
   /// @cond
@@ -150,9 +182,10 @@ class Argument : public detail::PendingArgument {
   // NOLINTEND(google-explicit-constructor)
   // Conversions skip an explicit constructor, so only a dropped designator tests this constraint.
   template <class V = detail::NotAMember>
-  requires(detail::drops_designators() && !std::derived_from<V, Argument> &&
+  requires(detail::drops_designators() && !std::derived_from<V, PendingArgument> &&
+           (Flags & overloaded) == 0 &&
            detail::DroppedDesignator<V>::value) explicit Argument(const V& value);
-  template <class... V, class = typename detail::VoidDesignators<V...>::type>
+  template <class... V, class = typename detail::VoidDesignators<Flags, V...>::type>
   explicit Argument(const V&... values);
   /// @endcond
 
@@ -175,7 +208,7 @@ class Argument : public detail::PendingArgument {
           T::type.is(types::Word::map) ? Effect::extend_map : Effect::extend_list;
       take(detail::generated_objects<Name, T, C>(value, where),
            detail::CollectionType<T> ? extend : Effect::replace);
-    } else if constexpr (std::invocable<const V&, C&>) {
+    } else if constexpr (detail::Fills<V, C>) {
       take_objects<C>(detail::filled<Name, C>(where, value), where);
     } else if constexpr (!std::derived_from<V, C> || detail::BuiltType<T>) {
       take_value(value);

@@ -72,10 +72,17 @@ namespace typed {
 
 /// Nested blocks of the type `Name`. It accepts their generated class `C`, a function that fills a
 /// `C&`, an optional, a range or braced list, a map if the blocks have keys, and `dynamic_blocks`.
-template <const char* Name, class C, unsigned Flags = 0>
+///
+/// `Owner` is the generated class that reports it if the blocks are omitted from braces.
+template <const char* Name, class C, unsigned Flags = 0, class Owner = void>
 class Blocks : public detail::PendingBlocks {
  public:
+  template <class Other>
+  using OwnedBy = Blocks<Name, C, Flags, Other>;
+
   // NOLINTBEGIN(google-explicit-constructor): implicit conversion is the purpose of this type.
+  template <unsigned OtherFlags, class Other>
+  Blocks(const Blocks<Name, C, OtherFlags, Other>& other, Location = {}) : PendingBlocks(other) {}
   template <class V>
   Blocks(const V& blocks, Location where = Location::current())
       : PendingBlocks(Name, Flags, where) {
@@ -87,7 +94,9 @@ class Blocks : public detail::PendingBlocks {
   }
   /// Handles `{}`, which is also how C++ initializes an omitted member of a `Required` struct.
   Blocks(Location where = Location::current()) : PendingBlocks(Name, Flags, where) {
-    if constexpr (has(required)) {
+    if constexpr (!std::is_void_v<Owner>) {
+      Owner::tfpp_usage();
+    } else if constexpr (has(required)) {
       missing<Name>();
     } else {
       take_blocks(C(), where);
@@ -95,9 +104,6 @@ class Blocks : public detail::PendingBlocks {
   }
   /// @cond
   TFPP_MISTAKE(TFPP_NOT_IN_BRACES, Blocks(...));
-  template <class... V, class = typename detail::VoidDesignators<
-                            std::conditional_t<(Flags & overloaded) != 0, int, V>...>::type>
-  explicit Blocks(const V&... values);
   /// @endcond
   // NOLINTEND(google-explicit-constructor)
 
@@ -109,9 +115,7 @@ class Blocks : public detail::PendingBlocks {
     if constexpr (std::derived_from<V, C>) {
       if constexpr (has(labeled) && !has(single)) needs_key<Name>();
       take(blocks);
-    } else if constexpr (std::same_as<V, Blocks<Name, C, Flags & ~overloaded>>) {
-      PendingBlocks::operator=(blocks);  // A member of `Required`.
-    } else if constexpr (std::invocable<const V&, C&>) {
+    } else if constexpr (detail::Fills<V, C>) {
       take_blocks(detail::filled<Name, C>(where, blocks), where);
     } else if constexpr (detail::is_dynamic_blocks<V>) {
       if constexpr (has(labeled) && has(single)) too_many<Name>();

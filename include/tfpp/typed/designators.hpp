@@ -6,8 +6,8 @@
 #include <initializer_list>
 
 /// The members of a generated struct that lists all arguments of a class as designators. A setter
-/// takes the required arguments of a nested class in it, and a constructor uses it to recognize an
-/// optional argument.
+/// takes the required arguments of a nested class in it. A constructor uses it to recognize an
+/// optional argument, and to take a required block as bare designators.
 namespace tfpp {
 inline namespace v1 {
 namespace typed {
@@ -17,25 +17,53 @@ struct ByName {
   ByName() = default;
 };
 
-/// An argument that is not required. Giving it a value does not compile.
-struct NotRequired {
-  NotRequired() = default;
-  /// @cond
+/// The `Owner` for a `Class` that has no required arguments to show.
+template <class Class>
+struct NothingRequired {
+  static void tfpp_usage() { static_assert(detail::is_value<Class>, TFPP_USE_SETTER); }
+};
+
+/// An argument that is not required. Giving it a value does not compile, and the generated class
+/// `Owner` shows its call. That is one error, however many such arguments there are.
+template <class Owner, bool IgnoresEmptyBraces = false>
+struct Unexpected {
   // NOLINTBEGIN(google-explicit-constructor): any value must reach the error message.
+  /// Stands for an argument that is left out.
+  Unexpected(ByName /*first*/) {}
+  /// @cond
+  Unexpected() {
+    if constexpr (!IgnoresEmptyBraces) Owner::tfpp_usage();
+  }
   template <class V>
-  NotRequired(const V& /*value*/) {
-    use_setter<V>();
+  Unexpected(const V& /*value*/) {
+    Owner::tfpp_usage();
   }
-  template <class V = void>
-  NotRequired(std::initializer_list<detail::NotAMember> /*parts*/) {
-    use_setter<V>();
+  template <class = void>
+  Unexpected(std::initializer_list<detail::NotAMember> /*parts*/) {
+    Owner::tfpp_usage();
   }
-  template <class V = void>
-  NotRequired(...) {
-    use_setter<V>();
-  }
+  TFPP_MISTAKE(TFPP_USE_SETTER, Unexpected(...));
   // NOLINTEND(google-explicit-constructor)
   /// @endcond
+};
+
+/// What the classes of releases up to 0.5 have in place of `Unexpected`.
+using NotRequired = Unexpected<NothingRequired<void>, true>;
+
+/// A required block that is no bare designators: its class, a function, a range and so on. Only an
+/// aggregate takes designators, and no aggregate takes a function, so each mixture of the two needs
+/// a struct of its own. This member cannot be omitted, which makes only one of them fit a call.
+template <class Pending>
+struct Given : Pending {
+  template <class V>
+  // NOLINTNEXTLINE(google-explicit-constructor): implicit conversion is the purpose of this type.
+  Given(const V& value, Location where = Location::current()) : Pending(value, where) {}
+
+  /// Returns the member of `Required`, as the generated structs do.
+  template <class>
+  [[nodiscard]] const Pending& tfpp_as(Location /*where*/) const {
+    return *this;
+  }
 };
 
 }  // namespace typed

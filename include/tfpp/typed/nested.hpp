@@ -85,6 +85,12 @@ void require_all(const Untyped& filled, std::string_view names, std::string_view
   }
 }
 
+/// Unlike `std::invocable`, this adds few lines to an error inside the function.
+template <class F, class C>
+concept Fills = requires(const F& fill, C& nested) {
+  fill(nested);
+};
+
 /// Returns a nested class that `fill` has filled. The compiler cannot see which setters a function
 /// calls, so this checks the required arguments at run time.
 template <const char* Name, class C, class F, class... More>

@@ -12,15 +12,15 @@
 #include <utility>
 
 /// Internal. The remedy for an optional argument in braces.
-#define TFPP_USE_SETTER                                                          \
-  "only required arguments go in braces; pass each optional one to its setter: " \
-  "Class(...).name(x); a newer provider may have made it optional"
+#define TFPP_USE_SETTER                                                                     \
+  "only required arguments go in braces; pass each optional one to its setter: "            \
+  "Class(...).name(x), or [](auto& it) { it.name(x); }; a newer provider may have made it " \
+  "optional"
 /// Internal. The remedy for designators where a typed argument or nested block is expected.
-#define TFPP_NOT_IN_BRACES                                                               \
-  "these braces do not work here; pass the nested class, as in Nested({.required = "     \
-  "x}).optional(y), "                                                                    \
-  "also if a newer provider made it optional; for a map, write {{key, value}}; call an " \
-  "attribute: a.id()"
+#define TFPP_NOT_IN_BRACES                                                          \
+  "only required arguments go in braces; pass the nested class, or [](auto& it) { " \
+  "it.name(x); }, also if a newer provider made it optional; for a map, write "     \
+  "{{key, value}}; call an attribute: a.id()"
 
 /// The types of a schema as C++ types, and the test of whether a C++ value fits them.
 ///
@@ -106,7 +106,7 @@ enum Flag : unsigned {
   nullable = 1U << 1,    ///< A required argument may be null.
   single = 1U << 2,      ///< There is at most one block.
   labeled = 1U << 3,     ///< The blocks form a map, so each has a key.
-  overloaded = 1U << 4,  ///< Another overload of the setter takes designators.
+  overloaded = 1U << 4,  ///< Another overload takes designators.
 };
 
 // The message of a static_assert cannot contain a template argument. An unavailable function puts
@@ -114,27 +114,36 @@ enum Flag : unsigned {
 /// @cond
 
 template <const char* Name, class Expected, class Found>
-TFPP_UNAVAILABLE("Terraform cannot convert this value to the argument's type", void wrong_type());
+TFPP_UNAVAILABLE("Terraform cannot convert this value to the argument's type")
+void wrong_type() TFPP_OR_DELETED;
 template <const char* Name>
-TFPP_UNAVAILABLE("this argument is required; pass it to the constructor, in alphabetical order",
-                 void missing());
+TFPP_UNAVAILABLE(
+    "this argument is required; pass it to the constructor, in alphabetical order; for an empty "
+    "value, write List{} or Object{}")
+void missing() TFPP_OR_DELETED;
 template <const char* Name>
-TFPP_UNAVAILABLE("a required argument cannot be null or optional", void not_nullable());
+TFPP_UNAVAILABLE("a required argument cannot be null or optional")
+void not_nullable() TFPP_OR_DELETED;
 template <const char* Name>
-TFPP_UNAVAILABLE("this attribute is read-only and cannot be set", void read_only());
+TFPP_UNAVAILABLE("this attribute is read-only and cannot be set")
+void read_only() TFPP_OR_DELETED;
 template <const char* Name, class Expected, class Found>
 TFPP_UNAVAILABLE(
-    "expected the nested class, a function that fills it, or dynamic_blocks(...); in place of bare "
-    "designators, pass the nested class, as in Nested({.required = x}).optional(y)",
-    void not_a_block());
+    "expected the nested class, a function such as [](auto& it) { it.name(x); }, or "
+    "dynamic_blocks(...); only required arguments go in braces")
+void not_a_block() TFPP_OR_DELETED;
 template <const char* Name>
-TFPP_UNAVAILABLE("at most one such block is allowed", void too_many());
+TFPP_UNAVAILABLE("at most one such block is allowed")
+void too_many() TFPP_OR_DELETED;
 template <const char* Name>
-TFPP_UNAVAILABLE("these blocks form a map; pass a key before the block", void needs_key());
+TFPP_UNAVAILABLE("these blocks form a map; pass a key before the block")
+void needs_key() TFPP_OR_DELETED;
 template <const char* Name>
-TFPP_UNAVAILABLE("take the parameter by reference: [](auto& block) { ... }", void fills_a_copy());
-template <class Found>
-TFPP_UNAVAILABLE(TFPP_USE_SETTER, void use_setter());
+TFPP_UNAVAILABLE("take the parameter by reference: [](auto& block) { ... }")
+void fills_a_copy() TFPP_OR_DELETED;
+template <const char* Name>
+TFPP_UNAVAILABLE("omit the braces, or write {{key, value}} for a map, or List{a, b} for objects")
+void not_a_list() TFPP_OR_DELETED;
 /// @endcond
 
 }  // namespace typed
@@ -154,6 +163,12 @@ concept BuiltType = requires {
 /// A list, set or map of objects that have a generated class.
 template <class T>
 concept BuiltCollection = CollectionType<T> && BuiltType<typename T::Element>;
+
+template <class T>
+concept SequenceType = CollectionType<T> && !T::type.is(types::Word::map);
+/// A list or set whose elements may stand in braces.
+template <class T>
+concept ListedType = SequenceType<T> && !BuiltCollection<T>;
 
 /// Returns false if the C++ type `V` shows that Terraform cannot convert its values to `T`.
 template <class V, class T>

@@ -9,14 +9,20 @@
 namespace tfpp::inline v1::built_in::backend::generated::kubernetes {
 namespace tf = ::tfpp::typed;
 
-template <class Base>
+template <class Base, int Form = 0, class Owner = Base>
 struct ExecBraces {
   tf::ByName tfpp{};
-  decltype(Base::Required::api_version) api_version;
-  tf::NotRequired args{};
-  decltype(Base::Required::command) command;
-  tf::NotRequired env{};
-  auto tfpp_required() const { return typename Base::Required{api_version, command}; }
+  typename decltype(Base::Required::api_version)::template OwnedBy<Owner> api_version;
+  tf::Unexpected<Owner> args = tfpp;
+  typename decltype(Base::Required::command)::template OwnedBy<Owner> command;
+  tf::Unexpected<Owner> env = tfpp;
+  auto tfpp_required([[maybe_unused]] tf::Location tfpp_where) const {
+    return typename Base::Required{api_version, command};
+  }
+  template <class Pending>
+  Pending tfpp_as(tf::Location tfpp_where) const {
+    return Pending(Base(tfpp_required(tfpp_where)), tfpp_where);
+  }
 };
 
 template <class Lazy = void>
@@ -28,19 +34,24 @@ struct Exec : tf::NestedObject<Exec<Lazy>> {
     static constexpr char env[] = "env";
   };
 
+  static void tfpp_usage() {
+    static_assert(!std::is_void_v<Lazy>,
+        "write Exec({.api_version = ..., .command = ...}) with exactly these arguments, in this order; pass each optional one to its setter");
+  }
   struct Required {
-    tf::Argument<names::api_version, tf::String, tf::required> api_version;
-    tf::Argument<names::command, tf::String, tf::required> command;
+    tf::Argument<names::api_version, tf::String, tf::required, Exec> api_version;
+    tf::Argument<names::command, tf::String, tf::required, Exec> command;
   };
 
   static constexpr char tfpp_required[] = "api_version command";
+  /// Write Exec({.api_version = ..., .command = ...}).
   explicit Exec(const Required& required) {
     tf::store(*this, required.api_version);
     tf::store(*this, required.command);
   }
   Exec() : Exec(Required{}) {}  // Reports what is missing.
   explicit Exec(tf::Blank) {}
-  TFPP_MISTAKE(TFPP_USE_SETTER, explicit Exec(const kubernetes::ExecBraces<Exec>&));
+  template <class = void> explicit Exec(const kubernetes::ExecBraces<Exec>&);
 
   /// The version of the credential format that the program prints.
   /// Required.
@@ -156,7 +167,7 @@ struct Kubernetes
   }
   Kubernetes& exec(const kubernetes::ExecBraces<Exec>& given,
       tf::Location where = tf::Location::current()) TFPP_LIFETIMEBOUND {
-    tf::Argument<names::exec, tf::Object<Exec>> value(Exec(given.tfpp_required()), where);
+    tf::Argument<names::exec, tf::Object<Exec>> value(Exec(given.tfpp_required(where)), where);
     return tf::store(*this, value);
   }
 

@@ -9,13 +9,20 @@
 namespace tfpp::inline v1::built_in::backend::generated::s3 {
 namespace tf = ::tfpp::typed;
 
-template <class Base>
+template <class Base, int Form = 0, class Owner = Base>
 struct AssumeRoleBraces {
   tf::ByName tfpp{};
-  tf::NotRequired duration{}, external_id{}, policy{}, policy_arns{};
-  decltype(Base::Required::role_arn) role_arn;
-  tf::NotRequired session_name{}, source_identity{}, tags{}, transitive_tag_keys{};
-  auto tfpp_required() const { return typename Base::Required{role_arn}; }
+  tf::Unexpected<Owner> duration = tfpp, external_id = tfpp, policy = tfpp, policy_arns = tfpp;
+  typename decltype(Base::Required::role_arn)::template OwnedBy<Owner> role_arn;
+  tf::Unexpected<Owner> session_name = tfpp, source_identity = tfpp, tags = tfpp;
+  tf::Unexpected<Owner> transitive_tag_keys = tfpp;
+  auto tfpp_required([[maybe_unused]] tf::Location tfpp_where) const {
+    return typename Base::Required{role_arn};
+  }
+  template <class Pending>
+  Pending tfpp_as(tf::Location tfpp_where) const {
+    return Pending(Base(tfpp_required(tfpp_where)), tfpp_where);
+  }
 };
 
 template <class Lazy = void>
@@ -32,17 +39,22 @@ struct AssumeRole : tf::NestedObject<AssumeRole<Lazy>> {
     static constexpr char transitive_tag_keys[] = "transitive_tag_keys";
   };
 
+  static void tfpp_usage() {
+    static_assert(!std::is_void_v<Lazy>,
+        "write AssumeRole({.role_arn = ...}) with exactly these arguments, in this order; pass each optional one to its setter");
+  }
   struct Required {
-    tf::Argument<names::role_arn, tf::String, tf::required> role_arn;
+    tf::Argument<names::role_arn, tf::String, tf::required, AssumeRole> role_arn;
   };
 
   static constexpr char tfpp_required[] = "role_arn";
+  /// Write AssumeRole({.role_arn = ...}).
   explicit AssumeRole(const Required& required) {
     tf::store(*this, required.role_arn);
   }
   AssumeRole() : AssumeRole(Required{}) {}  // Reports what is missing.
   explicit AssumeRole(tf::Blank) {}
-  TFPP_MISTAKE(TFPP_USE_SETTER, explicit AssumeRole(const s3::AssumeRoleBraces<AssumeRole>&));
+  template <class = void> explicit AssumeRole(const s3::AssumeRoleBraces<AssumeRole>&);
 
   /// How long the session lasts, from 15m to 12h.
   AssumeRole& duration(tf::Argument<names::duration, tf::String> value) TFPP_LIFETIMEBOUND {
@@ -95,13 +107,19 @@ struct AssumeRole : tf::NestedObject<AssumeRole<Lazy>> {
   }
 };
 
-template <class Base>
+template <class Base, int Form = 0, class Owner = Base>
 struct AssumeRoleWithWebIdentityBraces {
   tf::ByName tfpp{};
-  tf::NotRequired duration{}, policy{}, policy_arns{};
-  decltype(Base::Required::role_arn) role_arn;
-  tf::NotRequired session_name{}, web_identity_token{}, web_identity_token_file{};
-  auto tfpp_required() const { return typename Base::Required{role_arn}; }
+  tf::Unexpected<Owner> duration = tfpp, policy = tfpp, policy_arns = tfpp;
+  typename decltype(Base::Required::role_arn)::template OwnedBy<Owner> role_arn;
+  tf::Unexpected<Owner> session_name = tfpp, web_identity_token = tfpp, web_identity_token_file = tfpp;
+  auto tfpp_required([[maybe_unused]] tf::Location tfpp_where) const {
+    return typename Base::Required{role_arn};
+  }
+  template <class Pending>
+  Pending tfpp_as(tf::Location tfpp_where) const {
+    return Pending(Base(tfpp_required(tfpp_where)), tfpp_where);
+  }
 };
 
 template <class Lazy = void>
@@ -116,17 +134,22 @@ struct AssumeRoleWithWebIdentity : tf::NestedObject<AssumeRoleWithWebIdentity<La
     static constexpr char web_identity_token_file[] = "web_identity_token_file";
   };
 
+  static void tfpp_usage() {
+    static_assert(!std::is_void_v<Lazy>,
+        "write AssumeRoleWithWebIdentity({.role_arn = ...}) with exactly these arguments, in this order; pass each optional one to its setter");
+  }
   struct Required {
-    tf::Argument<names::role_arn, tf::String, tf::required> role_arn;
+    tf::Argument<names::role_arn, tf::String, tf::required, AssumeRoleWithWebIdentity> role_arn;
   };
 
   static constexpr char tfpp_required[] = "role_arn";
+  /// Write AssumeRoleWithWebIdentity({.role_arn = ...}).
   explicit AssumeRoleWithWebIdentity(const Required& required) {
     tf::store(*this, required.role_arn);
   }
   AssumeRoleWithWebIdentity() : AssumeRoleWithWebIdentity(Required{}) {}  // Reports what is missing.
   explicit AssumeRoleWithWebIdentity(tf::Blank) {}
-  TFPP_MISTAKE(TFPP_USE_SETTER, explicit AssumeRoleWithWebIdentity(const s3::AssumeRoleWithWebIdentityBraces<AssumeRoleWithWebIdentity>&));
+  template <class = void> explicit AssumeRoleWithWebIdentity(const s3::AssumeRoleWithWebIdentityBraces<AssumeRoleWithWebIdentity>&);
 
   /// How long the session lasts, from 15m to 12h.
   AssumeRoleWithWebIdentity& duration(
@@ -307,7 +330,7 @@ struct S3
   }
   S3& assume_role(const s3::AssumeRoleBraces<AssumeRole>& given,
       tf::Location where = tf::Location::current()) TFPP_LIFETIMEBOUND {
-    tf::Argument<names::assume_role, tf::Object<AssumeRole>> value(AssumeRole(given.tfpp_required()), where);
+    tf::Argument<names::assume_role, tf::Object<AssumeRole>> value(AssumeRole(given.tfpp_required(where)), where);
     return tf::store(*this, value);
   }
 
@@ -355,7 +378,7 @@ struct S3
   }
   S3& assume_role_with_web_identity(const s3::AssumeRoleWithWebIdentityBraces<AssumeRoleWithWebIdentity>& given,
       tf::Location where = tf::Location::current()) TFPP_LIFETIMEBOUND {
-    tf::Argument<names::assume_role_with_web_identity, tf::Object<AssumeRoleWithWebIdentity>> value(AssumeRoleWithWebIdentity(given.tfpp_required()), where);
+    tf::Argument<names::assume_role_with_web_identity, tf::Object<AssumeRoleWithWebIdentity>> value(AssumeRoleWithWebIdentity(given.tfpp_required(where)), where);
     return tf::store(*this, value);
   }
 

@@ -9,11 +9,11 @@
 namespace tfpp::inline v1::built_in::data::generated::remote_state {
 namespace tf = ::tfpp::typed;
 
-template <class Base>
+template <class Base, int Form = 0, class Owner = Base>
 struct RemoteStateBraces {
   tf::ByName tfpp{};
-  decltype(Base::Required::backend) backend;
-  tf::NotRequired config{}, defaults{}, workspace{};
+  typename decltype(Base::Required::backend)::template OwnedBy<Owner> backend;
+  tf::Unexpected<Owner> config = tfpp, defaults = tfpp, workspace = tfpp;
 };
 
 template <class Base = tf::ObjectRef<>>
@@ -41,10 +41,15 @@ struct RemoteState
     static constexpr char workspace[] = "workspace";
   };
 
+  static void tfpp_usage() {
+    static_assert(!std::is_void_v<Lazy>,
+        "write RemoteState(\"name\", {.backend = ...}) with exactly these arguments, in this order; pass each optional one to its setter");
+  }
   struct Required {
-    tf::Argument<names::backend, tf::String, tf::required> backend;
+    tf::Argument<names::backend, tf::String, tf::required, RemoteState> backend;
   };
 
+  /// Write RemoteState("name", {.backend = ...}).
   [[nodiscard]] explicit RemoteState(
       std::string_view name, const Required& required, tf::Location where = tf::Location::current())
       : Base(tfpp_type, name, where) {
@@ -52,7 +57,7 @@ struct RemoteState
   }
   explicit RemoteState(std::string_view name) : RemoteState(name, Required{}) {}  // Reports what is missing.
   RemoteState(tf::Blank, std::string_view name) : Base(tfpp_type, name, tf::Location()) {}
-  TFPP_MISTAKE(TFPP_USE_SETTER, explicit RemoteState(std::string_view, const remote_state::RemoteStateBraces<RemoteState>&));
+  template <class = void> explicit RemoteState(std::string_view, const remote_state::RemoteStateBraces<RemoteState>&);
 
   /// Required.
   RemoteState& backend(
@@ -84,6 +89,8 @@ struct RemoteState
 
 namespace tfpp::inline v1::built_in::data {
 
+/// Write RemoteState("name", {.backend = ...}).
+///
 /// The data source `terraform_remote_state`.
 using RemoteState = generated::remote_state::RemoteState<>;
 

@@ -53,8 +53,10 @@
 /// Gives an inline function a symbol of its own, and no code.
 #define TFPP_TWIN_SYMBOL [[gnu::abi_tag("twin"), gnu::always_inline]]
 #define TFPP_INLINE_EVEN_UNOPTIMIZED [[gnu::always_inline]]
-/// Declares a function whose call is an error with this message.
-#define TFPP_UNAVAILABLE(message, ...) __attribute__((unavailable(message))) __VA_ARGS__
+/// These enclose the declaration of a function whose call is an error with this message. Inside
+/// one macro, the declaration would make g++ list all the headers that lead to that macro.
+#define TFPP_UNAVAILABLE(message) __attribute__((unavailable(message)))
+#define TFPP_OR_DELETED
 /// Starts the definition of a function that runs before `main`; with extensions, also before the
 /// constructors of global variables.
 #define TFPP_AT_START(name) [[gnu::constructor(101)]] static void name()
@@ -77,7 +79,8 @@
 #define TFPP_WEAK
 #define TFPP_TWIN_SYMBOL
 #define TFPP_INLINE_EVEN_UNOPTIMIZED
-#define TFPP_UNAVAILABLE(message, ...) __VA_ARGS__ = delete
+#define TFPP_UNAVAILABLE(message)
+#define TFPP_OR_DELETED = delete
 #define TFPP_AT_START(name)                                       \
   static void name();                                             \
   [[maybe_unused]] static const bool name##_ran = (name(), true); \
@@ -130,7 +133,8 @@
 /// g++ take an unavailable function for a valid one.
 #define TFPP_MISTAKE(remedy, ...) \
   template <class = void>         \
-  TFPP_UNAVAILABLE(remedy, __VA_ARGS__)
+  TFPP_UNAVAILABLE(remedy)        \
+  __VA_ARGS__
 #else
 #define TFPP_LIFETIMEBOUND
 #define TFPP_MISTAKE(remedy, ...)                                    \
