@@ -15,7 +15,8 @@ tfpp_add_generator_library()
 add_executable(tfpp_command
   annotations.cpp check_command.cpp convert_command.cpp diff_command.cpp directories.cpp
   documentation.cpp explain_command.cpp files.cpp format_command.cpp generate_command.cpp
-  graph_command.cpp init_command.cpp main.cpp module_tree.cpp sarif.cpp schema_command.cpp
+  graph_command.cpp init_command.cpp main.cpp module_tree.cpp
+  needed_files.cpp sarif.cpp schema_command.cpp
   target.cpp terminal.cpp)
 set_target_properties(tfpp_command PROPERTIES OUTPUT_NAME tfpp)
 target_link_libraries(tfpp_command

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: BSL-1.0
+#include "needed_files.hpp"
+
+#include <tfpp/expr/visit.hpp>
+#include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/impl/check/module/value_references.hpp>
+#include <tfpp/impl/files/places/document_places.hpp>
+#include <tfpp/impl/language/syntax/address/reference_steps.hpp>
+#include <tfpp/impl/project/refactor/folder_entries.hpp>
+#include <tfpp/impl/project/refactor/path_pattern.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string_view>
+#include <system_error>
+#include <tuple>
+#include <utility>
+
+namespace tfpp_command {
+
+namespace {
+
+using tfpp::SyntaxKind;
+using tfpp::SyntaxNode;
+using tfpp::detail::ModuleFolders;
+using tfpp::detail::PathPattern;
+
+/// Collects the paths that the files of one module name.
+class PathSearch {
+ public:
+  PathSearch(const tfpp::LoadedDirectory& module, const std::string& root)
+      : module_(module), root_(root.empty() ? module.path() : root) {
+    for (const tfpp::ArgumentView& local : module->locals()) locals_[local.name] = local.value;
+  }
+
+  [[nodiscard]] std::vector<NeededPath> run() && {
+    for (const tfpp::LoadedFile& file : module_.files()) {
+      file_ = &file;
+      places_.reset();
+      file.document.for_each_value([&](const tfpp::ValuePosition& at) { search(at); });
+    }
+    return std::move(found_);
+  }
+
+ private:
+  enum class Use : std::uint8_t { call, read, mention };
+
+  /// In a pattern, these stand for `path.module`, and for `path.root` or `path.cwd`.
+  static constexpr char module_mark = '\1';
+  static constexpr char root_mark = '\2';
+
+  void search(const tfpp::ValuePosition& at) {
+    if (at.is_key) return;
+    part_ = {at.value.node()};
+    const std::string_view name = at.value.place().name;
+    const bool is_source =
+        name == "source" && (at.nested.empty() ? at.block : at.nested.back()).type() == "module";
+    const bool takes_path = tfpp::grammar::has_word(
+        "chart filename script scripts source source_dir source_file source_path working_dir",
+        name);
+    const auto add_value = [&](const std::string& text) {
+      if (is_source) return ModuleFolders::is_local(text) ? add(text, Use::call) : void();
+      if (takes_path) add(text, Use::mention);
+      add_words(text);
+    };
+    if (at.value.is_string()) return add_value(at.value.as_string());
+    if (!at.value.is_expr()) return;
+    tfpp::detail::with_syntax_of(at.value, false, [&](const tfpp::SyntaxTree& tree) {
+      if (is_source || takes_path)
+        for (const std::string& text : patterns_of(tree.root())) add_value(text);
+      tfpp::visit(tree.root(), [&](const SyntaxNode& node) { search(node); });
+    });
+  }
+
+  void search(const SyntaxNode& node) {
+    const bool is_call = node.kind() == SyntaxKind::call && !node.empty();
+    if (!is_call && node.kind() != SyntaxKind::template_text) return;
+    part_.offset = node.begin_offset();
+    const std::string_view function = is_call ? tfpp::detail::without_core(node.text()) : "";
+    const bool is_set = function == "fileset" && ++node.begin() != node.end();
+    if (!is_set && !tfpp::detail::function_traits(function).reads_file) {
+      for (const std::string& text : patterns_of(node)) add_words(text);
+      return;
+    }
+    for (const std::string& path : patterns_of(*node.begin())) {
+      if (!is_set) {
+        add(path, function == "fileexists" ? Use::mention : Use::read);
+        continue;
+      }
+      for (const std::string& names : patterns_of(*++node.begin())) {
+        const std::size_t wildcard = names.find_first_of("*?[{\\");
+        const std::string_view end =
+            std::string_view(names).substr(names.find_last_of("*?]}/\\") + 1);
+        add(wildcard == std::string::npos
+                ? tfpp::detail::joined({path, "/", names})
+                : tfpp::detail::joined({path, "/", names.substr(0, wildcard), "*", end}),
+            Use::read);
+      }
+    }
+  }
+
+  std::set<std::string> patterns_of(const SyntaxNode& node) {
+    return PathPattern::all([&](PathPattern& parts) { return pattern_of(node, parts); });
+  }
+
+  /// Follows local values. A variable is unknown, because its default is only one of its values.
+  std::string pattern_of(const SyntaxNode& node, PathPattern& parts) {
+    return parts.of(node, [&](const SyntaxNode& reference) {
+      const tfpp::detail::ReferenceSteps steps(reference);
+      std::string out = "*";
+      if (!steps.is_whole() || steps.size() != 2) return out;
+      if (steps.starts_with(tfpp::AddressKind::path))
+        return std::string(1, steps[1] == "module" ? module_mark : root_mark);
+      const auto local = locals_.find(steps[1]);
+      if (!steps.starts_with(tfpp::AddressKind::local) || local == locals_.end()) return out;
+      if (local->second.is_string()) return local->second.as_string();
+      tfpp::detail::with_syntax_of(local->second, false, [&](const tfpp::SyntaxTree& tree) {
+        out = pattern_of(tree.root(), parts);
+      });
+      return out;
+    });
+  }
+
+  /// Adds the paths in any text, such as the script in `bash ${path.module}/run.sh --fast`.
+  void add_words(const std::string& text) {
+    constexpr std::string_view separators = " \t\r\n\"'`;&|<>()=,:@";
+    const auto is_marked = [](std::string_view word) {
+      return word.size() > 2 && (word[0] == module_mark || word[0] == root_mark) && word[1] == '/';
+    };
+    // A file's name may have spaces.
+    if (is_marked(text)) add(text, Use::mention);
+    for (std::size_t at = 0; (at = text.find_first_not_of(separators, at)) < text.size();) {
+      const std::string word = text.substr(at, text.find_first_of(separators, at) - at);
+      const bool has_name = word.find_first_not_of("./") != std::string::npos;
+      if (is_marked(word) || (ModuleFolders::is_local(word) && has_name)) add(word, Use::mention);
+      at += word.size();
+    }
+  }
+
+  void add(std::string text, Use use) {
+    if (text.empty() || text[0] == '~' || tfpp::detail::filesystem_path(text).has_root_path())
+      return;
+    const std::string& start = use == Use::call || text[0] == module_mark ? module_.path() : root_;
+    if (text[0] == module_mark || text[0] == root_mark) text[0] = '.';
+    const std::size_t star = text.find('*');
+    const std::size_t known = star == std::string::npos ? text.size() : text.rfind('/', star) + 1;
+    NeededPath needed{
+        tfpp::detail::filesystem_path(ModuleFolders::path_of(start, "./" + text.substr(0, known))),
+        use == Use::call, "", text.substr(known)};
+    if (!needed.path.has_filename()) needed.path = needed.path.parent_path();
+    if (use == Use::mention) {
+      std::error_code error;
+      const bool is_start = text.find_first_not_of("./") >= known;
+      if (is_start || !std::filesystem::exists(needed.path, error) ||
+          tfpp::detail::belongs_to_tool(tfpp::PathText(needed.path.filename())))
+        return;
+    }
+    if (!seen_.emplace(needed.path, needed.pattern, needed.is_module).second) return;
+    if (!places_) places_.emplace(file_->document);
+    needed.place = file_->path;
+    if (const auto span = places_->find(part_))
+      needed.place += ':' + std::to_string(places_->source().position(span->begin).line);
+    found_.push_back(std::move(needed));
+  }
+
+  const tfpp::LoadedDirectory& module_;
+  std::string root_;
+  std::map<std::string_view, tfpp::ValueReader> locals_{};
+  const tfpp::LoadedFile* file_ = nullptr;
+  std::optional<tfpp::detail::DocumentPlaces> places_{};
+  /// What is being searched.
+  tfpp::detail::DocumentPart part_{};
+  std::set<std::tuple<std::filesystem::path, std::string, bool>> seen_{};
+  std::vector<NeededPath> found_{};
+};
+
+}  // namespace
+
+std::vector<NeededPath> needed_paths(const tfpp::LoadedDirectory& module, const std::string& root) {
+  return PathSearch(module, root).run();
+}
+
+std::vector<NeededPath> needed_paths_of_tree(const tfpp::LoadedDirectory& root) {
+  std::vector<NeededPath> all = needed_paths(root);
+  std::set<std::string> loaded{ModuleFolders::identity_of(root.path())};
+  std::vector<NeededPath> pending = all;
+  while (!pending.empty()) {
+    const NeededPath call = std::move(pending.back());
+    pending.pop_back();
+    const std::string folder = tfpp::PathText(call.path);
+    if (!call.is_module || !call.pattern.empty() ||
+        !loaded.insert(ModuleFolders::identity_of(folder)).second)
+      continue;
+    for (const NeededPath& needed : needed_paths(tfpp::load_directory(folder), root.path())) {
+      pending.push_back(needed);
+      const std::filesystem::path inside = needed.path.lexically_relative(call.path);
+      if (inside.empty() || *inside.begin() == "..") all.push_back(needed);
+    }
+  }
+  return all;
+}
+
+}  // namespace tfpp_command
