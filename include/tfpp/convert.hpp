@@ -37,8 +37,8 @@ struct CppOptions {
   std::string classes{};
 };
 
-/// Returns a C++ program that builds an equal document with the fluent API. References become
-/// references to C++ objects. A file in tfpp's JSON layout is reproduced byte for byte, unless
+/// Returns a C++ program that builds an equal document with the fluent API. A block that later ones
+/// refer to becomes a C++ object. A file in tfpp's JSON layout is reproduced byte for byte, unless
 /// `options.schemas` is set.
 ///
 ///     to_cpp(*load(R"(variable "env" {})", {.name = "main.tf"}))
@@ -56,6 +56,17 @@ namespace detail {
 
 /// @param files their paths are those under which the program saves them
 std::string cpp_program(std::vector<LoadedFile> files, const CppOptions& options);
+
+/// A translation unit that defines `tfpp::TYPE FUNCTION()`, which builds the file at `path`.
+struct CppFile {
+  std::string path;
+  std::string type;
+  std::string function;
+  std::string code;
+};
+
+/// Like `cpp_program`, but with a translation unit for each file, and without `main`.
+std::vector<CppFile> cpp_files(std::vector<LoadedFile> files, const CppOptions& options);
 
 }  // namespace detail
 }  // namespace v1

@@ -25,11 +25,6 @@ constexpr std::string_view yielding = "template <class = void>";
 /// either all designators, or none of them is.
 constexpr int max_forms = 16;
 
-/// Returns the type inside all levels of lists, sets and maps.
-SchemaType innermost(SchemaType type) {
-  return type.is_collection() ? innermost(type.element()) : type;
-}
-
 bool contains_objects(SchemaType type) { return innermost(type).kind() == Kind::object; }
 
 /// Returns the C++ spelling of a type, with `object` for its innermost object.
@@ -54,13 +49,6 @@ std::string spelling(SchemaType type, const std::string& object) {
     default:
       return "tf::Any";
   }
-}
-
-/// Returns the names of a member's functions. Unlike a designator or a constant, a function may
-/// share its name with the struct `names`.
-std::vector<std::string> spellings_of(const std::string& name) {
-  if (name == "names_") return {"names", name};
-  return {name};
 }
 
 /// Returns the sentences that a doc comment adds to an item's description.
@@ -187,14 +175,13 @@ std::string ClassWriter::write_getters(std::string_view name, const Members& mem
   if (!members.empty()) code_.blank();
   for (std::size_t i = 0; i < members.size(); ++i) {
     const SchemaItem item = members[i].item;
-    const bool needs_lookup =
-        !tfpp::detail::text::is_identifier(item.name()) || members[i].name == "count_";
     code_.comment(
         joined({documents_all || item.is_read_only() ? item.description() : "", marks_of(item)}));
-    for (const std::string& getter : spellings_of(members[i].name))
+    for (const std::string& getter : function_names(members[i].name))
       code_.function(joined({deprecation_of(item), "auto ", getter, "() const"}),
-                     joined({needs_lookup ? "return tf::look_up<" : "return tf::refer<", types[i],
-                             ">(*this, ", string_literal(item.name()), ");"}));
+                     joined({needs_lookup(item.name(), members[i].name) ? "return tf::look_up<"
+                                                                        : "return tf::refer<",
+                             types[i], ">(*this, ", string_literal(item.name()), ");"}));
   }
   code_.close("};");
   return claimed;
@@ -431,7 +418,7 @@ void ClassWriter::write_setters(const std::string& name, const Members& members,
   NameSet inherited;
   for (const Member& getter : getters) inherited.insert(getter.name);
   for (const Member& member : members) {
-    for (const std::string& setter : spellings_of(member.name)) {
+    for (const std::string& setter : function_names(member.name)) {
       code_.blank();
       write_setters_of(member, joined({name, "& ", setter, "("}), role);
     }

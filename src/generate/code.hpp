@@ -24,13 +24,9 @@ inline std::string printable(std::string_view text) {
   std::string out;
   for (std::size_t i = 0; i < text.size(); ++i) {
     const char c = text[i];
-    if (c == '\xE2') {
-      const std::string_view point = text.substr(i, 3);
-      if ((point > "\xE2\x80\xA9" && point < "\xE2\x80\xAF") ||
-          (point > "\xE2\x81\xA5" && point < "\xE2\x81\xAA")) {
-        i += 2;
-        continue;
-      }
+    if (starts_with_direction_mark(text.substr(i))) {
+      i += 2;
+      continue;
     }
     if (c == '/' && out.ends_with("??")) out += ' ';
     out += static_cast<unsigned char>(c) < ' ' && c != '\n' ? ' ' : c;

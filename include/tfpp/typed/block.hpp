@@ -164,5 +164,17 @@ class ProviderBlock : public TypedBody<Derived, Untyped> {
 };
 
 }  // namespace typed
+
+/// Stands for a block of the generated class `Block` that is added elsewhere, such as in another
+/// file, and gives typed references to it. `check` reports it if the module has no such block.
+///
+///     const auto vpc = declared<aws::Vpc>("main");  // vpc.id() is aws_vpc.main.id
+///
+/// The result has no arguments, so do not add it to a document.
+template <class Block>
+[[nodiscard]] Block declared(std::string_view name) {
+  return Block(typed::Blank(), name);
+}
+
 }  // namespace v1
 }  // namespace tfpp

@@ -26,8 +26,10 @@ TFPP_INLINE Diagnostics assumptions(const Document& document, Syntax syntax,
   });
 }
 
-TFPP_INLINE std::string detail::cpp_program(std::vector<LoadedFile> files,
-                                            const CppOptions& options) {
+namespace detail {
+
+/// Checks the options, and gives each file a name and nested blocks that Terraform would read.
+inline void prepare_for_cpp(std::vector<LoadedFile>& files, const CppOptions& options) {
   if (!options.classes.empty() && options.schemas == nullptr)
     throw Error("typed classes need the schemas from which they were generated");
   if (!options.scope.empty()) cpp::check_namespace(options.scope);
@@ -40,8 +42,20 @@ TFPP_INLINE std::string detail::cpp_program(std::vector<LoadedFile> files,
     if (options.schemas != nullptr && syntax == Syntax::json)
       file.document = conform(file.document, *options.schemas);
   }
+}
+
+TFPP_INLINE std::string cpp_program(std::vector<LoadedFile> files, const CppOptions& options) {
+  prepare_for_cpp(files, options);
   return cpp::Program(files, options.schemas, options.classes).write(options.scope);
 }
+
+TFPP_INLINE std::vector<CppFile> cpp_files(std::vector<LoadedFile> files,
+                                           const CppOptions& options) {
+  prepare_for_cpp(files, options);
+  return cpp::Program(files, options.schemas, options.classes).write_each(options.scope);
+}
+
+}  // namespace detail
 
 TFPP_INLINE std::string to_cpp(const Document& document, const CppOptions& options) {
   const std::string_view path = detail::DocumentAccess::source(document).name;

@@ -13,6 +13,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -50,6 +51,9 @@ class BlockTranslator {
   }
 
  private:
+  /// Compilers take long for deeper lambdas.
+  static constexpr std::size_t deepest_lambda = 16;
+
   [[nodiscard]] std::string item(BlockRef parent, const UntypedClass* own, ItemRef at) const {
     if (at.as_block()) return nested(own, at.as_block());
     if (at.as_argument()) return argument(parent, own, at.as_argument());
@@ -100,7 +104,7 @@ class BlockTranslator {
     const Pieces all =
         block.row() == grammar::dynamic_block ? dynamic_calls(block, own) : calls(block, own);
     --depth_;
-    return depth_ > deepest_indented ? head + separated(all, "\n") : chained(head, all);
+    return chained(head, all);
   }
 
   /// The iterator is in scope in `labels` and `content`, and must be named before the content.
@@ -109,7 +113,7 @@ class BlockTranslator {
     const std::string name(named ? named.value().text() : block.label(0));
     std::vector<CodeScope::Binding>& open = values_.scope().bindings();
     // For a lambda, the builder would rename or reject an iterator that hides another name.
-    bool takes_lambda = depth_ <= deepest_indented && !OpenIterator::shadows(name) &&
+    bool takes_lambda = depth_ <= deepest_lambda && !OpenIterator::shadows(name) &&
                         values_.scope().binding(name) == nullptr;
     std::vector<ItemRef> items;
     for (const ItemRef at : block.items()) items.push_back(at);
@@ -150,12 +154,6 @@ class BlockTranslator {
                           {"Body& " + body, "const Iterator& " + iterator}, chained(body, all))});
   }
 
-  /// Returns the call that adds a nested block.
-  [[nodiscard]] std::string adding(std::string_view setter, const Pieces& arguments) const {
-    return depth_ > deepest_indented ? joined({setter, "(", separated(arguments, ", "), ")"})
-                                     : called(setter, arguments);
-  }
-
   [[nodiscard]] Pieces calls(BlockRef block, const UntypedClass* type) const {
     Pieces out;
     std::map<std::string_view, int> uses;
@@ -190,7 +188,7 @@ class BlockTranslator {
     const grammar::BlockType& row = at.row();
     const std::string setter = setter_of(parent, type);
     if (class_of(at) != nullptr)
-      return adding(row == grammar::dynamic_block ? ".dynamic"
+      return called(row == grammar::dynamic_block ? ".dynamic"
                     : setter.empty()              ? ".block"
                                                   : setter,
                     {block(at)});
@@ -202,11 +200,80 @@ class BlockTranslator {
         return called(setter, {values_.value(first.value(), row.rest),
                                values_.value(second.value(), row.rest)});
     }
-    const std::string body = with_items("Body()", at, nullptr);
     if (!setter.empty() && (row == grammar::dynamic_content_block || row == grammar::config_block))
-      return adding(setter, {body});
-    if (at.label_count() == 0) return adding(".block", {literal(type), body});
-    return adding(".block", {literal(type), bracketed("{", labels_of(at), "}"), body});
+      return called(setter, {with_items("Body()", at, nullptr)});
+    if (std::string own = parent == nullptr ? "" : usual_calls(*parent, at); !own.empty())
+      return own;
+    const std::string body = is_flat(at) ? members_of(at) : with_items("Body()", at, nullptr);
+    if (at.label_count() == 0) return called(".block", {literal(type), body});
+    return called(".block", {literal(type), bracketed("{", labels_of(at), "}"), body});
+  }
+
+  /// Returns whether a block has only arguments, which braces would set as they are.
+  static bool is_flat(BlockRef block) {
+    std::set<std::string_view> names;
+    for (const ItemRef at : block.items()) {
+      const ArgumentRef own = at.as_argument();
+      if (!own || !names.insert(own.name()).second || repeats_key(own.value()) ||
+          !is_set_unchanged(block.row(), own.name(), own.value()))
+        return false;
+    }
+    return !names.empty();
+  }
+
+  [[nodiscard]] std::string members_of(BlockRef block) const {
+    Pieces members;
+    for (const ArgumentRef at : block.items().arguments())
+      members.push_back(entry_of(literal(at.name()), values_.value(at.value(), at.reading())));
+    return bracketed("{", members, "}");
+  }
+
+  /// Returns the calls for a nested block whose setter does not take its class, or an empty string.
+  [[nodiscard]] std::string usual_calls(const UntypedClass& parent, BlockRef at) const {
+    const std::string_view type = at.type();
+    if (parent.row == grammar::removed_block && type == "lifecycle" && at.items().size() == 1) {
+      const ArgumentRef destroy = at.items().argument("destroy");
+      if (!destroy || destroy.value().tag() != Tag::boolean) return {};
+      return destroy.value().is_true() ? ".destroy(true)" : ".destroy(false)";
+    }
+    if (parent.row == grammar::cloud_block && type == "workspaces" && is_flat(at))
+      return called(".workspaces", {members_of(at)});
+    if (parent.row != grammar::terraform_block) return {};
+    if (type == "required_providers") return required_providers(at);
+    if (type == "provider_meta" ? !is_flat(at) : type != "backend") return {};
+    return called(
+        joined({".", type}),
+        {literal(at.label(0)), is_flat(at) ? members_of(at) : with_items("Body()", at, nullptr)});
+  }
+
+  /// Returns a call for each provider, unless that would lose a comment or change an entry.
+  [[nodiscard]] std::string required_providers(BlockRef block) const {
+    Pieces out;
+    if (!is_flat(block)) return {};
+    for (const ArgumentRef provider : block.items().arguments()) {
+      Pieces parts;
+      std::string order;
+      for (const std::string_view name : {"source", "version", "configuration_aliases"}) {
+        const ValueRef value = provider.value().member(name);
+        if (!value) continue;
+        Pieces texts;
+        for (const ValueRef element : value.elements()) texts.push_back(literal(element.text()));
+        if (name.ends_with("aliases") ? texts.empty() : !value.is_text() || value.text().empty())
+          return {};
+        parts.push_back(followed(joined({".", name, " ="}), texts.empty()
+                                                                ? literal(value.text())
+                                                                : bracketed("{", texts, "}")));
+        order += name;
+      }
+      std::string given;
+      for (const MemberRef member : provider.value().members()) given += member.key.text();
+      if (parts.empty() ||
+          (values_.keeps_spelling() ? given != order : given.size() != order.size()))
+        return {};
+      out.push_back(
+          called(".required_provider", {literal(provider.name()), bracketed("{", parts, "}")}));
+    }
+    return separated(out, std::string(1, break_point));
   }
 
   [[nodiscard]] std::string argument(BlockRef parent, const UntypedClass* type,
@@ -217,7 +284,7 @@ class BlockTranslator {
     if (parent && !is_set_unchanged(parent.row(), name, own))
       return called(".set", {literal(name), called("raw", {ValueTranslator::json(own, reading)})});
     const std::string setter = setter_of(type, name);
-    const Pieces parameters = setter.empty() ? Pieces() : parameters_of(name, own, reading);
+    const Pieces parameters = setter.empty() ? Pieces() : parameters_of(*type, name, own, reading);
     return parameters.empty() ? called(".set", {literal(name), values_.value(own, reading)})
                               : called(setter, parameters);
   }
@@ -235,7 +302,7 @@ class BlockTranslator {
   }
 
   /// Returns what a named setter takes for a value, or nothing if its C++ type does not fit.
-  [[nodiscard]] Pieces parameters_of(std::string_view name, ValueRef at,
+  [[nodiscard]] Pieces parameters_of(const UntypedClass& type, std::string_view name, ValueRef at,
                                      grammar::Reading reading) const {
     using enum grammar::Reading;
     switch (reading) {
@@ -247,16 +314,15 @@ class BlockTranslator {
         return at.tag() == Tag::boolean ? Pieces{values_.value(at, reading)} : Pieces();
       case type_expression:
         return type_of(at.text());
-      case provider_reference: {
-        const std::string* provider =
-            values_.object_at(joined({grammar::provider_block.name, ".", at.text()}));
-        return provider != nullptr ? Pieces{*provider} : Pieces();
-      }
+      case provider_reference:
+        return provider_of(at.text());
+      case provider_references:
+        return providers_of(at);
       case traversal_list:
         return objects_of(at);
       case keyword:
       case keyword_list:
-        return enumerators_of(name, at);
+        return enumerators_of(type.name, name, at);
       case native_expression_list: {
         Pieces out;
         for (const ValueRef element : at.elements()) out.push_back(values_.value(element, reading));
@@ -274,22 +340,45 @@ class BlockTranslator {
     return {TypeTranslator(parsed.type(), values_.scope()).code()};
   }
 
-  static Pieces enumerators_of(std::string_view name, ValueRef at) {
+  static Pieces enumerators_of(std::string_view owner, std::string_view name, ValueRef at) {
     Pieces out;
     const auto add = [&](ValueRef word) {
-      out.push_back(word.is_text() ? enumerator(name, word.text()) : "");
+      out.push_back(word.is_text() ? enumerator(owner, name, word.text()) : "");
     };
     if (!at.is_list()) add(at);
     for (const ValueRef element : at.elements()) add(element);
     return std::ranges::count(out, "") == 0 ? out : Pieces();
   }
 
+  [[nodiscard]] Pieces provider_of(std::string_view text) const {
+    if (const std::optional<CodeObject> object =
+            values_.scope().object(joined({grammar::provider_block.name, ".", text})))
+      return {object->code};
+    Pieces names;
+    for (std::size_t start = 0, end = 0; start <= text.size(); start = end + 1) {
+      end = (std::min)(text.find('.', start), text.size());
+      if (names.size() == 2 || !text::is_identifier(text.substr(start, end - start))) return {};
+      names.push_back(literal(text.substr(start, end - start)));
+    }
+    return {called("ProviderReference", names)};
+  }
+
+  [[nodiscard]] Pieces providers_of(ValueRef map) const {
+    Pieces entries;
+    for (const MemberRef member : map.members()) {
+      const Pieces provider = provider_of(member.value.text());
+      if (provider.empty()) return {};
+      entries.push_back(entry_of(literal(member.key.text()), provider[0]));
+    }
+    return entries.empty() ? entries : Pieces{bracketed("{", entries, "}")};
+  }
+
   [[nodiscard]] Pieces objects_of(ValueRef list) const {
     Pieces out;
     for (const ValueRef element : list.elements()) {
-      const std::string* object = values_.object_at(element.text());
-      if (object == nullptr) return {};
-      out.push_back(*object);
+      const std::optional<CodeObject> object = values_.scope().object(element.text());
+      if (!object) return {};
+      out.push_back(object->code);
     }
     return out;
   }

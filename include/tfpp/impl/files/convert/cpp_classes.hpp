@@ -31,7 +31,7 @@ inline constexpr UntypedClass untyped_classes[] = {
      "type default description sensitive nullable ephemeral validation"},
     {&grammar::output_block, "Output",
      "value description sensitive ephemeral depends_on precondition"},
-    {&grammar::module_block, "Module", "source version count for_each depends_on"},
+    {&grammar::module_block, "Module", "source version count for_each depends_on providers"},
     {&grammar::provider_block, "Provider", "alias"},
     {&grammar::locals_block, "Locals"},
     {&grammar::terraform_block, "Terraform", "required_version cloud encryption"},
@@ -42,7 +42,7 @@ inline constexpr UntypedClass untyped_classes[] = {
     {&grammar::resource_lifecycle_block, "Lifecycle",
      "create_before_destroy prevent_destroy ignore_changes precondition postcondition "
      "replace_triggered_by action_trigger"},
-    {&grammar::provisioner_block, "Provisioner", "connection"},
+    {&grammar::provisioner_block, "Provisioner", "connection when on_failure"},
     {&grammar::connection_block, "Connection", "type host"},
     {&grammar::action_block, "Action", "count for_each provider config"},
     {&grammar::action_trigger_block, "ActionTrigger", "events actions condition on_failure"},
@@ -83,19 +83,25 @@ inline const UntypedClass* untyped_class(const grammar::BlockType& type) {
 }
 
 /// Returns the enumerator that the setter for `argument` takes for `word`, or an empty string.
-inline std::string enumerator(std::string_view argument, std::string_view word) {
+inline std::string enumerator(std::string_view owner, std::string_view argument,
+                              std::string_view word) {
   struct Enumeration {
+    /// The class that has the setter, if several have one of that name.
+    std::string_view owner;
     std::string_view arguments;
     std::string_view name;
     std::string_view words;
   };
   constexpr Enumeration enumerations[] = {
-      {"events", "ActionEvent",
+      {"", "events", "ActionEvent",
        "before_create after_create before_update after_update before_destroy after_destroy"},
-      {"on_failure", "ActionFailure", "halt taint continue"},
-      {"command override_during", "Command", "plan apply"}};
+      {"ActionTrigger", "on_failure", "ActionFailure", "halt taint continue"},
+      {"Provisioner", "on_failure", "OnFailure", "fail continue"},
+      {"", "when", "When", "create destroy"},
+      {"", "command override_during", "Command", "plan apply"}};
   for (const Enumeration& each : enumerations) {
-    if (grammar::has_word(each.arguments, argument) && grammar::has_word(each.words, word))
+    if ((each.owner.empty() || each.owner == owner) &&
+        grammar::has_word(each.arguments, argument) && grammar::has_word(each.words, word))
       return joined({each.name, "::", NameScope().claim(std::string(word))});
   }
   return "";

@@ -52,13 +52,18 @@ class ExpressionTranslator {
     expression,
     /// An expression that needs parentheses as an operand.
     operation,
+    /// A block, which stands for its reference wherever a value is due.
+    block,
   };
   struct Piece {
     std::string code{};
     Kind kind = Kind::expression;
 
+    [[nodiscard]] std::string as_expr() const {
+      return kind == Kind::block ? code + ".ref()" : code;
+    }
     [[nodiscard]] std::string operand() const {
-      return kind == Kind::operation ? joined({"(", code, ")"}) : code;
+      return kind == Kind::operation ? joined({"(", code, ")"}) : as_expr();
     }
   };
 
@@ -148,9 +153,9 @@ class ExpressionTranslator {
                                name.kind() == SyntaxKind::call ||
                                name.kind() == SyntaxKind::template_text;
       if (name.kind() != SyntaxKind::text && !is_computed) return std::nullopt;
-      const std::string key = child(tree, name, depth).code;
+      const std::string key = child(tree, name, depth).as_expr();
       if (!keys.insert(key).second) return std::nullopt;
-      members.push_back(joined({"{", key, ", ", child(tree, *++each, depth).code, "}"}));
+      members.push_back(entry_of(key, child(tree, *++each, depth).code));
     }
     return Piece{bracketed("Object{", members, "}"), Kind::constant};
   }
@@ -176,14 +181,52 @@ class ExpressionTranslator {
     SyntaxNode::Iterator step = node.begin();
     for (; step != node.end() && (*step).end_offset() <= address_end; ++step)
       address.append(".").append(name = (*step).text());
-    const std::string* known = name.empty() ? nullptr : scope_->object(address);
-    std::string code = known != nullptr ? *known : name.empty() ? "" : named_value(node, name);
-    if (code.empty()) return std::nullopt;
-    // A local is an `Expr` already, and an action has no attributes.
-    const bool takes_step = step != node.end() && (*step).kind() != SyntaxKind::splat &&
-                            ((*step).kind() == SyntaxKind::index || node.text() != "action");
-    if (known != nullptr && node.text() != "local" && !takes_step) code += ".ref()";
-    return with_steps(tree, std::move(code), step, depth);
+    if (name.empty()) return std::nullopt;
+    const CodeObject known = scope_->object(address).value_or(CodeObject{named_value(node, name)});
+    if (known.code.empty()) return std::nullopt;
+    if (step == node.end())
+      return Piece{known.code, known.is_block ? Kind::block : Kind::expression};
+    if (const Pieces getters = getters_of(known, step); !getters.empty())
+      return with_steps(tree, known.code, step, depth, getters);
+    // The splat of a block depends on its `for_each`, and an action has no attributes.
+    const bool needs_ref =
+        (*step).kind() == SyntaxKind::splat
+            ? known.is_block && (known.schema || known.block.items().argument("for_each"))
+            : known.is_block && (*step).kind() == SyntaxKind::attribute && node.text() == "action";
+    return with_steps(tree, needs_ref ? known.code + ".ref()" : known.code, step, depth);
+  }
+
+  /// Returns the getter of a typed class for each step, or an empty string where the step stays as
+  /// it is. Returns nothing if a step does not fit the schema, which `try` and `can` allow.
+  static Pieces getters_of(const CodeObject& object, SyntaxNode::Iterator step) {
+    using Shape = SchemaType::Kind;
+    if (!object.schema) return {};
+    Pieces out;
+    const bool has_keys = !!object.block.items().argument("for_each");
+    if (has_keys || object.block.items().argument("count")) {
+      if ((*step).kind() != SyntaxKind::index && (has_keys || (*step).kind() != SyntaxKind::splat))
+        return {};
+      out.emplace_back();
+      ++step;
+    }
+    const grammar::BlockType* row = &object.block.row();
+    for (SchemaType type = object.schema.type(); step != SyntaxNode::Iterator(); ++step) {
+      const SyntaxKind kind = (*step).kind();
+      std::string& getter = out.emplace_back();
+      if (type.kind() == Shape::object && kind == SyntaxKind::attribute) {
+        getter = getter_name(type, std::exchange(row, nullptr), (*step).text());
+        if (getter.empty()) return {};
+        type = type[(*step).text()].type();
+      } else if (kind == SyntaxKind::attribute
+                     ? type.kind() == Shape::map && innermost(type).kind() != Shape::object
+                     : type.kind() == Shape::list ||
+                           type.kind() == (kind == SyntaxKind::index ? Shape::map : Shape::set)) {
+        type = type.element();
+      } else if (type.kind() != Shape::any) {
+        return {};
+      }
+    }
+    return out;
   }
 
   [[nodiscard]] std::optional<Piece> bound_name(const SyntaxTree& tree, const SyntaxNode& node,
@@ -231,7 +274,7 @@ class ExpressionTranslator {
     ++loops_;
     const auto returning = [&](bool is_entry) {
       const std::size_t mark = scope_->mark();
-      std::string result = child(tree, *++part, depth).code;
+      std::string result = child(tree, *++part, depth).as_expr();
       if (is_entry) result = called("entry", {result, child(tree, *++part, depth).code});
       Pieces parameters;
       for (std::size_t i = first; i < open.size(); ++i)
@@ -250,19 +293,25 @@ class ExpressionTranslator {
     return Piece{called(is_map ? "for_map" : "for_list", arguments)};
   }
 
-  [[nodiscard]] std::optional<Piece> with_steps(const SyntaxTree& tree, std::string code,
-                                                SyntaxNode::Iterator step, int depth) const {
-    for (; step != SyntaxNode::Iterator(); ++step) {
+  [[nodiscard]] std::optional<Piece> with_steps(const SyntaxTree& tree, const std::string& code,
+                                                SyntaxNode::Iterator step, int depth,
+                                                const Pieces& getters = {}) const {
+    Pieces parts{code};
+    for (std::size_t i = 0; step != SyntaxNode::Iterator(); ++step, ++i) {
       const SyntaxNode own = *step;
       if (own.has(dotted)) return std::nullopt;
       if (own.kind() == SyntaxKind::index) {
-        code += joined({"[", child(tree, *own.begin(), depth).code, "]"});
+        parts.back() += bracketed("[", {child(tree, *own.begin(), depth).code}, "]");
+      } else if (i < getters.size() && !getters[i].empty()) {
+        parts.push_back(joined({".", getters[i], "()"}));
       } else {
-        code +=
-            own.kind() == SyntaxKind::splat ? ".splat()" : called(".attr", {literal(own.text())});
+        parts.push_back(own.kind() == SyntaxKind::splat ? ".splat()"
+                                                        : called(".attr", {literal(own.text())}));
       }
     }
-    return Piece{std::move(code)};
+    std::string flat = separated(parts, "");
+    if (flat.size() <= 60 || parts.size() == 1) return Piece{std::move(flat)};
+    return Piece{chained(parts[0], Pieces(parts.begin() + 1, parts.end()))};
   }
 
   [[nodiscard]] std::optional<Piece> call(const SyntaxTree& tree, const SyntaxNode& node,
@@ -302,10 +351,8 @@ class ExpressionTranslator {
       if (left.code != first.text() || first.kind() != SyntaxKind::number)
         left.code = called("to_expr", {left.code});
     }
-    const std::string right = second.operand();
-    const bool is_long = left.code.size() + right.size() > widest_piece;
-    return Piece{joined({left.operand(), " ", spelling(node.op()),
-                         is_long ? indented('\n' + right) : ' ' + right}),
+    return Piece{group_of(joined({left.operand(), " ", spelling(node.op())}) +
+                          char{space_or_break} + second.operand()),
                  Kind::operation};
   }
 

@@ -184,6 +184,44 @@ inline std::vector<std::string> member_names(SchemaType object, const grammar::B
   return out;
 }
 
+/// Returns the names of a member's functions. Unlike a designator or a constant, a function may
+/// share its name with the struct `names`.
+inline std::vector<std::string> function_names(const std::string& member) {
+  if (member == "names_") return {"names", member};
+  return {member};
+}
+
+/// Returns whether a reference to a resource cannot name the attribute of this member.
+inline bool needs_lookup(std::string_view attribute, std::string_view member) {
+  return !text::is_identifier(attribute) || member == "count_";
+}
+
+/// Returns the type inside all levels of lists, sets and maps.
+inline SchemaType innermost(SchemaType type) {
+  return type.is_collection() ? innermost(type.element()) : type;
+}
+
+/// Returns the getter that refers to an attribute of an object, or an empty string if there is none
+/// or it goes through `lookup`.
+inline std::string getter_name(SchemaType object, const grammar::BlockType* row,
+                               std::string_view attribute) {
+  const std::vector<std::string> names = member_names(object, row);
+  auto name = names.begin();
+  for (const SchemaItem item : object.attributes()) {
+    if (item.name() == attribute)
+      return needs_lookup(attribute, *name) ? "" : function_names(*name).front();
+    ++name;
+  }
+  return {};
+}
+
+/// Returns whether `text` starts with a bidirectional control, which compilers warn about.
+inline bool starts_with_direction_mark(std::string_view text) {
+  const std::string_view point = text.substr(0, 3);
+  return (point > "\xE2\x80\xA9" && point < "\xE2\x80\xAF") ||
+         (point > "\xE2\x81\xA5" && point < "\xE2\x81\xAA");
+}
+
 inline std::string string_literal(std::string_view text, bool keeps_unicode = false) {
   std::string out = "\"";
   for (const char c : text) {

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/convert.hpp>
 #include <tfpp/impl/files/convert/cpp_typed_blocks.hpp>
 #include <tfpp/load/loaded_directory.hpp>
 #include <tfpp/save.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <deque>
+#include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -18,49 +22,47 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail::cpp {
 
-/// Writes a C++ program with one function for each file. A block or local that others refer to
-/// becomes a named object. Objects that several files need are members of a struct, and so are the
-/// functions.
+/// Writes a C++ function for each file of a module. As in Terraform, the files refer to each other
+/// by address, so no function depends on another, or on any order of initialization.
 class Program {
  public:
   Program(const std::vector<LoadedFile>& files, const Schemas* schemas, const std::string& library)
-      : typed_(library) {
+      : library_(library), typed_(library) {
     for (const LoadedFile& file : files) add_file(file, schemas);
-    // A trial translation shows which objects each block uses.
-    for (Unit& unit : units_) {
-      translate(unit, [&unit](Unit& used) {
-        if (&used != &unit) unit.uses.push_back(&used);
-        return true;
-      });
-      for (Unit* used : unit.uses) used->is_used = true;
-    }
+    for (File& file : files_) translate(file);
+    name_objects();
   }
 
+  /// Returns one translation unit with all functions.
   /// @param scope the namespace, or empty for a program with a `main`
-  [[nodiscard]] std::string write(std::string_view scope) {
-    Pieces members;
-    for (const Unit& unit : units_)
-      for (Unit* used : unit.uses)
-        if (used->file != unit.file) declare(*used, members, /*is_member=*/true);
-    const bool has_struct = !members.empty();
-    for (const File& file : files_) members.push_back(function_of(file, has_struct));
-    std::string code = separated(members, "\n\n");
-    if (has_struct)
-      code =
-          joined({"// The data members are the blocks that several files refer to.\nstruct "
-                  "Configuration {",
-                  indented('\n' + code, 2), "\n};"});
+  [[nodiscard]] std::string write(std::string_view scope) const {
+    std::set<std::string> headers;
+    Pieces parts;
+    for (const File& file : files_) parts.push_back(function_of(file, headers));
+    if (scope.empty()) parts.push_back(main_function(headers));
+    if (!scope.empty() && files_.size() > 1) parts.push_back(earlier_struct(scope));
+    return unit_of(std::move(headers), scope, separated(parts, "\n\n"));
+  }
 
-    headers_.insert(typed_.headers().begin(), typed_.headers().end());
-    const std::string ending =
-        scope.empty() ? main_function(has_struct) : joined({"}  // namespace ", scope});
-    std::string out;
-    for (const std::string& header : headers_) out += joined({"#include <", header, ">\n"});
-    if (!scope.empty()) out += joined({"\nnamespace ", scope, " {\n"});
-    return joined({out, "\nusing namespace tfpp;\n\n", code, "\n\n", ending, "\n"});
+  /// Returns a translation unit for each file.
+  [[nodiscard]] std::vector<CppFile> write_each(std::string_view scope) const {
+    std::vector<CppFile> out;
+    for (const File& file : files_) {
+      std::set<std::string> headers;
+      const std::string function = function_of(file, headers);
+      out.push_back({file.loaded.path, std::string(class_of(file).name), file.function,
+                     unit_of(std::move(headers), scope, function)});
+    }
+    return out;
   }
 
  private:
+  /// The code for a comment of a file, or for its block with this number.
+  struct Statement {
+    std::string code{};
+    std::optional<std::size_t> unit{};
+  };
+
   struct File {
     File(const LoadedFile& file, const Schemas* supplied)
         : loaded(file), schemas(file.document, supplied, {}) {}
@@ -70,18 +72,21 @@ class Program {
     std::string function{};
     std::size_t first_unit = 0;
     bool keeps_spelling = false;
+    std::vector<Statement> statements{};
+    /// The blocks that the statements name.
+    std::set<std::size_t> uses{};
   };
 
-  /// A top-level block, or the reference to a local value.
+  /// A top-level block.
   struct Unit {
     BlockView block{};
     const File* file = nullptr;
+    const TypedClass* typed = nullptr;
+    bool is_translated = false;
+    bool fits_class = false;
+    /// Whether its own file refers to it before its statement, and so by its address.
+    bool is_used_early = false;
     std::string name{};
-    std::string local{};
-    std::vector<Unit*> uses{};
-    bool is_used = false;
-    bool is_visited = false;
-    bool is_declared = false;
   };
 
   struct FileClass {
@@ -106,6 +111,10 @@ class Program {
     }
   }
 
+  static const FileClass& class_of(const File& file) {
+    return file_classes[static_cast<std::size_t>(file.loaded.document.kind())];
+  }
+
   void add_file(const LoadedFile& loaded, const Schemas* schemas) {
     File& file = files_.emplace_back(loaded, schemas);
     file.function = names_.claim(snake_case(loaded.path));
@@ -114,25 +123,8 @@ class Program {
     const bool declares =
         loaded.document.kind() == FileKind::configuration && !is_override_name(loaded.path);
     for (const BlockView& block : loaded.document.blocks()) {
-      Unit& unit = units_.emplace_back(Unit{block, &file});
-      if (declares && block.row() == grammar::locals_block) add_locals(block, file);
-      if (!declares || !has_reference(block.row())) continue;
-      unit.name = names_.claim(
-          snake_case(block.address()),
-          /*is_also_reserved=*/snake_case(block.address()).find('_') == std::string::npos);
-      objects_.emplace(block.address(), &unit);
-    }
-  }
-
-  void add_locals(const BlockView& block, const File& file) {
-    for (const ArgumentRef each : block.node().items().arguments()) {
-      const std::string address = joined({"local.", each.name()});
-      const std::string name = snake_case(address);
-      objects_.emplace(address,
-                       &locals_.emplace_back(
-                           Unit{.file = &file,
-                                .name = names_.claim(name, /*is_also_reserved=*/name == "local"),
-                                .local = std::string(each.name())}));
+      if (declares && has_reference(block.row())) objects_.emplace(block.address(), units_.size());
+      units_.push_back({block, &file, typed_.class_of(block, file.schemas)});
     }
   }
 
@@ -143,119 +135,236 @@ class Program {
            row == action_block;
   }
 
-  /// @param is_visible decides whether the code may name an object
-  std::string translate(const Unit& unit, const std::function<bool(Unit&)>& is_visible) {
-    if (!unit.local.empty()) return called("local", {literal(unit.local)});
-    CodeScope scope(
-        [&](const std::string& address) {
-          const auto found = objects_.find(address);
-          return found != objects_.end() && is_visible(*found->second) ? &found->second->name
-                                                                       : nullptr;
-        },
-        names_);
-    const BlockTranslator untyped(ValueTranslator(scope, unit.file->keeps_spelling));
-    std::optional<std::string> typed = typed_.block(unit.block, unit.file->schemas, untyped);
-    return typed ? std::move(*typed) : untyped.block(unit.block.node());
-  }
-  std::string translate(const Unit& unit) {
-    return translate(unit, [](const Unit& used) { return used.is_declared; });
+  static bool is_at_hand(const Unit& unit, const File& file) {
+    return unit.file == &file && unit.is_translated && !unit.is_used_early;
   }
 
-  /// Declares an object after those that it uses. A reference that closes a cycle stays text.
-  void declare(Unit& root, Pieces& out, bool is_member) {
-    std::vector<std::pair<Unit*, std::size_t>> open;
-    const auto enter = [&open](Unit* unit) {
-      if (!std::exchange(unit->is_visited, true)) open.emplace_back(unit, 0);
-    };
-    for (enter(&root); !open.empty();) {
-      Unit& unit = *open.back().first;
-      if (const std::size_t next = open.back().second++; next < unit.uses.size()) {
-        enter(unit.uses[next]);
-        continue;
-      }
-      const std::string code = translate(unit);
-      const std::string type = unit.local.empty() ? code.substr(0, code.find('(')) : "Expr";
-      out.push_back(
-          joined({"const ", is_member ? type : "auto", " ", unit.name, " = ", code, ";"}));
-      unit.is_declared = true;
-      open.pop_back();
+  /// Returns an earlier block of the same file, or else a reference by address. That of a resource
+  /// gets a name, and that of a variable or module is short enough without one.
+  std::optional<CodeObject> find(const std::string& address, const File& file) {
+    const auto found = objects_.find(address);
+    if (found == objects_.end()) return std::nullopt;
+    Unit& unit = units_[found->second];
+    const grammar::BlockType& row = unit.block.row();
+    const std::string name = char{object_start} + std::to_string(found->second) + char{object_end};
+    const SchemaItem schema = unit.typed == nullptr ? SchemaItem() : unit.typed->schema;
+    if (is_at_hand(unit, file))
+      return CodeObject{name, true, unit.fits_class ? schema : SchemaItem(), unit.block.node()};
+    if (row == grammar::variable_block || row == grammar::module_block)
+      return CodeObject{
+          called(row == grammar::module_block ? "module" : "var", {literal(unit.block.label(0))})};
+    if (row == grammar::provider_block || row == grammar::action_block) return std::nullopt;
+    unit.is_used_early = unit.is_used_early || unit.file == &file;
+    return CodeObject{name, unit.typed != nullptr, schema, unit.block.node()};
+  }
+
+  /// Calls `f` with each piece of `code`, and the number of the object that follows it, if any.
+  template <class F>
+  static void split_at_objects(std::string_view code, const F& f) {
+    for (std::size_t at = 0; (at = code.find(char{object_start})) != std::string_view::npos;) {
+      const std::size_t end = code.find(char{object_end}, at);
+      f(code.substr(0, at),
+        std::optional<std::size_t>(std::stoul(std::string(code.substr(at + 1, end - at - 1)))));
+      code.remove_prefix(end + 1);
     }
+    f(code, std::optional<std::size_t>());
   }
 
-  std::string function_of(const File& file, bool is_member) {
+  void translate(File& file) {
     const Document& document = file.loaded.document;
-    const FileClass& own = file_classes[static_cast<std::size_t>(document.kind())];
-    headers_.insert(joined({"tfpp/", own.header, ".hpp"}));
-    Pieces statements{joined({own.name, " doc;"})};
-    CodeScope scope([](const std::string&) { return nullptr; }, names_);
-    const BlockTranslator plain(ValueTranslator(scope, file.keeps_spelling));
+    CodeScope scope([&](const std::string& address) { return find(address, file); }, parameters_);
+    const BlockTranslator untyped(ValueTranslator(scope, file.keeps_spelling));
     const auto add_item = [&](ItemRef item) {
-      statements.push_back(joined({"doc", plain.item({}, item), ";"}));
+      file.statements.push_back({untyped.item({}, item)});
     };
     for (const ItemRef item : document.header().items()) add_item(item);
     document.tree().for_each(
         [&](std::size_t comment) { add_item(document.tape().cursor<CommentRef>(comment)); },
         [&](std::uint32_t entry) {
           Unit& unit = units_[file.first_unit + entry];
-          if (unit.is_used) declare(unit, statements, /*is_member=*/false);
-          for (Unit* used : unit.uses) declare(*used, statements, /*is_member=*/false);
-          statements.push_back(
-              joined({"doc.add(", unit.is_used ? unit.name : translate(unit), ");"}));
+          scope.forget(0);
+          std::optional<std::string> code;
+          if (unit.typed != nullptr)
+            code =
+                TypedClasses::block(unit.block, name_of(*unit.typed), unit.typed->schema, untyped);
+          unit.fits_class = code.has_value();
+          file.statements.push_back({code ? std::move(*code) : untyped.block(unit.block.node()),
+                                     file.first_unit + entry});
+          unit.is_translated = true;
         });
-    statements.emplace_back("return doc;");
-    return joined(
-        {own.name, " ", file.function, is_member ? "() const {" : "() {", body_of(statements)});
+    for (const Statement& statement : file.statements) {
+      split_at_objects(statement.code, [&](std::string_view, std::optional<std::size_t> object) {
+        if (object) file.uses.insert(*object);
+      });
+    }
   }
 
-  /// Returns statements and the closing brace, with a blank line above each long statement.
+  /// Returns the names that a block may have, from the best on: its label or its type, whichever is
+  /// shorter, then both, and then its address.
+  static Pieces names_for(const BlockView& block) {
+    const bool has_type = schema_kind_of(block.row()) && block.row() != grammar::provider_block;
+    const std::string address(block.address());
+    std::string label =
+        snake_case(has_type ? block.label(1) : address.substr(address.rfind('.') + 1));
+    const std::string type = snake_case(has_type ? without_prefix(block.label(0)) : block.type());
+    const bool says_nothing = grammar::has_word("current default main this", label);
+    Pieces out{label, type, joined({label, "_", type}), snake_case(address)};
+    if (has_type && type.size() < label.size()) std::swap(out[0], out[1]);
+    if (!has_type) std::erase(out, type);
+    if (has_type && says_nothing) std::erase(out, label);
+    return out;
+  }
+
+  /// Gives each used block the first of its names that no other one wants, in the whole module.
+  void name_objects() {
+    std::map<std::size_t, Pieces> wishes;
+    std::unordered_map<std::string, int> demand;
+    for (const File& file : files_)
+      for (const std::size_t used : file.uses) wishes.try_emplace(used);
+    for (auto& [number, names] : wishes) {
+      names = names_for(units_[number].block);
+      for (const std::string& name : std::set(names.begin(), names.end())) ++demand[name];
+    }
+    for (const std::string& name : parameters_)
+      if (!names_.has(name)) names_.claim(name);
+    for (const Unit& unit : units_)
+      if (unit.typed != nullptr) ++demand[unit.typed->package];
+    for (const auto& [number, names] : wishes) {
+      const auto best = std::find_if(names.begin(), names.end() - 1, [&](const std::string& name) {
+        return demand[name] == 1 && !hides_a_name(name) && !names_.has(name);
+      });
+      units_[number].name = names_.claim(*best, hides_a_name(*best));
+    }
+  }
+
+  /// The alias for a provider such as `local` would hide the library's function.
+  [[nodiscard]] std::string name_of(const TypedClass& typed) const {
+    return hides_a_name(typed.package) ? joined({library_, "::", typed.name}) : typed.name;
+  }
+
+  [[nodiscard]] std::string reference_to(const Unit& unit) const {
+    const std::string name = literal(unit.block.label(1));
+    if (unit.typed != nullptr)
+      return called(joined({"declared<", name_of(*unit.typed), ">"}), {name});
+    return called(unit.block.type(), {literal(unit.block.label(0)), name});
+  }
+
+  std::string function_of(const File& file, std::set<std::string>& headers) const {
+    headers.insert(joined({"tfpp/", class_of(file).header, ".hpp"}));
+    std::set<std::string> aliases;
+    const auto include = [&](const TypedClass* typed) {
+      if (typed == nullptr) return;
+      headers.insert(typed->header);
+      if (!hides_a_name(typed->package))
+        aliases.insert(
+            joined({"namespace ", typed->package, " = ", library_, "::", typed->package, ";"}));
+    };
+    Pieces statements;
+    for (const std::size_t used : file.uses) {
+      const Unit& unit = units_[used];
+      if (is_at_hand(unit, file)) continue;
+      include(unit.typed);
+      statements.push_back(followed(joined({"const auto ", unit.name, " ="}), reference_to(unit)) +
+                           ';');
+    }
+    statements.push_back(joined({class_of(file).name, " doc;"}));
+    for (const Statement& statement : file.statements) {
+      std::string code;
+      split_at_objects(statement.code,
+                       [&](std::string_view text, std::optional<std::size_t> object) {
+                         code.append(text).append(object ? units_[*object].name : "");
+                       });
+      if (!statement.unit) {
+        statements.push_back(joined({"doc", code, ";"}));
+        continue;
+      }
+      const Unit& unit = units_[*statement.unit];
+      if (unit.fits_class) include(unit.typed);
+      const bool is_named = file.uses.contains(*statement.unit) && is_at_hand(unit, file);
+      statements.push_back(is_named ? followed(joined({"const auto ", unit.name, " ="}), code) +
+                                          joined({";\ndoc.add(", unit.name, ");"})
+                                    : joined({"doc.add(", code, ");"}));
+    }
+    statements.emplace_back("return doc;");
+    statements.insert(statements.begin(), aliases.begin(), aliases.end());
+    return joined({class_of(file).name, " ", file.function, "() {", body_of(statements)});
+  }
+
+  /// Returns statements and the closing brace. Blank lines set off a long statement.
   static std::string body_of(const Pieces& statements) {
     std::string out;
-    for (const std::string& statement : statements)
-      out.append(has_line_break(statement) ? "\n\n" : "\n").append(statement);
-    return indented(out, 2) + "\n}";
+    bool was_long = false;
+    for (const std::string& statement : statements) {
+      const std::string lines = LineBreaker::lines_of(statement, 2);
+      const bool is_long = has_line_break(lines);
+      out.append(was_long || (is_long && !out.empty()) ? "\n\n" : "\n").append(lines);
+      was_long = is_long;
+    }
+    return out + "\n}";
   }
 
-  std::string main_function(bool has_struct) {
+  static std::string unit_of(std::set<std::string> headers, std::string_view scope,
+                             const std::string& code) {
+    headers.insert("tfpp/tfpp.hpp");
+    std::string out;
+    for (const std::string& header : headers) out += joined({"#include <", header, ">\n"});
+    if (scope.empty()) return joined({out, "\nusing namespace tfpp;\n\n", code, "\n"});
+    return joined({out, "\nnamespace ", scope, " {\nusing namespace tfpp;\n\n", code, "\n}\n"});
+  }
+
+  /// Up to release 0.5, the functions were members of this struct if files shared a block.
+  [[nodiscard]] std::string earlier_struct(std::string_view scope) const {
+    std::string out = "// The same functions as members.\nstruct Configuration {\n";
+    for (const File& file : files_) {
+      out += joined(
+          {"  static constexpr auto ", file.function, " = ::", scope, "::", file.function, ";\n"});
+    }
+    return out + "};";
+  }
+
+  std::string main_function(std::set<std::string>& headers) const {
     Pieces statements;
-    if (has_struct) statements.emplace_back("const Configuration configuration;");
     std::set<std::string> folders;
     for (const File& file : files_) {
       const std::string& path = file.loaded.path;
       if (const std::string folder = path.substr(0, path.rfind('/') + 1);
           !folder.empty() && folders.insert(folder).second) {
-        headers_.insert("filesystem");
+        headers.insert("filesystem");
         statements.push_back(called("std::filesystem::create_directories", {literal(folder)}) +
                              ';');
       }
-      if (file_syntax(path) == Syntax::native) headers_.insert("tfpp/write_hcl.hpp");
+      if (file_syntax(path) == Syntax::native) headers.insert("tfpp/write_hcl.hpp");
       Pieces arguments{literal(path)};
-      if (const Pieces options = save_options(file.loaded); !options.empty())
+      if (const Pieces options = save_options(file); !options.empty())
         arguments.push_back(bracketed("{", options, "}"));
-      statements.push_back(joined({has_struct ? "configuration." : "", file.function, "()",
-                                   called(".save", arguments), ";"}));
+      statements.push_back(joined({file.function, "()", called(".save", arguments), ";"}));
     }
     return joined({"int main() {", body_of(statements)});
   }
 
-  static Pieces save_options(const LoadedFile& file) {
-    Pieces out;
-    if (const std::optional<Target>& target = DocumentAccess::source(file.document).target) {
-      out.push_back(joined({".write = {.target = Target{",
-                            target->product == terraform ? "terraform" : "opentofu", ", {",
-                            std::to_string(target->version.major), ", ",
-                            std::to_string(target->version.minor), "}}}"}));
+  static Pieces save_options(const File& file) {
+    Pieces write;
+    if (const std::optional<Target>& target = DocumentAccess::source(file.loaded.document).target) {
+      write.push_back(
+          joined({".target = Target{", target->product == terraform ? "terraform" : "opentofu",
+                  ", {", std::to_string(target->version.major), ", ",
+                  std::to_string(target->version.minor), "}}"}));
     }
-    if (is_override_name(file.path)) out.emplace_back(".override_file = true");
+    if (!file.keeps_spelling) write.push_back(".line_width = " + std::to_string(line_width));
+    Pieces out;
+    if (!write.empty()) out.push_back(".write = " + bracketed("{", write, "}"));
+    if (is_override_name(file.loaded.path)) out.emplace_back(".override_file = true");
     return out;
   }
 
+  std::string library_;
   std::deque<File> files_{};
-  std::deque<Unit> units_{};
-  std::deque<Unit> locals_{};
-  std::unordered_map<std::string, Unit*> objects_{};
-  NameScope names_{compound_library_names};
+  std::vector<Unit> units_{};
+  std::unordered_map<std::string, std::size_t> objects_{};
+  NameScope names_{};
+  /// The names of iterators.
+  NameSet parameters_{};
   TypedClasses typed_;
-  std::set<std::string> headers_{"tfpp/tfpp.hpp"};
 };
 
 }  // namespace detail::cpp

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <functional>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -16,16 +17,36 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail::cpp {
 
-/// The functions and constants with a `_` that a program names without a namespace.
-inline constexpr std::string_view compound_library_names = "for_list for_map template_expr to_expr";
+/// Returns whether a variable of this name would hide one that the code needs, or draw a warning.
+inline bool hides_a_name(const std::string& name) {
+  // The library's names, and the global variables of the C library.
+  constexpr std::string_view visible =
+      "call cond data declared doc entry ephemeral expand expr for_list for_map grouped local "
+      "module "
+      "number opentofu raw resource self template_expr terraform tmpl to_expr type var where "
+      "daylight environ optarg opterr optind optopt signgam timezone tzname";
+  const std::string stem = name.substr(0, name.find_last_not_of("0123456789") + 1);
+  return is_reserved(name) || grammar::has_word(visible, name) ||
+         grammar::has_word("body it k v", stem);
+}
+
+/// What the code has at hand for a block of the module.
+struct CodeObject {
+  std::string code{};
+  /// Whether it is a block, as opposed to a reference.
+  bool is_block = false;
+  /// The schema of its typed class, if it has one.
+  SchemaItem schema{};
+  BlockRef block{};
+};
 
 /// The C++ names that the code for one top-level block can use: the program's objects, and the
 /// parameters of the enclosing lambdas. It records their uses, because an unused parameter draws a
 /// warning and a used name must be captured.
 class CodeScope {
  public:
-  /// Returns the name of the C++ object for an address, or null if that object is out of scope.
-  using FindObject = std::function<const std::string*(const std::string&)>;
+  /// Returns the object for an address, if the module declares it.
+  using FindObject = std::function<std::optional<CodeObject>(const std::string&)>;
 
   /// The iterator of a dynamic block, or a variable of a `for` expression.
   struct Binding {
@@ -37,12 +58,13 @@ class CodeScope {
     bool is_in_text = false;
   };
 
-  /// @param taken the names of the program's objects and functions; must outlive the scope
-  CodeScope(FindObject find, const NameScope& taken) : find_(std::move(find)), taken_(&taken) {}
+  /// @param parameters receives the names of iterators; must outlive the scope
+  CodeScope(FindObject find, NameSet& parameters)
+      : find_(std::move(find)), parameters_(&parameters) {}
 
-  [[nodiscard]] const std::string* object(std::string_view address) {
-    const std::string* found = find_(std::string(address));
-    if (found != nullptr) uses_.push_back(0);
+  [[nodiscard]] std::optional<CodeObject> object(std::string_view address) {
+    std::optional<CodeObject> found = find_(std::string(address));
+    if (found && found->code.starts_with(char{object_start})) uses_.push_back(0);
     return found;
   }
 
@@ -80,19 +102,12 @@ class CodeScope {
   }
 
   /// Returns a name for an iterator's parameter that hides no other name.
-  [[nodiscard]] std::string parameter_for(std::string_view iterator) const {
-    // The library's names, and the global variables of the C library.
-    constexpr std::string_view visible =
-        "call cond doc entry expand expr grouped local module number opentofu raw self terraform "
-        "tmpl type var where daylight environ optarg opterr optind optopt signgam timezone tzname";
+  [[nodiscard]] std::string parameter_for(std::string_view iterator) {
     const std::string name = snake_case(iterator);
-    const std::string stem = name.substr(0, name.find_last_not_of("0123456789") + 1);
-    const bool is_hiding =
-        is_reserved(name) || taken_->has(name) || grammar::has_word(visible, name) ||
-        grammar::has_word(compound_library_names, name) || grammar::has_word("body it k v", stem);
-    std::string out = is_hiding ? name + '_' : name;
-    for (int number = 2; taken_->has(out) || has_parameter(out); ++number)
+    std::string out = hides_a_name(name) ? name + '_' : name;
+    for (int number = 2; has_parameter(out); ++number)
       out = joined({name, "_", std::to_string(number)});
+    parameters_->insert(out);
     return out;
   }
 
@@ -105,7 +120,7 @@ class CodeScope {
   }
 
   FindObject find_;
-  const NameScope* taken_;
+  NameSet* parameters_;
   std::vector<Binding> bindings_{};
   /// 0 for an object, and 1 more than its index for a binding.
   std::vector<std::size_t> uses_{};
@@ -119,10 +134,9 @@ inline std::string numbered(std::string_view name, std::size_t level) {
 /// Returns a lambda with one statement.
 inline std::string lambda(std::string_view captures, const Pieces& parameters,
                           std::string_view statement) {
-  const std::string head = joined({captures, "(", separated(parameters, ", "), ") {"});
-  if (head.size() + statement.size() < widest_piece - 16 && !has_line_break(statement))
-    return joined({head, " ", statement, "; }"});
-  return joined({head, indented(joined({"\n", statement}), 2), ";\n}"});
+  const std::string body =
+      char{space_or_break} + std::string(statement) + ';' + char{closing_break};
+  return joined({captures, "(", separated(parameters, ", "), ") {", group_of(body), "}"});
 }
 
 }  // namespace detail::cpp

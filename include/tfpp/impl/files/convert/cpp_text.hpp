@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/files/convert/cpp_layout.hpp>
 #include <tfpp/impl/files/convert/cpp_names.hpp>
 #include <tfpp/impl/language/hcl/text.hpp>
 
@@ -8,31 +9,18 @@
 #include <cstddef>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
-/// Lays out C++ expressions. A piece of code is a string whose lines are indented relative to its
-/// first.
+/// Builds C++ expressions. A piece of code is a string with marks where lines may break.
 namespace tfpp {
 inline namespace v1 {
 namespace detail::cpp {
 
 using Pieces = std::vector<std::string>;
 
-/// Longer pieces are broken into lines. The rest of a line is left for indentation.
-inline constexpr std::size_t widest_piece = 76;
-
-/// Deeper values and blocks are not indented level by level, which would take cubic time.
-inline constexpr std::size_t deepest_indented = 16;
-
-/// Indents all lines but the first.
-inline std::string indented(std::string_view code, std::size_t spaces = 4) {
-  std::string out;
-  for (std::size_t i = 0; i < code.size(); ++i) {
-    out += code[i];
-    if (code[i] == '\n' && i + 1 != code.size() && code[i + 1] != '\n') out.append(spaces, ' ');
-  }
-  return out;
-}
+/// A shorter literal is never split, nor moved away from its function.
+inline constexpr std::size_t short_text = 40;
 
 inline std::string separated(const Pieces& pieces, std::string_view separator) {
   std::string out;
@@ -41,27 +29,46 @@ inline std::string separated(const Pieces& pieces, std::string_view separator) {
   return out;
 }
 
-/// Returns a list in brackets. A long last item continues the first line, as a lambda would.
-inline std::string bracketed(std::string_view open, const Pieces& items, std::string_view close) {
-  std::string flat = joined({open, separated(items, ", "), close});
-  const std::size_t first_line = (std::min)(flat.find('\n'), flat.size());
-  const bool is_call = close != "}";
-  const bool hangs =
-      items.empty() || (is_call && first_line >= flat.size() - close.size() - items.back().size() &&
-                        !items.back().starts_with('"'));
-  if (first_line <= widest_piece && (first_line == flat.size() || hangs)) return flat;
-  return joined({open, indented('\n' + separated(items, ",\n")), is_call ? "" : ",\n", close});
+inline std::string group_of(std::string_view code, Mark opening = open_group) {
+  return char{opening} + std::string(code) + char{close_group};
 }
 
-inline std::string called(std::string_view function, const Pieces& arguments) {
-  return bracketed(joined({function, "("}), arguments, ")");
+/// Returns the code with a mark that lets it start on the current line. Text gets its own line.
+inline std::string hanging(const std::string& code) {
+  return code.starts_with(char{open_text}) ? code : char{hang} + code;
+}
+
+/// Returns `head`, a space and `rest`, which moves to the next line if it must.
+inline std::string followed(std::string_view head, const std::string& rest) {
+  return group_of(std::string(head) + char{space_or_break} + hanging(rest));
+}
+
+/// Returns a list in brackets. The last argument of a call may continue the first line.
+inline std::string bracketed(std::string_view open, Pieces items, std::string_view close) {
+  if (items.empty() ||
+      (items.size() == 1 && items[0].size() <= short_text && !has_line_break(items[0])))
+    return joined({open, separated(items, ""), close});
+  if (close != "}") items.back() = hanging(items.back());
+  return joined({open,
+                 group_of(char{break_point} + separated(items, std::string{',', space_or_break})),
+                 close});
+}
+
+inline std::string called(std::string_view function, Pieces arguments) {
+  return bracketed(joined({function, "("}), std::move(arguments), ")");
+}
+
+/// Returns a member of a braced object.
+inline std::string entry_of(std::string_view key, const std::string& value) {
+  return followed(joined({"{", key, ","}), value) + '}';
 }
 
 /// Returns `head` followed by calls that start with a dot.
 inline std::string chained(const std::string& head, const Pieces& calls) {
-  std::string flat = head + separated(calls, "");
-  if (calls.empty() || (flat.size() <= widest_piece && !has_line_break(flat))) return flat;
-  return head + indented('\n' + separated(calls, "\n"));
+  if (calls.empty()) return head;
+  const std::string point(1, break_point);
+  const bool hangs = calls.size() == 1 && head.size() < 12;
+  return group_of(head + point + (hangs ? hanging(calls[0]) : separated(calls, point)));
 }
 
 /// Returns whether a raw string literal can hold `text` without a warning from the compiler.
@@ -77,29 +84,55 @@ inline std::string raw_literal(std::string_view text) {
   return joined({"R\"", mark, "(", text, ")", mark, "\""});
 }
 
-/// Returns a string literal, with one line of code for each line of text.
+/// Returns the literal for one line of text, which may be split between words and in long words.
+inline std::string line_literal(std::string_view text, bool is_raw) {
+  bool keeps_unicode = true;
+  for (std::size_t i = 0; i < text.size(); ++i)
+    keeps_unicode = keeps_unicode && !starts_with_direction_mark(text.substr(i));
+  if (text.size() <= short_text)
+    return is_raw ? raw_literal(text) : string_literal(text, keeps_unicode);
+  std::string out;
+  while (!text.empty()) {
+    std::size_t size = (std::min)(text.find_first_not_of(" \n", text.find(' ')), text.size());
+    if (size > 60) size = (std::min)(text.find_first_of("/,:", 8), std::size_t{20}) + 1;
+    while (size < text.size() && (static_cast<unsigned char>(text[size]) & 0xC0) == 0x80) ++size;
+    // A split must not hide a trigraph from the escapes.
+    while (size < text.size() && text[size] == '?') ++size;
+    const std::string word = string_literal(text.substr(0, size), keeps_unicode);
+    if (!out.empty()) out += is_raw ? split_raw_text : split_text;
+    out += is_raw ? text.substr(0, size) : std::string_view(word).substr(1, word.size() - 2);
+    text.remove_prefix(size);
+  }
+  return is_raw ? joined({"R\"(", out, ")\""}) : joined({"\"", out, "\""});
+}
+
+/// Returns a string literal, with at least one line of code for each line of text.
 inline std::string literal(std::string_view text) {
   if (text.find('\0') != std::string_view::npos)
     return called("std::string_view", {string_literal(text), std::to_string(text.size())});
-  if (!has_line_break(text) && text.find_first_of("\"\\") != std::string_view::npos &&
-      is_printable(text))
-    return raw_literal(text);
+  const bool is_short = text.size() <= short_text && !has_line_break(text);
+  const bool is_raw = !has_line_break(text) && is_printable(text) &&
+                      text.find_first_of("\"\\") != std::string_view::npos &&
+                      (is_short || text.find(")\"") == std::string_view::npos);
   Pieces lines;
   do {
     const std::string_view line = text.substr(0, (std::min)(text.find('\n'), text.size()) + 1);
-    // Compilers warn about the bidirectional controls, which start with this byte.
-    lines.push_back(
-        string_literal(line, /*keeps_unicode=*/line.find('\xE2') == std::string_view::npos));
+    lines.push_back(line_literal(line, is_raw));
     text.remove_prefix(line.size());
   } while (!text.empty());
-  return separated(lines, "\n");
+  return is_short ? lines[0] : group_of(separated(lines, "\n"), open_text);
 }
 
 /// Returns a literal for native syntax, where added indentation does no harm outside heredocs.
 inline std::string source_literal(std::string_view source) {
-  return has_line_break(source) && is_printable(source) &&
+  std::size_t longest = 0;
+  for (std::size_t start = 0, end = 0; start < source.size(); start = end + 1) {
+    end = (std::min)(source.find('\n', start), source.size());
+    longest = (std::max)(longest, end - start);
+  }
+  return has_line_break(source) && is_printable(source) && longest <= 72 &&
                  source.find("<<") == std::string_view::npos
-             ? raw_literal(source)
+             ? group_of(raw_literal(source), open_text)
              : literal(source);
 }
 

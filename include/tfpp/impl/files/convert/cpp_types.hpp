@@ -58,7 +58,7 @@ class TypeTranslator {
       const std::string_view name = (*each).text();
       const std::optional<std::string> own = attribute(*++each, depth);
       if (!own || !text::is_identifier(name) || !names.insert(name).second) return std::nullopt;
-      members.push_back(joined({"{", literal(name), ", ", *own, "}"}));
+      members.push_back(entry_of(literal(name), *own));
     }
     return bracketed("{", members, "}");
   }

@@ -57,6 +57,14 @@ class ValueTranslator {
                             : called("expr", {source_literal(text)});
   }
 
+  /// Returns the elements of a list in bare braces.
+  [[nodiscard]] std::string elements(ValueRef list, grammar::Reading reading) const {
+    Pieces parts;
+    for (const ValueRef element : list.elements())
+      parts.push_back(value(element, reading, /*is_braced=*/false));
+    return bracketed("{", parts, "}");
+  }
+
   /// Returns the value as JSON spells it, for use with `raw`.
   [[nodiscard]] static std::string json(ValueRef at, grammar::Reading reading,
                                         bool is_braced = true) {
@@ -72,10 +80,6 @@ class ValueTranslator {
     return literal(escaped);
   }
 
-  /// Returns the object for the block at `address`, or null.
-  [[nodiscard]] const std::string* object_at(std::string_view address) const {
-    return address.starts_with("local.") ? nullptr : scope_->object(address);
-  }
   [[nodiscard]] CodeScope& scope() const noexcept { return *scope_; }
   [[nodiscard]] bool keeps_spelling() const noexcept { return keeps_spelling_; }
 
@@ -88,51 +92,26 @@ class ValueTranslator {
     if (at.is_null()) return "nullptr";
     if (at.tag() == Tag::boolean) return at.is_true() ? "true" : "false";
     if (at.tag() == Tag::number) return number_literal(at.text());
-    if (at.depth() > deepest_indented) {
-      std::string out;
-      append_deep(out, at, is_braced, translate);
-      return out;
-    }
     Pieces parts;
     for (const ValueRef element : at.elements()) parts.push_back(translate(element, Part::element));
     for (const MemberRef member : at.members()) {
       const std::string name = translate(member.key, Part::key);
-      parts.push_back(joined({"{", name, ", ", translate(member.value, Part::member), "}"}));
+      parts.push_back(entry_of(name, translate(member.value, Part::member)));
     }
     if (at.is_list()) return bracketed("List{", parts, "}");
     return bracketed(is_braced && !parts.empty() ? "{" : "Object{", parts, "}");
   }
 
-  /// Appends a deeply nested list or object, with one unindented line for each element.
-  template <class Translate>
-  static void append_deep(std::string& out, ValueRef at, bool is_braced,
-                          const Translate& translate) {
-    const auto append_part = [&](ValueRef part, Part role) {
-      if (part.depth() > deepest_indented)
-        return append_deep(out, part, /*is_braced=*/role == Part::member, translate);
-      out += translate(part, role);
-    };
-    if (at.is_list() || !is_braced) out += at.is_list() ? "List" : "Object";
-    std::string_view separator = "{";
-    for (const ValueRef element : at.elements()) {
-      out += std::exchange(separator, ",\n");
-      append_part(element, Part::element);
-    }
-    for (const MemberRef member : at.members()) {
-      out += joined({std::exchange(separator, ",\n"), "{", translate(member.key, Part::key), ", "});
-      append_part(member.value, Part::member);
-      out += '}';
-    }
-    out += '}';
-  }
-
   [[nodiscard]] std::string key(ValueRef at, grammar::Reading reading) const {
     if (at.is_text()) return literal(at.text());
+    // A key is text or an `Expr`, never a block.
+    const std::optional<CodeObject> object = scope_->object(at.text());
+    if (object && object->is_block && !at.is_template()) return object->code + ".ref()";
     return ValueTranslator(*scope_, /*keeps_spelling=*/false).value(at, reading);
   }
 
   [[nodiscard]] std::string traversal(std::string_view text, grammar::Reading reading) const {
-    if (const std::string* object = object_at(text)) return *object;
+    if (const std::optional<CodeObject> object = scope_->object(text)) return object->code;
     if (reading == grammar::Reading::traversal || reading == grammar::Reading::traversal_list)
       return literal(text);
     const ParsedSyntax parsed = parse_expression(text);
