@@ -62,8 +62,8 @@ class Difference {
   [[nodiscard]] std::size_t size() const noexcept { return changes_.size(); }
 
   /// Returns a human-readable report, or `no changes`. Every line ends with a newline, and
-  /// control characters are escaped. Of a script it shows the changed lines, and of a `jsonencode`
-  /// the changed members.
+  /// control characters are escaped. Of a script it shows the changed lines, and of a call such as
+  /// `jsonencode` or `merge` the changed members.
   ///
   ///     ~ aws_instance.web
   ///         ~ instance_type: "t3.micro" -> "m5.large"
