@@ -333,8 +333,6 @@ void ClassWriter::write_declarations(const std::string& name, const Members& mem
       code_.line({"using ", member.alias, " = ", scope_, "::", member.builder, "<Lazy>;"});
   write_names(members);
   if (usage.empty()) return;
-  const bool has_blocks = std::ranges::any_of(
-      members, [](const Member& member) { return member.is_required && !member.alias.empty(); });
   code_.blank();
   code_.open({"static void tfpp_usage() {"});
   code_.line({"static_assert(!std::is_void_v<Lazy>,"});
@@ -342,8 +340,7 @@ void ClassWriter::write_declarations(const std::string& name, const Members& mem
               string_literal(joined(
                   {"write ", usage,
                    " with exactly these arguments, in this order; pass each optional one to its "
-                   "setter",
-                   has_blocks ? "; a required block may also be [](auto& it) { ... }" : ""})),
+                   "setter; a block with optional arguments is [](auto& it) { it.name(x); }"})),
               ");"});
   code_.close("}");
   code_.open({"struct Required {"});

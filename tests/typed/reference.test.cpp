@@ -65,6 +65,12 @@ BOOST_AUTO_TEST_CASE(provider_functions_have_typed_results) {
              "provider::odd::delete(var.o, null): any");
 }
 
+BOOST_AUTO_TEST_CASE(a_block_of_another_file_is_referred_to_by_its_name) {
+  const auto web = declared<Server>("web");
+  BOOST_TEST(to_native(web.id()) == "shapes_server.web.id");
+  BOOST_TEST(to_native(web[0].disk()[1].size()) == "shapes_server.web[0].disk[1].size");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace typed_reference_tests

@@ -48,9 +48,7 @@ class PendingArgument {
   void take(const ValueView& value, Effect effect = Effect::replace);
 
  private:
-  [[noreturn]] void reject(std::string_view why) const {
-    fail({name_, " (", to_text(where_), "): ", why});
-  }
+  [[noreturn]] void reject(std::string_view why) const;
 
   /// Returns the argument's new value.
   /// @param before its current value, or a null cursor

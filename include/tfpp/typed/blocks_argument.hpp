@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/typed/argument.hpp>
 
 #include <concepts>
@@ -29,24 +30,11 @@ class PendingBlocks {
       : type_(type), flags_(flags), where_(where) {}
 
   void take(const BodyStore& body) { blocks_.add_block(type_, {}, body, where_); }
-  void take(std::string_view key, const BodyStore& body) {
-    blocks_.add_block(type_, {&key, 1}, body, where_);
-  }
+  void take(std::string_view key, const BodyStore& body);
 
   /// Adds a `dynamic` block whose content is `content(iterator)`.
-  template <class F>
-  void take_dynamic(const Value& for_each, std::string_view iterator, const F& content) {
-    Dynamic dynamic(type_, where_);
-    dynamic.for_each(for_each, where_);
-    if (!iterator.empty()) dynamic.iterator(iterator);
-    dynamic.content(
-        [&](Body& body, const Iterator& each) {
-          if (has_key()) dynamic.labels(List{each.key}, where_);
-          body = content(each);
-        },
-        where_);
-    blocks_.add_block(dynamic);
-  }
+  void take_dynamic(const Value& for_each, std::string_view iterator,
+                    FunctionRef<Body(const Iterator&)> content);
 
   void check_not_empty() const;
 

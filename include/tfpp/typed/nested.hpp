@@ -53,9 +53,7 @@ bool provides(ItemRef item, std::string_view name) noexcept;
 ItemRef find_provided(const BodyStore& body, std::string_view name) noexcept;
 
 /// Returns the value of an object's member, or a null cursor.
-inline ValueRef find_provided(const Object& object, std::string_view name) noexcept {
-  return object.node().member(name);
-}
+ValueRef find_provided(const Object& object, std::string_view name) noexcept;
 
 /// The part of `typed::NestedObject` that does not depend on the generated class.
 class TypedObject {
@@ -74,16 +72,10 @@ class TypedObject {
 void emit_with_nulls(ValueSink& sink, Object object, std::string_view names);
 
 /// Throws unless a body or object has all of the space-separated `names`.
-template <class Untyped>
-void require_all(const Untyped& filled, std::string_view names, std::string_view owner,
-                 typed::Location where) {
-  while (!names.empty()) {
-    const std::string_view name = grammar::take_word(names);
-    if (find_provided(filled, name)) continue;
-    fail({owner, " (", to_text(where), "): the required argument ", name,
-          " is missing; set it in the function that fills ", owner});
-  }
-}
+void require_all(const BodyStore& filled, std::string_view names, std::string_view owner,
+                 typed::Location where);
+void require_all(const Object& filled, std::string_view names, std::string_view owner,
+                 typed::Location where);
 
 /// Unlike `std::invocable`, this adds few lines to an error inside the function.
 template <class F, class C>

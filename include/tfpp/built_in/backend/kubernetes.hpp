@@ -36,7 +36,7 @@ struct Exec : tf::NestedObject<Exec<Lazy>> {
 
   static void tfpp_usage() {
     static_assert(!std::is_void_v<Lazy>,
-        "write Exec({.api_version = ..., .command = ...}) with exactly these arguments, in this order; pass each optional one to its setter");
+        "write Exec({.api_version = ..., .command = ...}) with exactly these arguments, in this order; pass each optional one to its setter; a block with optional arguments is [](auto& it) { it.name(x); }");
   }
   struct Required {
     tf::Argument<names::api_version, tf::String, tf::required, Exec> api_version;

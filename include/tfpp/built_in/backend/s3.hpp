@@ -41,7 +41,7 @@ struct AssumeRole : tf::NestedObject<AssumeRole<Lazy>> {
 
   static void tfpp_usage() {
     static_assert(!std::is_void_v<Lazy>,
-        "write AssumeRole({.role_arn = ...}) with exactly these arguments, in this order; pass each optional one to its setter");
+        "write AssumeRole({.role_arn = ...}) with exactly these arguments, in this order; pass each optional one to its setter; a block with optional arguments is [](auto& it) { it.name(x); }");
   }
   struct Required {
     tf::Argument<names::role_arn, tf::String, tf::required, AssumeRole> role_arn;
@@ -136,7 +136,7 @@ struct AssumeRoleWithWebIdentity : tf::NestedObject<AssumeRoleWithWebIdentity<La
 
   static void tfpp_usage() {
     static_assert(!std::is_void_v<Lazy>,
-        "write AssumeRoleWithWebIdentity({.role_arn = ...}) with exactly these arguments, in this order; pass each optional one to its setter");
+        "write AssumeRoleWithWebIdentity({.role_arn = ...}) with exactly these arguments, in this order; pass each optional one to its setter; a block with optional arguments is [](auto& it) { it.name(x); }");
   }
   struct Required {
     tf::Argument<names::role_arn, tf::String, tf::required, AssumeRoleWithWebIdentity> role_arn;

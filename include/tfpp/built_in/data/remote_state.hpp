@@ -43,7 +43,7 @@ struct RemoteState
 
   static void tfpp_usage() {
     static_assert(!std::is_void_v<Lazy>,
-        "write RemoteState(\"name\", {.backend = ...}) with exactly these arguments, in this order; pass each optional one to its setter");
+        "write RemoteState(\"name\", {.backend = ...}) with exactly these arguments, in this order; pass each optional one to its setter; a block with optional arguments is [](auto& it) { it.name(x); }");
   }
   struct Required {
     tf::Argument<names::backend, tf::String, tf::required, RemoteState> backend;

@@ -43,6 +43,10 @@ TFPP_INLINE void PendingArgument::store_in(BodyStore& block) const {
   });
 }
 
+TFPP_INLINE void PendingArgument::reject(std::string_view why) const {
+  fail({name_, " (", to_text(where_), "): ", why});
+}
+
 TFPP_INLINE void PendingArgument::set_key(std::string_view key) {
   key_ = key;
   effect_ = Effect::set_entry;

@@ -24,6 +24,24 @@ TFPP_INLINE void PendingBlocks::store_in(BodyStore& block) const {
   });
 }
 
+TFPP_INLINE void PendingBlocks::take(std::string_view key, const BodyStore& body) {
+  blocks_.add_block(type_, {&key, 1}, body, where_);
+}
+
+TFPP_INLINE void PendingBlocks::take_dynamic(const Value& for_each, std::string_view iterator,
+                                             FunctionRef<Body(const Iterator&)> content) {
+  Dynamic dynamic(type_, where_);
+  dynamic.for_each(for_each, where_);
+  if (!iterator.empty()) dynamic.iterator(iterator);
+  dynamic.content(
+      [&](Body& body, const Iterator& each) {
+        if (has_key()) dynamic.labels(List{each.key}, where_);
+        body = content(each);
+      },
+      where_);
+  blocks_.add_block(dynamic);
+}
+
 TFPP_INLINE void PendingBlocks::check_not_empty() const {
   if ((flags_ & typed::required) != 0 && blocks_.tape().empty())
     fail({type_, " (", to_text(where_),
