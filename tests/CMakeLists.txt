@@ -545,8 +545,10 @@ set_tests_properties(check expr_judged files_judged laws_judged load project PRO
 set(tool_tests
   built_in.test.cpp
   command/init.test.cpp
+  command/init_from.test.cpp
   command/input.test.cpp
   command/modules.test.cpp
+  command/needed_files.test.cpp
   command/output.test.cpp
   command_line.test.cpp
   generate.test.cpp

@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
 #include "directories.hpp"
+#include "module_tree.hpp"
+#include "needed_files.hpp"
 #include <tfpp/convert.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/document/write/block_check.hpp>
 
+#include <algorithm>
 #include <filesystem>
 #include <iostream>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
+#include <string_view>
 #include <system_error>
 #include <utility>
 #include <vector>
@@ -28,11 +33,13 @@ class ConversionInput {
         is_directory_(files::is_directory(arguments.path)) {
     const files::path directory =
         is_directory_ ? files::path(arguments.path) : files::absolute(arguments.path).parent_path();
+    directory_ = is_directory_ ? arguments.path : folder_of_file(arguments.path);
     schemas_ = arguments.schemas.empty() ? kept_schemas(directory.string())
                                          : read_schemas(arguments.schemas);
     if (!is_directory_) {
       tfpp::Loaded loaded = load_path(arguments.path, target_);
       accept(loaded.diagnostics(), arguments.path);
+      needed_ = needed_paths_of_file(arguments.path, *loaded);
       files_.push_back({.path = files::path(arguments.path).filename().string(),
                         .document = *std::move(loaded)});
       return;
@@ -42,6 +49,8 @@ class ConversionInput {
     accept(loaded.diagnostics(), arguments.path);
     files_ = loaded.files();
     if (files_.empty()) throw CommandError(no_module_text(arguments.path));
+    needed_ = needed_paths_of_tree(loaded);
+    find_unread(loaded);
     for (tfpp::LoadedFile& file : files_)
       file.path = files::path(file.path).lexically_relative(directory).string();
   }
@@ -54,7 +63,46 @@ class ConversionInput {
   [[nodiscard]] const std::optional<tfpp::Target>& target() const noexcept { return target_; }
   [[nodiscard]] bool is_directory() const noexcept { return is_directory_; }
 
+  /// Names what the files need besides each other, unless the directory `output` has it.
+  void note_left_behind(const std::optional<std::string>& output, std::string_view remedy) const {
+    std::vector<std::string> names;
+    for (const NeededPath& needed : needed_)
+      if (!output || !is_in(*output, needed)) names.push_back(needed.description(directory_));
+    for (const std::string& name : unread_)
+      if (!output || files_at(files::path(*output) / name, {}).empty()) names.push_back(name);
+    if (names.empty()) return;
+    print_line(std::cerr, "note: the configuration also needs these, which were not written:");
+    for (const std::string& name : names) print_line(std::cerr, "  " + name);
+    print_line(std::cerr, remedy);
+  }
+  [[nodiscard]] const std::string& directory() const noexcept { return directory_; }
+
  private:
+  [[nodiscard]] bool is_in(const std::string& output, const NeededPath& needed) const {
+    const files::path there =
+        (files::absolute(output) / needed.relative_to(directory_)).lexically_normal();
+    if (identity_of(there.string()) == identity_of(files::absolute(needed.path).string()))
+      return true;
+    if (needed.is_unknown(directory_)) return false;
+    // A module may have been converted, which renames its files.
+    if (needed.is_module && needed.pattern.empty())
+      return files::is_directory(there) && !terraform_files(there.string(), false).empty();
+    const std::set<std::string> present = files_at(there, needed.pattern);
+    return !present.empty() &&
+           std::ranges::includes(present, files_at(needed.path, needed.pattern));
+  }
+
+  /// Finds the lock file, and files such as `prod.tfvars` that Terraform reads only on request.
+  void find_unread(const tfpp::LoadedDirectory& loaded) {
+    std::set<std::string> read;
+    for (const tfpp::LoadedFile& file : loaded.files()) read.insert(file.path);
+    for (const std::string& file : terraform_files(directory_, false))
+      if (!read.contains(file) && !tfpp::detail::FileName(file).is_configuration())
+        unread_.push_back(files::path(file).filename().string());
+    if (const char* lock = ".terraform.lock.hcl"; files::exists(files::path(directory_) / lock))
+      unread_.emplace_back(lock);
+  }
+
   static void accept(const tfpp::Diagnostics& diagnostics, const std::string& path) {
     print(std::cerr, diagnostics);
     if (!diagnostics.has_errors()) return;
@@ -65,6 +113,9 @@ class ConversionInput {
   bool is_directory_;
   std::optional<tfpp::Schemas> schemas_{};
   std::vector<tfpp::LoadedFile> files_{};
+  std::string directory_{};
+  std::vector<NeededPath> needed_{};
+  std::vector<std::string> unread_{};
 };
 
 /// Returns the file in `syntax`. An error names the file.
@@ -78,13 +129,12 @@ std::string converted(const tfpp::LoadedFile& file, const tfpp::WriteOptions& op
   }
 }
 
-Exit deliver(const std::string& text, const std::string& output) {
+void deliver(const std::string& text, const std::string& output) {
   if (output.empty()) {
     std::cout << text;
   } else {
     write_text(output, text);
   }
-  return Exit::clean;
 }
 
 }  // namespace
@@ -100,7 +150,15 @@ Exit convert(const ConvertArguments& arguments, tfpp::Syntax syntax) {
                       .line_width = arguments.line_width},
                      syntax);
   };
-  if (!input.is_directory()) return deliver(new_text(input.all().front()), arguments.output);
+  constexpr std::string_view remedy =
+      "Copy each to the same place relative to the new files. A module works in either syntax.";
+  if (!input.is_directory()) {
+    deliver(new_text(input.all().front()), arguments.output);
+    input.note_left_behind(
+        arguments.output.empty() ? std::nullopt : std::optional(folder_of_file(arguments.output)),
+        remedy);
+    return Exit::clean;
+  }
 
   std::error_code ignored;
   if (arguments.output.empty() || files::equivalent(arguments.path, arguments.output, ignored))
@@ -119,15 +177,21 @@ Exit convert(const ConvertArguments& arguments, tfpp::Syntax syntax) {
     files::create_directories(path.parent_path());
     write_text(path.string(), text);
   }
+  input.note_left_behind(arguments.output, remedy);
   return Exit::clean;
 }
 
 Exit convert_to_cpp(const ConvertArguments& arguments) {
   const ConversionInput input(arguments);
-  return deliver(tfpp::detail::cpp_program(input.all(), {.scope = arguments.scope,
-                                                         .schemas = input.schemas(),
-                                                         .classes = arguments.classes}),
-                 arguments.output);
+  deliver(tfpp::detail::cpp_program(
+              input.all(),
+              {.scope = arguments.scope, .schemas = input.schemas(), .classes = arguments.classes}),
+          arguments.output);
+  // The program writes wherever it runs, so no directory is known to have these already.
+  input.note_left_behind(
+      std::nullopt,
+      "To take them along, create a project: tfpp init PROJECT --from " + input.directory());
+  return Exit::clean;
 }
 
 }  // namespace tfpp_command

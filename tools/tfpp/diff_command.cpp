@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
+#include "module_tree.hpp"
+#include "needed_files.hpp"
 #include <tfpp/diff.hpp>
+#include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/system.hpp>
+#include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/language/diagnostic/printed_text.hpp>
 #include <tfpp/impl/project/save/folder_secrets.hpp>
 #include <tfpp/load_directory.hpp>
 
+#include <filesystem>
 #include <iostream>
 #include <map>
 #include <optional>
@@ -34,12 +39,21 @@ struct ComparedSide {
   std::map<std::string, std::vector<SeparateFile>> separate{};
   bool is_directory = false;
   bool has_files = true;
+  /// What the paths in the configuration are relative to.
+  std::string directory{};
+  std::vector<NeededPath> needed{};
 };
 
 ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>& target,
                      const tfpp::Schemas* schemas) {
-  if (!is_directory_path(path)) return {valid_file(path, target, schemas)};
+  if (!is_directory_path(path)) {
+    ComparedSide file{.configuration = valid_file(path, target, schemas),
+                      .directory = folder_of_file(path)};
+    file.needed = needed_paths_of_file(path, file.configuration);
+    return file;
+  }
   tfpp::LoadedDirectory loaded = valid_module(path, target, schemas);
+  std::vector<NeededPath> needed = needed_paths_of_tree(loaded);
   std::set<std::string> read;
   for (const tfpp::LoadedFile& file : loaded.files()) read.insert(file.path);
   std::set<std::string> all = read;
@@ -48,7 +62,7 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
     for (std::string& file : terraform_files(tests, false))
       if (!tfpp::detail::FileName(file).is_configuration()) all.insert(std::move(file));
   }
-  ComparedSide out{*std::move(loaded), {}, true, !all.empty()};
+  ComparedSide out{*std::move(loaded), {}, true, !all.empty(), path, std::move(needed)};
   for (const std::string& file : all) {
     const std::string relative = file.substr(path_in(path, "").size());
     const tfpp::detail::FileName name(relative);
@@ -128,6 +142,60 @@ std::string changes_in_separate_files(ComparedSide& before, ComparedSide& after,
   return out;
 }
 
+/// Says how the two versions of a needed path relate, without showing any content.
+std::string state_of(const NeededPath& needed, const std::filesystem::path& before,
+                     const std::filesystem::path& after) {
+  const auto text = [](const std::filesystem::path& path) {
+    return std::string(tfpp::PathText(path));
+  };
+  const std::set<std::string> old_files = files_at(before, needed.pattern);
+  const std::set<std::string> new_files = files_at(after, needed.pattern);
+  if (old_files.empty() && new_files.empty()) return "is missing on both sides";
+  if (old_files.empty() || new_files.empty())
+    return "is missing at " + text(old_files.empty() ? before : after);
+  bool is_same = old_files == new_files;
+  for (auto name = old_files.begin(); is_same && name != old_files.end(); ++name) {
+    int errors[2] = {};
+    const auto read = [&](const std::filesystem::path& path, int& error) {
+      return tfpp::detail::read_file(
+          text(name->empty() ? path : path / tfpp::detail::filesystem_path(*name)), error);
+    };
+    is_same = read(before, errors[0]) == read(after, errors[1]);
+    if (errors[0] != 0 || errors[1] != 0) return "cannot be read";
+  }
+  if (is_same) return "has the same bytes on both sides";
+  if (!needed.is_module || !needed.pattern.empty()) return "differs";
+  return "has other bytes; to compare by meaning, run tfpp diff " + text(before) + ' ' +
+         text(after);
+}
+
+/// Names the modules and files that either side needs, which the result does not cover.
+void note_needed_paths(const ComparedSide& before, const ComparedSide& after) {
+  std::set<std::pair<std::filesystem::path, std::string>> seen;
+  bool is_first = true;
+  for (const ComparedSide* side : {&before, &after}) {
+    for (const NeededPath& needed : side->needed) {
+      const std::filesystem::path relative = needed.relative_to(side->directory);
+      const auto in = [&](const ComparedSide& one) {
+        return tfpp::detail::filesystem_path(tfpp::detail::ModuleFolders::path_of(
+            one.directory, std::string(tfpp::PathText(relative))));
+      };
+      const auto identity = [&](const ComparedSide& one) {
+        return identity_of(tfpp::PathText(in(one)));
+      };
+      // What both sides share cannot differ.
+      if (!seen.emplace(relative, needed.pattern).second || identity(before) == identity(after))
+        continue;
+      if (std::exchange(is_first, false))
+        print_line(std::cerr, "note: the result does not cover these modules and files:");
+      print_line(std::cerr, "  " + needed.description(side->directory) + ' ' +
+                                (needed.is_unknown(side->directory)
+                                     ? "was not looked up"
+                                     : state_of(needed, in(before), in(after))));
+    }
+  }
+}
+
 }  // namespace
 
 Exit diff(const DiffArguments& arguments) {
@@ -151,6 +219,7 @@ Exit diff(const DiffArguments& arguments) {
   std::string changes = changes_between(before.configuration, after.configuration, options);
   changes += changes_in_separate_files(before, after, options);
   print_changes(std::cout, changes);
+  note_needed_paths(before, after);
   return changes.empty() ? Exit::clean : Exit::found;
 }
 

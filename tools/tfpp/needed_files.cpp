@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "needed_files.hpp"
 
+#include "files.hpp"
 #include <tfpp/expr/visit.hpp>
+#include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
@@ -56,6 +58,7 @@ class PathSearch {
     if (at.is_key) return;
     part_ = {at.value.node()};
     const std::string_view name = at.value.place().name;
+    is_command_ = name == "command";
     const bool is_source =
         name == "source" && (at.nested.empty() ? at.block : at.nested.back()).type() == "module";
     const bool takes_path = tfpp::grammar::has_word(
@@ -134,8 +137,8 @@ class PathSearch {
     if (is_marked(text)) add(text, Use::mention);
     for (std::size_t at = 0; (at = text.find_first_not_of(separators, at)) < text.size();) {
       const std::string word = text.substr(at, text.find_first_of(separators, at) - at);
-      const bool has_name = word.find_first_not_of("./") != std::string::npos;
-      if (is_marked(word) || (ModuleFolders::is_local(word) && has_name)) add(word, Use::mention);
+      if (is_marked(word) || (ModuleFolders::is_local(word) && (is_command_ || word == text)))
+        add(word, Use::mention);
       at += word.size();
     }
   }
@@ -151,19 +154,22 @@ class PathSearch {
         tfpp::detail::filesystem_path(ModuleFolders::path_of(start, "./" + text.substr(0, known))),
         use == Use::call, "", text.substr(known)};
     if (!needed.path.has_filename()) needed.path = needed.path.parent_path();
-    if (use == Use::mention) {
-      std::error_code error;
-      const bool is_start = text.find_first_not_of("./") >= known;
-      if (is_start || !std::filesystem::exists(needed.path, error) ||
-          tfpp::detail::belongs_to_tool(tfpp::PathText(needed.path.filename())))
-        return;
-    }
+    if (use == Use::mention &&
+        (text.find_first_not_of("./*") == std::string::npos || !is_present(needed)))
+      return;
     if (!seen_.emplace(needed.path, needed.pattern, needed.is_module).second) return;
     if (!places_) places_.emplace(file_->document);
     needed.place = file_->path;
     if (const auto span = places_->find(part_))
       needed.place += ':' + std::to_string(places_->source().position(span->begin).line);
     found_.push_back(std::move(needed));
+  }
+
+  bool is_present(const NeededPath& needed) {
+    const auto [known, is_new] = present_.try_emplace({needed.path, needed.pattern});
+    if (is_new && !tfpp::detail::belongs_to_tool(tfpp::PathText(needed.path.filename())))
+      known->second = !files_at(needed.path, needed.pattern).empty();
+    return known->second;
   }
 
   const tfpp::LoadedDirectory& module_;
@@ -173,11 +179,44 @@ class PathSearch {
   std::optional<tfpp::detail::DocumentPlaces> places_{};
   /// What is being searched.
   tfpp::detail::DocumentPart part_{};
+  /// In other text, such as a description, a word like `../network` is only prose.
+  bool is_command_ = false;
+  std::map<std::pair<std::filesystem::path, std::string>, bool> present_{};
   std::set<std::tuple<std::filesystem::path, std::string, bool>> seen_{};
   std::vector<NeededPath> found_{};
 };
 
 }  // namespace
+
+std::filesystem::path NeededPath::relative_to(const std::string& directory) const {
+  const auto full = [](const std::filesystem::path& one) {
+    return std::filesystem::absolute("." / one).lexically_normal();
+  };
+  return full(path).lexically_relative(full(tfpp::detail::filesystem_path(directory)));
+}
+
+bool NeededPath::is_unknown(const std::string& directory) const {
+  return pattern.starts_with('*') && pattern.ends_with('*') && relative_to(directory) == ".";
+}
+
+std::string NeededPath::description(const std::string& directory) const {
+  const std::filesystem::path relative = relative_to(directory);
+  if (is_unknown(directory)) return "a computed path (" + place + ')';
+  const std::string name = tfpp::PathText(
+      pattern.empty() ? relative
+                      : (relative / tfpp::detail::filesystem_path(pattern)).lexically_normal());
+  return (is_module ? "module " : "") + name + " (" + place + ')';
+}
+
+std::set<std::string> files_at(const std::filesystem::path& path, const std::string& pattern) {
+  std::error_code error;
+  if (pattern.empty() && std::filesystem::is_regular_file(path, error)) return {""};
+  std::set<std::string> files = tfpp::detail::files_below(tfpp::PathText(path));
+  if (!pattern.empty())
+    std::erase_if(
+        files, [&](const std::string& file) { return !tfpp::detail::matches_glob(pattern, file); });
+  return files;
+}
 
 std::vector<NeededPath> needed_paths(const tfpp::LoadedDirectory& module, const std::string& root) {
   return PathSearch(module, root).run();
@@ -201,6 +240,18 @@ std::vector<NeededPath> needed_paths_of_tree(const tfpp::LoadedDirectory& root) 
     }
   }
   return all;
+}
+
+std::vector<NeededPath> needed_paths_of_file(const std::string& path,
+                                             const tfpp::Document& document) {
+  return needed_paths_of_tree(
+      tfpp::LoadedDirectory(folder_of_file(path), document,
+                            {{.path = load_options(path, {}).name, .document = document}}, {}));
+}
+
+std::string folder_of_file(const std::string& path) {
+  const std::filesystem::path folder = tfpp::detail::filesystem_path(path).parent_path();
+  return tfpp::PathText(folder.empty() ? std::filesystem::path(".") : folder);
 }
 
 }  // namespace tfpp_command

@@ -4,6 +4,7 @@
 #include <tfpp/load_directory.hpp>
 
 #include <filesystem>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -19,7 +20,19 @@ struct NeededPath {
   std::string place;
   /// The rest of a partly computed path, with `*` for each unknown part. Empty for a known path.
   std::string pattern{};
+
+  /// Returns `path` as seen from a module's directory.
+  [[nodiscard]] std::filesystem::path relative_to(const std::string& directory) const;
+  /// Returns whether the path may be anything, as in `file(var.path)`.
+  [[nodiscard]] bool is_unknown(const std::string& directory) const;
+  /// Returns text such as `module ../network (main.tf:3)` or `motd.tftpl (main.tf:9)`.
+  [[nodiscard]] std::string description(const std::string& directory) const;
 };
+
+/// Returns the files that the `path` and `pattern` of a `NeededPath` stand for, relative to `path`.
+/// If that is a file, its name is empty.
+[[nodiscard]] std::set<std::string> files_at(const std::filesystem::path& path,
+                                             const std::string& pattern);
 
 /// Returns the local modules that `module` calls and the files and folders that it names, each
 /// once. A module, or a file that a function reads, is listed even if it is missing. A path in any
@@ -32,5 +45,12 @@ struct NeededPath {
 
 /// Returns the `needed_paths` of `root`, and what the modules below it need outside their folders.
 [[nodiscard]] std::vector<NeededPath> needed_paths_of_tree(const tfpp::LoadedDirectory& root);
+
+/// Likewise, for the single file that was loaded from `path`.
+[[nodiscard]] std::vector<NeededPath> needed_paths_of_file(const std::string& path,
+                                                           const tfpp::Document& document);
+
+/// Returns the directory of a file, which is `.` for a bare name or for standard input.
+[[nodiscard]] std::string folder_of_file(const std::string& path);
 
 }  // namespace tfpp_command
