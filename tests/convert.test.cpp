@@ -7,6 +7,7 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <sstream>
 #include <string>
 
 namespace converting_tests {
@@ -29,33 +30,88 @@ const Schemas& stub() {
 // native/sweep.py compiles and runs the programs.
 BOOST_AUTO_TEST_SUITE(converting)
 
-BOOST_AUTO_TEST_CASE(declares_an_object_before_its_first_use_and_keeps_the_order) {
-  BOOST_TEST(
-      to_cpp(native("output o { value = upper(\"x-${var.a}\") }\nvariable a { type = bool }")) ==
-      R"(#include <tfpp/tfpp.hpp>
+BOOST_AUTO_TEST_CASE(an_earlier_block_is_an_object_and_a_later_one_an_address) {
+  BOOST_TEST(to_cpp(native("variable a { type = bool }\n"
+                           "output o { value = upper(\"${var.a}-${var.b}\") }\nvariable b {}")) ==
+             R"(#include <tfpp/tfpp.hpp>
 #include <tfpp/write_hcl.hpp>
 
 using namespace tfpp;
 
 Document main_tf() {
   Document doc;
-  const auto var_a = Variable("a").type(types::bool_);
-  doc.add(Output("o").value(fn::upper(tmpl("x-{}", var_a.ref()))));
-  doc.add(var_a);
+
+  const auto a = Variable("a").type(types::bool_);
+  doc.add(a);
+
+  doc.add(Output("o").value(fn::upper(tmpl("{}-{}", a, var("b")))));
+  doc.add(Variable("b"));
   return doc;
 }
 
 int main() {
-  main_tf().save("main.tf");
+  main_tf().save("main.tf", {.write = {.line_width = 100}});
 }
 )");
 }
 
-BOOST_AUTO_TEST_CASE(a_reference_that_closes_a_cycle_stays_text) {
+BOOST_AUTO_TEST_CASE(blocks_may_refer_to_each_other) {
+  const std::string code = to_cpp(
+      native("resource x_long a { x = x_long.b.id }\nresource x_long b { x = x_long.a.id }"));
+  BOOST_TEST(has(code, R"(const auto b = resource("x_long", "b");)"));
+  BOOST_TEST(has(code, R"(const auto a = Resource("x_long", "a").set("x", b.attr("id"));)"));
+  BOOST_TEST(has(code, R"(doc.add(Resource("x_long", "b").set("x", a.attr("id")));)"));
+}
+
+BOOST_AUTO_TEST_CASE(a_block_needs_ref_only_as_an_operand_or_a_key) {
+  const std::string code = to_cpp(
+      native("variable a {}\nlocals {\nb = var.a\nc = var.a == 1\nd = { (var.a) = [var.a] }\n}"));
+  for (const char* part : {R"(.set("b", a))", "a.ref() == 1", "{{a.ref(), List{a}}}"})
+    BOOST_TEST(has(code, part));
+}
+
+BOOST_AUTO_TEST_CASE(a_name_is_as_short_as_it_can_be) {
+  const std::string code = to_cpp(native(R"(
+    resource x_vpc main {}
+    resource x_subnet web {}
+    resource x_subnet db {}
+    resource x_route db {}
+    resource x_route local {}
+    output o { value = [x_vpc.main, x_subnet.web, x_subnet.db, x_route.db, x_route.local] })"));
+  BOOST_TEST(has(code, "List{vpc, web, db_subnet, db_route, local_route}"));
+}
+
+BOOST_AUTO_TEST_CASE(no_line_is_longer_than_100_columns) {
+  std::string words;
+  for (int i = 0; i < 40; ++i) words += "word ";
+  const std::string long_word(300, 'x');
   const std::string code =
-      to_cpp(native("resource t a { x = t.b.id }\nresource t b { x = t.a.id }"));
-  BOOST_TEST(has(code, R"(.set("x", expr("t.a.id")))"));
-  BOOST_TEST(has(code, R"(.set("x", t_b.attr("id")))"));
+      to_cpp(native("# " + words + "\nresource t a {\na = \"" + long_word + "\"\nb = \"\\\"" +
+                    words + "\"\nc = [for x in y : \"" + words + "\"]\nd = merge({ a = { b = \"" +
+                    words + "${var.a}\" } }, var.b)\n}"));
+  std::istringstream lines(code);
+  for (std::string line; std::getline(lines, line);) BOOST_TEST(line.size() <= 100U, line);
+}
+
+BOOST_AUTO_TEST_CASE(blocks_use_the_forms_of_the_manual) {
+  const std::string code = to_cpp(native(R"(
+    terraform {
+      backend s3 { key = "k" }
+      required_providers { aws = { source = "hashicorp/aws", version = "~> 6.0" } }
+    }
+    removed {
+      from = t.old
+      lifecycle { destroy = false }
+    }
+    module m {
+      source    = "./m"
+      providers = { aws = aws.west }
+    })"));
+  for (const char* part :
+       {R"(.backend("s3", {{"key", "k"}}))",
+        R"(.required_provider("aws", {.source = "hashicorp/aws", .version = "~> 6.0"}))",
+        ".destroy(false)", R"(.providers({{"aws", ProviderReference("aws", "west")}}))"})
+    BOOST_TEST(has(code, part));
 }
 
 BOOST_AUTO_TEST_CASE(uses_raw_where_the_builder_would_change_a_value) {
@@ -74,7 +130,7 @@ BOOST_AUTO_TEST_CASE(the_content_of_a_dynamic_block_is_a_lambda_that_captures_wh
   };
   BOOST_TEST(has(code("rule.value"), ".content([](Body& body, const Iterator& rule) {"));
   BOOST_TEST(has(code("rule.value[var.a]"), ".content([&](Body& body, const Iterator& rule) {"));
-  BOOST_TEST(has(code("rule.value[var.a]"), R"(body.set("x", rule.value[var_a.ref()]);)"));
+  BOOST_TEST(has(code("rule.value[var.a]"), R"(body.set("x", rule.value[a]);)"));
   BOOST_TEST(has(code("[for x in rule.value : x]"), ".content(Body()"));
 }
 
@@ -82,7 +138,7 @@ BOOST_AUTO_TEST_CASE(an_iterator_hides_no_other_name) {
   const std::string code = to_cpp(*load_file(TFPP_TEST_CASES "/../native/objects/iterators.tf"));
   for (const char* part :
        {"(Body& body2, const Iterator& class_)", "const Iterator& body_)", "const Iterator& a_b_2)",
-        "const Iterator& var_ports_)", R"(.labels(List{Iterator("class").key, ingress.key}))",
+        "const Iterator& var_ports)", R"(.labels(List{Iterator("class").key, ingress.key}))",
         R"(.content(Body().set("x", Iterator("ingress").value)))"})
     BOOST_TEST(has(code, part));
 }
@@ -96,13 +152,6 @@ BOOST_AUTO_TEST_CASE(a_for_expression_is_a_lambda_only_if_its_variables_keep_the
     BOOST_TEST(has(code(loop), "expr(\"" + loop + "\")"));
 }
 
-BOOST_AUTO_TEST_CASE(a_local_is_declared_once) {
-  const std::string code =
-      to_cpp(native("locals { a = 1 }\noutput o { value = local.a + local.a }"));
-  BOOST_TEST(has(code, R"(const auto local_a = local("a");)"));
-  BOOST_TEST(has(code, ".value(local_a + local_a)"));
-}
-
 BOOST_AUTO_TEST_CASE(types_are_built_from_functions_where_that_is_exact) {
   const std::string code = to_cpp(*load_file(TFPP_TEST_CASES "/../native/objects/types.tf"));
   for (const char* part :
@@ -114,10 +163,10 @@ BOOST_AUTO_TEST_CASE(types_are_built_from_functions_where_that_is_exact) {
 
 BOOST_AUTO_TEST_CASE(blocks_use_their_classes) {
   const std::string code = to_cpp(*load_file(TFPP_TEST_CASES "/../native/objects/blocks.tf"));
-  for (const char* part : {R"(= Action("local_command", "a"))", ".action_trigger(ActionTrigger()",
-                           ".events(ActionEvent::before_create, ActionEvent::after_update)",
-                           ".actions(action_local_command_a, ", "Import(terraform_data_b[0])",
-                           R"(Moved("terraform_data.old", terraform_data_a))"})
+  for (const char* part :
+       {R"(= Action("local_command", "a"))", ".action_trigger(ActionTrigger()",
+        ".events(ActionEvent::before_create, ActionEvent::after_update)", ".actions(a_command, ",
+        "Import(b_data[0])", R"(Moved("terraform_data.old", a_data))"})
     BOOST_TEST(has(code, part));
   BOOST_TEST(!has(code, "Block("));
 }
@@ -127,19 +176,42 @@ BOOST_AUTO_TEST_CASE(a_class_does_not_reorder_generated_json) {
   BOOST_TEST(has(to_cpp(*load(to_json(doc))), R"(Block("moved", {}))"));
 }
 
-BOOST_AUTO_TEST_CASE(files_share_objects_through_a_struct) {
-  const std::string code = to_cpp(load_directory(TFPP_TEST_CASES "/../native/module"));
-  BOOST_TEST(has(code, "  const Variable var_env = "));
-  BOOST_TEST(has(code, "configuration.outputs_tf().save(\"outputs.tf\");"));
+BOOST_AUTO_TEST_CASE(each_file_has_a_function_that_stands_alone) {
+  const LoadedDirectory module = load_directory(TFPP_TEST_CASES "/../native/module");
+  const std::string code = to_cpp(module);
+  BOOST_TEST(has(code, R"(.for_each(var("services")))"));
+  BOOST_TEST(has(code, "\n  outputs_tf().save(\"outputs.tf\""));
+  BOOST_TEST(has(to_cpp(module, {.scope = "app"}),
+                 "struct Configuration {\n  static constexpr auto main_tf = ::app::main_tf;"));
+}
+
+std::string typed(const std::string& text) {
+  return to_cpp(native(text), {.scope = "app", .schemas = &stub(), .classes = "infra"});
 }
 
 BOOST_AUTO_TEST_CASE(uses_typed_classes_if_they_are_named) {
-  const Document doc = native("resource stub_thing a {\n disk { size = 1 }\n}");
-  const std::string code = to_cpp(doc, {.scope = "app", .schemas = &stub(), .classes = "infra"});
+  const std::string code = typed("resource stub_thing a {\n disk { size = 1 }\n}");
   BOOST_TEST(has(code, "#include <infra/stub/thing.hpp>"));
-  BOOST_TEST(has(code, "infra::stub::Thing(\"a\")"));
-  BOOST_TEST(has(code, "it.size(1);"));
-  BOOST_CHECK_THROW(static_cast<void>(to_cpp(doc, {.classes = "infra"})), Error);
+  BOOST_TEST(has(code, "namespace stub = infra::stub;"));
+  BOOST_TEST(has(code, "(stub::Thing(\"a\")"));
+  BOOST_CHECK_THROW(static_cast<void>(to_cpp(Document(), {.classes = "infra"})), Error);
+}
+
+BOOST_AUTO_TEST_CASE(references_are_typed_as_far_as_they_fit_the_schema) {
+  const std::string code = typed(R"(
+    resource stub_thing a {}
+    resource stub_thing b { count = 2 }
+    locals {
+      one   = stub_thing.a.name
+      some  = [stub_thing.b[0].name, stub_thing.b[*].name]
+      later = stub_thing.c.name
+      maybe = try(stub_thing.a.name.x, stub_thing.a.other)
+    }
+    resource stub_thing c {})");
+  for (const char* part : {"a.name()", "b[0].name(), b.splat().name()",
+                           R"(const auto c = declared<stub::Thing>("c");)", "c.name()",
+                           R"(a.attr("name").attr("x"), a.attr("other"))"})
+    BOOST_TEST(has(code, part));
 }
 
 BOOST_AUTO_TEST_CASE(reports_each_assumption_once_and_none_with_a_schema) {
