@@ -2,11 +2,11 @@
 #pragma once
 
 #include <tfpp/convert.hpp>
+#include <tfpp/impl/files/convert/cpp_object_names.hpp>
 #include <tfpp/impl/files/convert/cpp_typed_blocks.hpp>
 #include <tfpp/load/loaded_directory.hpp>
 #include <tfpp/save.hpp>
 
-#include <algorithm>
 #include <cstddef>
 #include <deque>
 #include <map>
@@ -199,42 +199,17 @@ class Program {
     }
   }
 
-  /// Returns the names that a block may have, from the best on: its label or its type, whichever is
-  /// shorter, then both, and then its address.
-  static Pieces names_for(const BlockView& block) {
-    const bool has_type = schema_kind_of(block.row()) && block.row() != grammar::provider_block;
-    const std::string address(block.address());
-    std::string label =
-        snake_case(has_type ? block.label(1) : address.substr(address.rfind('.') + 1));
-    const std::string type = snake_case(has_type ? without_prefix(block.label(0)) : block.type());
-    const bool says_nothing = grammar::has_word("current default main this", label);
-    Pieces out{label, type, joined({label, "_", type}), snake_case(address)};
-    if (has_type && type.size() < label.size()) std::swap(out[0], out[1]);
-    if (!has_type) std::erase(out, type);
-    if (has_type && says_nothing) std::erase(out, label);
-    return out;
-  }
-
-  /// Gives each used block the first of its names that no other one wants, in the whole module.
+  /// A block has the same name in all files of the module.
   void name_objects() {
-    std::map<std::size_t, Pieces> wishes;
-    std::unordered_map<std::string, int> demand;
+    std::map<std::size_t, BlockView> used;
     for (const File& file : files_)
-      for (const std::size_t used : file.uses) wishes.try_emplace(used);
-    for (auto& [number, names] : wishes) {
-      names = names_for(units_[number].block);
-      for (const std::string& name : std::set(names.begin(), names.end())) ++demand[name];
-    }
-    for (const std::string& name : parameters_)
-      if (!names_.has(name)) names_.claim(name);
+      for (const std::size_t number : file.uses) used.emplace(number, units_[number].block);
+    NameSet taken = parameters_;
     for (const Unit& unit : units_)
-      if (unit.typed != nullptr) ++demand[unit.typed->package];
-    for (const auto& [number, names] : wishes) {
-      const auto best = std::find_if(names.begin(), names.end() - 1, [&](const std::string& name) {
-        return demand[name] == 1 && !hides_a_name(name) && !names_.has(name);
-      });
-      units_[number].name = names_.claim(*best, hides_a_name(*best));
-    }
+      if (unit.typed != nullptr) taken.insert(unit.typed->package);
+    for (const std::string& name : taken)
+      if (!names_.has(name)) names_.claim(name);
+    for (auto& [number, name] : object_names(used, names_)) units_[number].name = std::move(name);
   }
 
   /// The alias for a provider such as `local` would hide the library's function.
