@@ -70,6 +70,7 @@ module "m" { source = "./m" }
 )"},
             {"m/main.tf.json", R"json({"locals": {"a": "${file(\"of_root.txt\")}"}})json"},
             {"README.md", ""},
+            {"a.zip", ""},
             {"b c.txt", ""},
             {"run.sh", ""},
             {"other.sh", ""},

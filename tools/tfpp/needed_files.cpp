@@ -88,6 +88,7 @@ class PathSearch {
       for (const std::string& text : patterns_of(node)) add_words(text);
       return;
     }
+    reads_local_ = false;
     for (const std::string& path : patterns_of(*node.begin())) {
       if (!is_set) {
         add(path, function == "fileexists" ? Use::mention : Use::read);
@@ -119,6 +120,7 @@ class PathSearch {
         return std::string(1, steps[1] == "module" ? module_mark : root_mark);
       const auto local = locals_.find(steps[1]);
       if (!steps.starts_with(tfpp::AddressKind::local) || local == locals_.end()) return out;
+      reads_local_ = true;
       if (local->second.is_string()) return local->second.as_string();
       tfpp::detail::with_syntax_of(local->second, false, [&](const tfpp::SyntaxTree& tree) {
         out = pattern_of(tree.root(), parts);
@@ -157,9 +159,13 @@ class PathSearch {
     if (use == Use::mention &&
         (text.find_first_not_of("./*") == std::string::npos || !is_present(needed)))
       return;
+    // What is no path of a file may be a secret, such as a key that was passed instead of its path.
+    const bool is_suspect = reads_local_ || text.find_first_of("\n\"") != std::string::npos ||
+                            text.starts_with("-----");
+    if (use == Use::read && is_suspect && text != "*" && !is_present(needed)) return add("*", use);
     if (!seen_.emplace(needed.path, needed.pattern, needed.is_module).second) return;
     if (!places_) places_.emplace(file_->document);
-    needed.place = file_->path;
+    needed.place = file_->path.substr(file_->path.starts_with("./") ? 2 : 0);
     if (const auto span = places_->find(part_))
       needed.place += ':' + std::to_string(places_->source().position(span->begin).line);
     found_.push_back(std::move(needed));
@@ -181,6 +187,8 @@ class PathSearch {
   tfpp::detail::DocumentPart part_{};
   /// In other text, such as a description, a word like `../network` is only prose.
   bool is_command_ = false;
+  /// Whether a part of the current path comes from a local value.
+  bool reads_local_ = false;
   std::map<std::pair<std::filesystem::path, std::string>, bool> present_{};
   std::set<std::tuple<std::filesystem::path, std::string, bool>> seen_{};
   std::vector<NeededPath> found_{};

@@ -35,9 +35,10 @@ struct NeededPath {
                                              const std::string& pattern);
 
 /// Returns the local modules that `module` calls and the files and folders that it names, each
-/// once. A module, or a file that a function reads, is listed even if it is missing. A path in any
-/// other text may be something that Terraform writes, so it is listed only if it exists. Absolute
-/// paths and states are not listed. Linear.
+/// once. A module, or a file that a function reads, is listed even if it is missing, but as
+/// wholly computed if its path may be a secret. A path in any other text may be something that
+/// Terraform writes, so it is listed only if it exists. Absolute paths and states are not listed.
+/// Linear.
 /// @param root The directory in which Terraform runs, if that is not the module's. Paths that do
 /// not start with `path.module` are relative to it.
 [[nodiscard]] std::vector<NeededPath> needed_paths(const tfpp::LoadedDirectory& module,
