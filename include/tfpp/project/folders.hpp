@@ -271,6 +271,12 @@ class Root : public ProjectFolder<Root> {
     return add(Terraform(where).backend(settings, where));
   }
 
+  /// Says that `terraform init -backend-config`, or a workspace, decides where this root's state
+  /// is. Another root with the same backend settings is then a warning, and not an error.
+  ///
+  ///     app.backend("gcs", {{"bucket", "states"}}).partial_backend();
+  Root& partial_backend() TFPP_LIFETIMEBOUND;
+
   /// Adds `terraform.tfvars.json`, which Terraform loads automatically.
   ///
   ///     app.values({{"env", "prod"}});

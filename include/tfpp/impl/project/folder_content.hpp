@@ -66,6 +66,8 @@ struct FolderContent {
   std::string saved_in{};
   /// Only a project's own folder has these.
   std::vector<MovedScope> moved_scopes{};
+  /// Whether `Root::partial_backend` was called.
+  bool has_partial_backend = false;
   /// Each `FolderEdit` in progress.
   Watched edits{};
   /// What the predicates have worked out.

@@ -102,6 +102,11 @@ TFPP_INLINE Document& FolderBuilder::insert(std::string_view name, Document adde
 
 }  // namespace detail
 
+TFPP_INLINE Root& Root::partial_backend() TFPP_LIFETIMEBOUND {
+  own_content().has_partial_backend = true;
+  return *this;
+}
+
 TFPP_INLINE Root& Root::test(std::string_view name, TestFile tests) TFPP_LIFETIMEBOUND {
   return file(detail::joined({"tests/", name, file_suffix_of_tests}), std::move(tests));
 }

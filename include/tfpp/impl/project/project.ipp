@@ -128,7 +128,7 @@ TFPP_INLINE const Memo& stamp_folder(const FolderContent& folder, Stamp& stamp) 
   stamp.add(folder.path);
   stamp.add(folder.saved_in);
   stamp.add(folder.edits);
-  stamp.add(folder.schemas.get(), 0);
+  stamp.add(folder.schemas.get(), folder.has_partial_backend ? 1 : 0);
   for (const std::size_t size : {folder.calls.size(), folder.reads.size(), folder.requests.size(),
                                  folder.withdrawn.size(), folder.moved_scopes.size()})
     stamp.add(&folder, size);

@@ -28,7 +28,11 @@ class ProjectChange {
     for (const std::string& root : assembly.order()) after_.files().create(root);
     for (const std::string& root : assembly.order()) after_.files().load(root);
     const std::set<std::string> hand_written = roots_among(others, assembly, saved.manifest());
-    for (ProjectVersion* version : {&before_, &after_}) version->set_hand_written(hand_written);
+    for (ProjectVersion* version : {&before_, &after_}) {
+      version->set_hand_written(hand_written);
+      for (const RootBackend& backend : assembly.backends())
+        if (backend.root().has_partial_backend) version->set_partial_backend(backend.root().path);
+    }
     for (const std::string& root : assembly.order()) after_.add_root(root);
     before_.add_roots_before(after_);
     rewrites_configuration_ = std::ranges::any_of(earlier_, [&](const auto& file) {

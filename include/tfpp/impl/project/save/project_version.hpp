@@ -73,6 +73,9 @@ class ProjectVersion {
     for (const std::string& path : paths) outputs_.add_root(path, /*is_generated=*/false);
   }
 
+  /// Names a root whose settings do not identify its state. Call this before `add_root`.
+  void set_partial_backend(const std::string& path) { partial_backends_.insert(path); }
+
   void add_root(const std::string& path) {
     roots_.emplace(path, state_of(path));
     outputs_.add_root(path, /*is_generated=*/true);
@@ -146,6 +149,8 @@ class ProjectVersion {
     std::erase_if(out.files.outside,
                   [&](const auto& file) { return is_in_any(file.first, hand_written_); });
     out.places = places_of(state, version, out.files.own, saved_.folder());
+    if (partial_backends_.contains(path))
+      for (auto& [file, place] : out.places) place.is_exact = false;
     const auto add_digest = [&](const std::string& file, bool is_outside, const StatePlace& place) {
       out.digests.insert({file, is_outside, fingerprint(place.key), fingerprint(place.workspaces)});
     };
@@ -197,6 +202,7 @@ class ProjectVersion {
   std::optional<SharedValues> shared_values_{};
   std::map<std::string, State> roots_{};
   std::set<std::string> hand_written_{};
+  std::set<std::string> partial_backends_{};
   /// The roots that only the other version has.
   std::set<std::string> others_{};
   RootOutputs outputs_{[this](const std::string& path) { return root(path); }};

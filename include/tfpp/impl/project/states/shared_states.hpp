@@ -188,6 +188,11 @@ class SharedStates {
   void add(const StateLocation* first, const StateLocation* second, bool is_certain,
            std::string_view condition = {}) {
     if (matters_ && !matters_(*first, *second)) return;
+    if (is_certain && (first->backend().root().has_partial_backend ||
+                       second->backend().root().has_partial_backend)) {
+      is_certain = false;
+      condition = "unless -backend-config or a workspace gives each its own";
+    }
     if (reported_.insert(second).second) found_.push_back({first, second, is_certain, condition});
   }
 
