@@ -15,6 +15,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 /// Test predicates that run Terraform on a document.
 namespace tfpp {
@@ -29,14 +30,24 @@ namespace testing {
 class [[nodiscard]] TerraformVerdict : public Verdict {
  public:
   /// Creates a verdict that has `passed` or not, with `message` as its explanation.
-  TerraformVerdict(bool passed, std::string message, bool is_skipped = false)
-      : Verdict(passed, std::move(message)), skipped_(is_skipped) {}
+  TerraformVerdict(bool passed, std::string message, bool is_skipped = false,
+                   std::vector<std::string> invalid_roots = {})
+      : Verdict(passed, std::move(message)),
+        skipped_(is_skipped),
+        invalid_roots_(std::move(invalid_roots)) {}
 
   /// Returns true if no program was found: `if (verdict.skipped()) GTEST_SKIP() << verdict;`
   [[nodiscard]] bool skipped() const noexcept { return skipped_; }
 
+  /// Returns the roots of a project that `validate` has rejected. A root in which `init` failed, as
+  /// it does without a network, fails the verdict too, but is not among them.
+  [[nodiscard]] const std::vector<std::string>& invalid_roots() const noexcept TFPP_LIFETIMEBOUND {
+    return invalid_roots_;
+  }
+
  private:
   bool skipped_;
+  std::vector<std::string> invalid_roots_;
 };
 
 }  // namespace testing

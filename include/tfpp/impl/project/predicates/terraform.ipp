@@ -13,6 +13,7 @@
 #include <string>
 #include <system_error>
 #include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -29,6 +30,7 @@ class TerraformTrial {
   }
 
   [[nodiscard]] WorkingDirectory& directory() noexcept { return directory_; }
+  [[nodiscard]] bool has_init_failed() const noexcept { return has_init_failed_; }
 
   /// Overrides the document's backend, if it has one, with a local backend.
   void use_local_backend(const Document& document) {
@@ -55,6 +57,7 @@ class TerraformTrial {
         result = execute();
       } else {
         result.diagnostics.add(init.diagnostics);
+        has_init_failed_ = true;
       }
     }
     std::string message = joined({"terraform ", command, result ? " succeeded" : " failed"});
@@ -91,6 +94,7 @@ class TerraformTrial {
 
   /// Where `init` has put the providers of the original, if it has run there.
   std::vector<std::filesystem::path> installed_{};
+  bool has_init_failed_ = false;
   RunOptions run_;
   WorkingDirectory directory_;
 };
@@ -145,6 +149,7 @@ TFPP_INLINE testing::TerraformVerdict validate_roots(const Project& project,
   project.save(scratch.path(), {.write = options.save.write});
   bool has_passed = true;
   std::string message;
+  std::vector<std::string> invalid_roots;
   for (const std::string& root : project.in_order()) {
     std::filesystem::create_directories(scratch.path() / root);
     // A new root has no folder until the first save.
@@ -157,9 +162,10 @@ TFPP_INLINE testing::TerraformVerdict validate_roots(const Project& project,
     const testing::TerraformVerdict own = trial.verdict(
         "validate", false, [&] { return trial.directory().validate({.run = options.run}); });
     has_passed = has_passed && own;
+    if (!own && !trial.has_init_failed()) invalid_roots.push_back(root);
     message += joined({message.empty() ? "" : "\n", root, ": ", own.message()});
   }
-  return {has_passed, std::move(message)};
+  return {has_passed, std::move(message), /*is_skipped=*/false, std::move(invalid_roots)};
 }
 
 }  // namespace detail
