@@ -17,6 +17,7 @@ add_executable(tfpp_command
   documentation.cpp explain_command.cpp files.cpp format_command.cpp generate_command.cpp
   graph_command.cpp init_command.cpp main.cpp module_tree.cpp
   needed_files.cpp sarif.cpp schema_command.cpp
+  converted_tree.cpp source_tree.cpp tree_folders.cpp
   target.cpp terminal.cpp)
 set_target_properties(tfpp_command PROPERTIES OUTPUT_NAME tfpp)
 target_link_libraries(tfpp_command

@@ -31,10 +31,16 @@ struct SchemaSources {
   [[nodiscard]] tfpp::Schemas read() const;
 };
 
-/// Creates a new project in `directory`: one document, or a root for each of the `environments`.
-/// @throws CommandError before writing anything, if one of its files already exists.
-[[nodiscard]] Exit init(const std::string& directory, const SchemaSources& sources,
-                        const std::vector<std::string>& environments);
+struct InitArguments {
+  std::string directory{};
+  SchemaSources sources{};
+  std::vector<std::string> environments{};
+  /// The folder of the Terraform code to convert.
+  std::optional<std::string> from{};
+};
+/// Creates a new project: one document, a root for each environment, or a converted code base.
+/// @throws CommandError if one of its files already exists. After any error, nothing is left.
+[[nodiscard]] Exit init(const InitArguments& arguments);
 
 struct CheckArguments {
   std::vector<std::string> paths{"."};

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// The files that `tfpp init --env` writes besides `common_files`.
+// The files that `tfpp init --env` and `--from` write besides `common_files`.
 #pragma once
 
 #include "project_template.hpp"
@@ -7,48 +7,48 @@
 namespace tfpp_command {
 
 inline constexpr TemplateFile environment_files[] = {
-    {"settings.json", R"file({
-@settings@
-}
+    {"settings.json", R"file(+{
++@settings@
++}
 )file"},
 
-    {"service.hpp", R"file(#pragma once
-
-#include <tfpp/all.hpp>
-
-#include <string>
-
-/// A component that all environments share: the blocks of one service.
-tfpp::Document service(const std::string& name, int port);
+    {"service.hpp", R"file(+#pragma once
++
++#include <tfpp/all.hpp>
++
++#include <string>
++
++/// A component that all environments share: the blocks of one service.
++tfpp::Document service(const std::string& name, int port);
 )file"},
 
-    {"service.cpp", R"file(#include "service.hpp"
-
-tfpp::Document service(const std::string& name, int port) {
-  using namespace tfpp;
-  return Document().add(
-      Resource("terraform_data", name).set("input", {{"prefix", local("prefix")}, {"port", port}}));
-}
+    {"service.cpp", R"file(+#include "service.hpp"
++
++tfpp::Document service(const std::string& name, int port) {
++  using namespace tfpp;
++  return Document().add(
++      Resource("terraform_data", name).set("input", {{"prefix", local("prefix")}, {"port", port}}));
++}
 )file"},
 
     {"configuration.hpp", R"file(#pragma once
 
 #include <tfpp/all.hpp>
 
-#include <map>
-#include <string>
-
-struct Environment {
-  /// The port of each service.
-  std::map<std::string, int> services;
-};
-
-/// The environments by name. To add one, add it to settings.json.
-using Settings = std::map<std::string, Environment>;
-
-/// Reads settings.json.
-Settings settings();
-
++#include <map>
++#include <string>
++
++struct Environment {
++  /// The port of each service.
++  std::map<std::string, int> services;
++};
++
++/// The environments by name. To add one, add it to settings.json.
++using Settings = std::map<std::string, Environment>;
++
++/// Reads settings.json.
++Settings settings();
++
 inline constexpr const char* output_folder = PROJECT_DIRECTORY "/terraform";
 
 ?/// The schemas of the providers, as the target refresh_schemas has saved them.
@@ -60,18 +60,23 @@ tfpp::CheckOptions check_options();
 /// The options with which the generator saves the project.
 tfpp::ProjectOptions save_options();
 
-/// Builds a root for each environment.
-tfpp::Project configuration(const Settings& environments);
+%/// Returns what the checks find, except what known_findings.txt lists.
+%tfpp::Diagnostics new_findings(const tfpp::Project& project);
+%
+%/// Builds all roots and modules.
+%tfpp::Project configuration();
++/// Builds a root for each environment.
++tfpp::Project configuration(const Settings& environments);
 )file"},
 
     {"configuration.cpp", R"file(#include "configuration.hpp"
 
-#include "service.hpp"
-?
-?@includes@#include <infra/providers.hpp>
-
-Settings settings() { return tfpp::load_value(PROJECT_DIRECTORY "/settings.json").as<Settings>(); }
-
++#include "service.hpp"
++?
++?@includes@#include <infra/providers.hpp>
++
++Settings settings() { return tfpp::load_value(PROJECT_DIRECTORY "/settings.json").as<Settings>(); }
++
 ?const tfpp::Schemas& schemas() {
 ?  static const tfpp::LoadedSchemas loaded = tfpp::load_schemas(PROJECT_DIRECTORY "/@schemas@");
 ?  if (!loaded) throw tfpp::Error(loaded.diagnostics().text());
@@ -80,7 +85,8 @@ Settings settings() { return tfpp::load_value(PROJECT_DIRECTORY "/settings.json"
 ?
 // Lint finds mistakes that Terraform accepts, such as "${var.env}" in a C++ string.
 tfpp::CheckOptions check_options() {
-  return {.lint = true, .disabled = {"unused-data", "unused-local", "unused-variable"}};
++  return {.lint = true, .disabled = {"unused-data", "unused-local", "unused-variable"}};
+%  return {@target@@with_schemas@.lint = true@disabled@};
 }
 
 // A renamed resource gets a moved block. Any other address that disappears stops the save, until
@@ -93,27 +99,52 @@ tfpp::ProjectOptions save_options() {
           .accepted_losses = {}};
 }
 
-// Builds the root of one environment. For a shared state, add root.backend("s3", {...}).
-static tfpp::Root root_of(const std::string& env, const Environment& given) {
-  using namespace tfpp;
-  Root root(env);
-  root.document().comment("Generated from configuration.cpp; edit that instead.");
-  root.add(Locals({{"prefix", "acme-" + env}}));
-  for (const auto& [name, port] : given.services) root.add(service(name, port));
-?  // Required arguments go in braces, and optional ones to setters. To find a class, run
-?  // tfpp gen --name infra --schemas @schemas@ --list
-@examples@  return root;
-}
-
-tfpp::Project configuration(const Settings& environments) {
++// Builds the root of one environment. For a shared state, add root.backend("s3", {...}).
++static tfpp::Root root_of(const std::string& env, const Environment& given) {
++  using namespace tfpp;
++  Root root(env);
++  root.document().comment("Generated from configuration.cpp; edit that instead.");
++  root.add(Locals({{"prefix", "acme-" + env}}));
++  for (const auto& [name, port] : given.services) root.add(service(name, port));
++?  // Required arguments go in braces, and optional ones to setters. To find a class, run
++?  // tfpp gen --name infra --schemas @schemas@ --list
++@examples@  return root;
++}
++
++tfpp::Project configuration(const Settings& environments) {
+%using tfpp::Document, tfpp::LocalModule, tfpp::Root;
+%
+%@declarations@tfpp::Project configuration() {
   tfpp::Project project;
   // Checks and tests find the installed modules of each root there.
   project.saved_in(output_folder);
-  for (const auto& [env, given] : environments) project.add(root_of(env, given));
-?  infra::require_used_providers(project);
-?  project = conform(project, schemas());
-  return project;
++  for (const auto& [env, given] : environments) project.add(root_of(env, given));
++?  infra::require_used_providers(project);
++?  project = conform(project, schemas());
+%@copy@@folders@  return project;
++  return project;
 }
+)file"},
+
+    {"findings.cpp", R"file(%#include "configuration.hpp"
+%
+%#include <fstream>
+%#include <set>
+%#include <string>
+%
+%tfpp::Diagnostics new_findings(const tfpp::Project& project) {
+%  std::set<std::string> known;
+%  std::ifstream file(PROJECT_DIRECTORY "/known_findings.txt");
+%  for (std::string line; std::getline(file, line);) known.insert(line.substr(0, line.find('\r')));
+%  tfpp::Diagnostics found;
+%  for (tfpp::Diagnostic each : check(project, check_options()).with_notes()) {
+%    const std::string line = each.range.file + ':' + each.address + ':' + each.path + ':' + each.rule;
+%    if (each.severity != tfpp::Severity::note)
+%      each.detail += "\nTo accept this, add a line to known_findings.txt: " + line;
+%    if (!known.contains(line)) found.add(each);
+%  }
+%  return found;
+%}
 )file"},
 
     {"main.cpp", R"file(#include "configuration.hpp"
@@ -129,8 +160,9 @@ int main(int argc, char** argv) {
     return 2;
   }
   try {
-    const tfpp::Project project = configuration(settings());
-    const tfpp::Diagnostics found = check(project, check_options());
+    const tfpp::Project project = configuration(@given@);
++    const tfpp::Diagnostics found = check(project, check_options());
+%    const tfpp::Diagnostics found = new_findings(project);
     std::cerr << found;
     if (found.has_errors()) return 1;
     tfpp::ProjectOptions options = save_options();
@@ -151,35 +183,46 @@ int main(int argc, char** argv) {
 // This defines main, so leave it out of any further file of tests.
 #define BOOST_TEST_MODULE infra
 #include <boost/test/unit_test.hpp>
+%
+%#include <filesystem>
 
 using namespace tfpp::testing;
 
-static auto plan(const Settings& given) { return plan_offline(configuration(given)); }
-
++static auto plan(const Settings& given) { return plan_offline(configuration(given)); }
++
 BOOST_AUTO_TEST_CASE(the_configuration_is_valid) {
-  tfpp::CheckOptions options = check_options();
-  // A note says what was not checked, such as a module that the target install_modules has
-  // not installed.
-  options.fail_on_notes = true;
-  BOOST_TEST(checks_clean(configuration(settings()), options));
++  tfpp::CheckOptions options = check_options();
++  // A note says what was not checked, such as a module that the target install_modules has
++  // not installed.
++  options.fail_on_notes = true;
++  BOOST_TEST(checks_clean(configuration(settings()), options));
+%  // A note says what was not checked, such as a module that the target install_modules has
+%  // not installed. To fail on notes too, set fail_on_notes in check_options().
+%  const tfpp::Diagnostics found = new_findings(configuration());
+%  BOOST_TEST(found.empty(), found);
 }
 
+%static bool was_generated(boost::unit_test::test_unit_id) {
+%  return std::filesystem::exists(std::filesystem::path(output_folder) / ".tfpp-manifest.json");
+%}
+%
 // If this fails, run build/generate, and commit what it writes.
-BOOST_AUTO_TEST_CASE(the_generated_files_are_current) {
-  BOOST_TEST(configuration(settings()).is_current(output_folder, save_options()));
++BOOST_AUTO_TEST_CASE(the_generated_files_are_current) {
+%BOOST_AUTO_TEST_CASE(the_generated_files_are_current, *boost::unit_test::precondition(was_generated)) {
+  BOOST_TEST(configuration(@given@).is_current(output_folder, save_options()));
 }
-
-BOOST_AUTO_TEST_CASE(a_service_gets_the_prefix_of_its_environment) {
-  BOOST_TEST(creates(plan({{"@first@", {.services = {{"api", 8080}}}}}), "terraform_data.api",
-                     with("input.prefix", "acme-@first@"), with("input.port", 8080)));
-}
-
-BOOST_AUTO_TEST_CASE(no_service_uses_a_privileged_port) {
-  const auto privileged = with("input.port", less_than(1024));
-  BOOST_TEST(none(plan(settings()), creates("terraform_data"), privileged));
-  // Try each guard on something that it must find. Only a saved root has installed modules.
-  BOOST_TEST(has(plan({{"@first@", {.services = {{"ssh", 22}}}}}), creates("terraform_data"), privileged));
-}
++
++BOOST_AUTO_TEST_CASE(a_service_gets_the_prefix_of_its_environment) {
++  BOOST_TEST(creates(plan({{"@first@", {.services = {{"api", 8080}}}}}), "terraform_data.api",
++                     with("input.prefix", "acme-@first@"), with("input.port", 8080)));
++}
++
++BOOST_AUTO_TEST_CASE(no_service_uses_a_privileged_port) {
++  const auto privileged = with("input.port", less_than(1024));
++  BOOST_TEST(none(plan(settings()), creates("terraform_data"), privileged));
++  // Try each guard on something that it must find. Only a saved root has installed modules.
++  BOOST_TEST(has(plan({{"@first@", {.services = {{"ssh", 22}}}}}), creates("terraform_data"), privileged));
++}
 )file"},
 };
 

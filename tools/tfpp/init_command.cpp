@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 // `tfpp init`: creates a project that generates and tests a configuration.
 #include "commands.hpp"
+#include "converted_tree.hpp"
 #include "environments_template.hpp"
 #include "generate/providers.hpp"
 #include "project_template.hpp"
@@ -26,7 +27,7 @@ namespace tfpp_command {
 namespace {
 
 using tfpp::detail::joined;
-using Parts = std::map<std::string_view, std::string>;
+using Parts = decltype(ProjectContents::parts);
 
 /// A resource that its provider accepts with these arguments. No schema says which values it
 /// allows.
@@ -113,12 +114,23 @@ void add_environments(Parts& parts, const std::vector<std::string>& names) {
          "\": {\n    \"services\": {\n      \"api\": 8080,\n      \"web\": 8000\n    }\n  }"});
   }
   parts["first"] = names.front();
-  parts["sources"] = "configuration.cpp service.cpp";
-  parts["holder"] = "root";
-  parts["in_each_root"] = " in each root";
-  parts["output"] = "output_folder";
-  parts["cmake_output"] = "terraform";
-  parts["roots"] = " --roots terraform";
+  parts["sources"] = " service.cpp";
+}
+
+/// Adds the parts that depend on the program, and on whether the project has roots.
+void add_layout(Parts& parts, const std::string& program, bool has_roots) {
+  parts["version"] = tfpp::version.substr(0, tfpp::version.rfind('.'));
+  parts["schemas"] = project_schemas_file;
+  parts["command"] = tfpp::detail::shell_word(program);
+  parts["holder"] = has_roots ? "root" : "doc";
+  parts["in_each_root"] = has_roots ? " in each root" : "";
+  parts["output"] = has_roots ? "output_folder" : "PROJECT_DIRECTORY";
+  parts["cmake_output"] = has_roots ? "terraform" : ".";
+  parts["roots"] = has_roots ? " --roots terraform" : "";
+  if (program == "terraform") return;
+  parts["program"] = " --program " + cmake_argument(program);
+  parts["cmake_program"] = " PROGRAM " + cmake_argument(program);
+  parts["program_literal"] = tfpp_generate::string_literal(program);
 }
 
 /// Returns the lines of a template that apply, with the parts filled in.
@@ -126,11 +138,11 @@ void add_environments(Parts& parts, const std::vector<std::string>& names) {
 std::string filled(std::string_view text, Parts& parts, std::string_view marks) {
   std::string out;
   while (!text.empty()) {
-    std::string_view line = text.substr(0, text.find('\n') + 1);
+    std::string_view line = text.substr(0, std::min(text.find('\n'), text.size()) + 1);
     text.remove_prefix(line.size());
-    const bool has_mark = line.find_first_of("?^+!") == 0;
-    if (has_mark && marks.find(line[0]) == std::string_view::npos) continue;
-    if (has_mark) line.remove_prefix(1);
+    const std::size_t count = line.find_first_not_of("?^+!%~");
+    if (line.find_first_not_of(marks) < count) continue;
+    line.remove_prefix(count);
     for (std::size_t at = 0; (at = line.find('@')) != std::string_view::npos;) {
       const std::size_t end = line.find('@', at + 1);
       out.append(line.substr(0, at)).append(parts[line.substr(at + 1, end - at - 1)]);
@@ -141,66 +153,99 @@ std::string filled(std::string_view text, Parts& parts, std::string_view marks) 
   return out;
 }
 
-}  // namespace
-
-Exit init(const std::string& directory, const SchemaSources& sources,
-          const std::vector<std::string>& environments) {
-  const std::filesystem::path folder(directory);
-  const bool has_providers = !sources.empty();
-  Parts parts{{"version", std::string(tfpp::version.substr(0, tfpp::version.rfind('.')))},
-              {"schemas", project_schemas_file},
-              {"command", tfpp::detail::shell_word(sources.program)},
-              {"cmake_output", "."},
-              {"sources", "configuration.cpp"},
-              {"holder", "doc"},
-              {"output", "PROJECT_DIRECTORY"}};
-  if (sources.program != "terraform") {
-    parts["program"] = " --program " + cmake_argument(sources.program);
-    parts["cmake_program"] = " PROGRAM " + cmake_argument(sources.program);
-    parts["program_literal"] = tfpp_generate::string_literal(sources.program);
-  }
-  if (!environments.empty()) add_environments(parts, environments);
-  const std::string marks = joined({has_providers ? "?!" : "", environments.empty() ? "^" : "+!"});
-  std::vector<TemplateFile> files;
-  const auto claim = [&](const char* name) {
-    if (exists(symlink_status(folder / name)))
-      throw CommandError((folder / name).string() + " already exists; choose another directory");
+/// Writes all files of a project, or none.
+void write_project(const std::filesystem::path& folder, const ProjectContents& contents) {
+  namespace fs = std::filesystem;
+  std::vector<fs::path> created;
+  const auto prepare = [&](const std::string& name) {
+    fs::path first_new = absolute(folder / name);
+    while (!exists(symlink_status(first_new.parent_path()))) first_new = first_new.parent_path();
+    created.push_back(first_new);
+    std::error_code error;
+    create_directories((folder / name).parent_path(), error);
+    if (error)
+      throw CommandError("cannot create " + (folder / name).parent_path().string() + ": " +
+                         error.message());
+    return folder / name;
   };
-  using Templates = std::span<const TemplateFile>;
-  for (const Templates group :
-       {Templates(common_files),
-        environments.empty() ? Templates(document_files) : Templates(environment_files)}) {
-    for (const TemplateFile& file : group) {
-      if (file.is_optional && exists(symlink_status(folder / file.name))) {
-        print_line(std::cerr, joined({"note: ", file.name, " exists and stays as it is",
-                                      file.name[0] == '.'
-                                          ? "; make it ignore build/, .terraform/ and *.tfstate*"
-                                          : ""}));
-      } else if (!filled(file.text, parts, marks).empty()) {
-        claim(file.name);
-        files.push_back(file);
-      }
+  try {
+    if (!contents.schemas.providers().empty())
+      contents.schemas.save_packed(prepare(project_schemas_file));
+    for (const auto& [name, text] : contents.texts) write_text(prepare(name).string(), text);
+    for (const auto& [name, source] : contents.copies) {
+      const fs::path copy = prepare(name);
+      copy_file(source, copy);
+      permissions(copy, fs::perms::owner_write, fs::perm_options::add);
+    }
+  } catch (...) {
+    std::error_code ignored;
+    for (const fs::path& path : created) remove_all(path, ignored);
+    throw;
+  }
+}
+
+void claim(const std::filesystem::path& path) {
+  if (exists(symlink_status(path)))
+    throw CommandError(path.string() + " already exists; choose another directory");
+}
+
+/// Adds the files of the templates that have lines for these `marks`.
+void add_templates(ProjectContents& contents, const std::filesystem::path& folder,
+                   std::span<const TemplateFile> templates, std::string_view marks) {
+  for (const TemplateFile& file : templates) {
+    if (file.is_optional && exists(symlink_status(folder / file.name))) {
+      print_lines(std::cerr, joined({"note: ", file.name, " exists and stays as it is",
+                                     file.name[0] == '.'
+                                         ? "; make it ignore build/, .terraform/ and *.tfstate*\n" +
+                                               contents.parts["ignored"]
+                                         : ""}));
+    } else if (std::string text = filled(file.text, contents.parts, marks); !text.empty()) {
+      claim(folder / file.name);
+      contents.texts[file.name] = std::move(text);
     }
   }
-  tfpp::Schemas schemas;
-  if (has_providers) {
-    claim(project_schemas_file);
-    schemas = sources.read();
-    add_providers(parts, schemas, sources);
+}
+
+}  // namespace
+
+Exit init(const InitArguments& arguments) {
+  const std::filesystem::path folder(arguments.directory);
+  const SchemaSources& sources = arguments.sources;
+  const bool is_converted = arguments.from.has_value();
+  const bool has_roots = is_converted || !arguments.environments.empty();
+  // Downloading providers takes long, so the usual clash is found first.
+  claim(folder / "CMakeLists.txt");
+  ProjectContents contents{.program = sources.program};
+  if (is_converted) {
+    for (const char* name : {"files", "known_findings.txt", "src", "terraform"})
+      claim(folder / name);
+    contents = convert_tree(*arguments.from, folder, sources);
+  } else {
+    contents.parts["given"] = "settings()";
+    if (has_roots) add_environments(contents.parts, arguments.environments);
+    if (!sources.empty()) contents.schemas = sources.read();
   }
-  std::error_code error;
-  create_directories(folder, error);
-  if (error) throw CommandError("cannot create " + directory + ": " + error.message());
-  if (has_providers) schemas.save_packed(folder / project_schemas_file);
-  for (const TemplateFile& file : files)
-    write_text((folder / file.name).string(), filled(file.text, parts, marks));
-  std::cout << "Created a project in " << tfpp::detail::text::printable(directory)
-            << ". In that directory, run:\n\n"
+  add_layout(contents.parts, contents.program, has_roots);
+  std::string marks = is_converted ? "%!" : has_roots ? "+~!" : "^~";
+  if (is_converted ? !contents.schemas.providers().empty() : !sources.empty()) {
+    claim(folder / project_schemas_file);
+    add_providers(contents.parts, contents.schemas, sources);
+    marks += "?!";
+  }
+  using Templates = std::span<const TemplateFile>;
+  add_templates(contents, folder, common_files, marks);
+  add_templates(contents, folder,
+                has_roots ? Templates(environment_files) : Templates(document_files), marks);
+  write_project(folder, contents);
+  std::cout << contents.report << (is_converted ? "\n" : "") << "Created a project in "
+            << tfpp::detail::text::printable(arguments.directory) << ". In that directory, run:\n\n"
             << "  cmake -S . -B build && cmake --build build\n"
             << "  build/generate    # writes "
-            << (environments.empty() ? "main.tf.json\n"
-                                     : "a root for each environment in terraform/\n")
+            << (is_converted ? "the same folders in terraform/\n"
+                : has_roots  ? "a root for each environment in terraform/\n"
+                             : "main.tf.json\n")
             << "  ctest --test-dir build --output-on-failure\n";
+  print_lines(std::cout, contents.last_steps);
   return Exit::clean;
 }
 

@@ -33,9 +33,7 @@ struct CommandLine {
   SchemaShowArguments schema_show_arguments{};
   SchemaDiffArguments schema_diff_arguments{};
   SchemaPackArguments schema_pack_arguments{};
-  std::string project{};
-  SchemaSources project_schemas{};
-  std::vector<std::string> environments{};
+  InitArguments init_arguments{};
   std::string explained = ".";
   std::string shell{};
   CLI::App* init = nullptr;
@@ -59,14 +57,7 @@ struct CommandLine {
     app.require_subcommand(1);
     app.footer(epilogue);
     app.get_formatter()->column_width(34);
-    init = app.add_subcommand("init", "Create a C++ project that generates a configuration");
-    init->add_option("path", project, "Directory to create it in")->required();
-    init->add_option(
-            "--env", environments,
-            "Environment that gets a root and a state of its own, such as dev (repeatable)")
-        ->allow_extra_args(false);
-    add_schemas_option(*init, project_schemas.paths);
-    add_provider_options(*init, project_schemas);
+    add_init();
     add_check();
     explain = app.add_subcommand("explain",
                                  "Add C++ lines to Terraform's -json output on standard input");
@@ -106,6 +97,21 @@ struct CommandLine {
         ->allow_extra_args(false);
     command.add_option("--program", sources.program,
                        "Program to run instead of terraform, such as tofu");
+  }
+
+  void add_init() {
+    init = app.add_subcommand("init", "Create a C++ project that generates a configuration");
+    init->add_option("path", init_arguments.directory, "Directory to create it in")->required();
+    init->add_option(
+            "--env", init_arguments.environments,
+            "Environment that gets a root and a state of its own, such as dev (repeatable)")
+        ->allow_extra_args(false);
+    CLI::Option* from = init->add_option(
+        "--from", init_arguments.from,
+        "Folder of existing Terraform code to convert, with all its roots and modules");
+    add_schemas_option(*init, init_arguments.sources.paths);
+    add_provider_options(*init, init_arguments.sources);
+    from->excludes("--env")->excludes("--provider");
   }
 
   void add_schema() {
@@ -288,7 +294,7 @@ struct CommandLine {
 };
 
 Exit run(CommandLine& line) {
-  if (line.init->parsed()) return init(line.project, line.project_schemas, line.environments);
+  if (line.init->parsed()) return init(line.init_arguments);
   if (line.check->parsed()) return check(line.check_arguments);
   if (line.explain->parsed()) return explain(line.explained);
   if (line.fmt->parsed()) return format(line.format_arguments);

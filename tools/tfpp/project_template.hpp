@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 // The files that `tfpp init` writes. `@name@` stands for a part that depends on its options. A line
-// that starts with one of these marks is only for some projects:
+// that starts with these marks is only for the projects that all of them fit:
 //
-//     ?  with providers     ^  with one document
-//     +  with environments  !  with providers or environments
+//     ?  with providers     ^  with one document     !  with providers or roots
+//     +  from --env         %  from --from           ~  not from --from
 #pragma once
 
 #include <string_view>
@@ -19,7 +19,7 @@ struct TemplateFile {
 
 inline constexpr const char* project_schemas_file = "providers.tfpp-schemas";
 
-/// The files that both kinds of project have.
+/// The files that all kinds of project have.
 inline constexpr TemplateFile common_files[] = {
     {"CMakeLists.txt", R"file(cmake_minimum_required(VERSION 3.24)
 project(infra LANGUAGES CXX)
@@ -30,7 +30,7 @@ find_package(Threads REQUIRED)
 set(CMAKE_POSITION_INDEPENDENT_CODE OFF)
 
 # All programs link this library. Add the .cpp file of each new component here.
-add_library(configuration STATIC @sources@)
+add_library(configuration STATIC configuration.cpp@sources@)
 target_link_libraries(configuration PUBLIC tfpp::compiled)
 # CMake drops a definition that has a number sign, so that is written as an escape.
 string(REPLACE "#" "\\043" project_directory "${PROJECT_SOURCE_DIR}")
@@ -89,14 +89,23 @@ add_test(NAME tests COMMAND tests)
 !
 !#include <exception>
 !#include <iostream>
+%#include <set>
+%#include <string>
 !
+%// The roots that had errors before they were converted. Remove a root once it is fixed.
+%static const std::set<std::string> known_invalid_roots = {@invalid_roots@};
+%
 !int main() try {
 !  // The lock files in that directory decide the versions of the providers.
 !  const auto verdict = tfpp::testing::accepted_by_terraform(
-!      configuration(settings()),
+!      configuration(@given@),
 !      {.program = tfpp::TerraformProgram(@program_literal@), .directory = @output@});
 !  std::cout << verdict << '\n';
-!  return verdict ? 0 : 1;
+!~  return verdict ? 0 : 1;
+%  for (const std::string& root : verdict.invalid_roots())
+%    if (!known_invalid_roots.contains(root)) return 1;
+%  // The test is skipped if `init` fails, as it does without a network.
+%  return verdict ? 0 : 77;
 !} catch (const tfpp::TerraformError& error) {
 !  std::cout << error.what() << '\n';
 !  return error.failure() == tfpp::TerraformFailure::not_found ? 77 : 1;
@@ -112,13 +121,16 @@ add_test(NAME tests COMMAND tests)
 *.tfstate*
 *tfplan*
 .tfpp-journal
-)file",
+@ignored@)file",
      true},
 
     {"README.md", R"file(# Infrastructure
 
 ^`configuration.cpp` generates `main.tf.json` with tfpp. Commit both.
 +`configuration.cpp` generates a root in `terraform/` for each environment in `settings.json`, with tfpp.
+%The files in `src/` generate the roots and modules in `terraform/`, with tfpp, and `configuration.cpp` lists them.
+%Templates, scripts and variable files are copied there from `files/`, so edit them in `files/`.
+%Commit `terraform/` too: it has the lock files, and records the moves of renamed resources.
 +Commit that folder too: it records the moves of renamed resources.
 
     cmake -S . -B build && cmake --build build
@@ -127,8 +139,11 @@ add_test(NAME tests COMMAND tests)
     ctest --test-dir build --output-on-failure
 ^    @command@ init && @command@ apply
 +    cd terraform/@first@ && @command@ init && @command@ apply
+%    cd terraform/@first@ && @command@ init && @command@ plan
 
-The state is a local file until you add a backend.
+~The state is a local file until you add a backend.
+%`known_findings.txt` lists the findings that fail no test.
+%After a merge conflict in `terraform/`, run `build/generate`, which prints the steps.
 +After a merge conflict in `terraform/`, run `build/generate`, which prints the steps.
 ?To upgrade a provider, run `@command@ init -upgrade`@in_each_root@, and then
 ?`cmake --build build --target refresh_schemas`. Commit the lock files and the schemas.
