@@ -428,7 +428,7 @@ BOOST_AUTO_TEST_CASE(converts_between_the_syntaxes) {
   BOOST_TEST(tfpp_with_input("hcl -", unformatted).out == native);
   BOOST_TEST(tfpp_with_input("json -", native).out == formatted_text);
   BOOST_TEST(has(tfpp_with_input("json --general -", native).out, "\"variable\": ["));
-  BOOST_TEST(has(tfpp_with_input("cpp -", native).out, "main_tf().save(\"main.tf\");"));
+  BOOST_TEST(has(tfpp_with_input("cpp -", native).out, "main_tf().save(\"main.tf\", "));
   BOOST_TEST(tfpp_with_input("json -", "output {}").status == 2);
   BOOST_TEST(has(tfpp_with_input("hcl -", R"({"resource": {"a": {"b": {"c": [{}]}}}})").err,
                  "Assumed to be a block"));
