@@ -6,6 +6,7 @@
 #include "../report.hpp"
 #include "check.hpp"
 #include "comparison.hpp"
+#include "convert.hpp"
 #include "document.hpp"
 #include "parser.hpp"
 #include "predicate.hpp"
@@ -25,7 +26,8 @@ Comparisons comparisons_matching(std::string_view filter) {
   Comparisons matching;
   for (const Comparisons& topic :
        {document_comparisons(), text_comparisons(), parser_comparisons(), check_comparisons(),
-        predicate_comparisons(), project_comparisons(), rewrite_comparisons()}) {
+        predicate_comparisons(), project_comparisons(), rewrite_comparisons(),
+        convert_comparisons()}) {
     for (const Comparison& comparison : topic)
       if (comparison.name.find(filter) != std::string::npos) matching.push_back(comparison);
   }
@@ -41,7 +43,8 @@ int run(std::string_view filter) {
   }
   Report report("CPU time of a large input, relative to an input 1/" + std::to_string(size_ratio) +
                     " of its size.",
-                "The rewrite rows are relative to loading and writing the same file.");
+                "The rewrite rows are relative to loading and writing the same file. "
+                "convert/memory compares peak memory.");
   bool has_failed = false;
   for (const Comparison& comparison : comparisons) {
     try {
