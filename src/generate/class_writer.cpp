@@ -231,21 +231,10 @@ void ClassWriter::write_braces(const std::string& name, const Members& members, 
               has_required ? "Base>" : "tf::NothingRequired<Base>>"});
   code_.open({"struct ", braces.name, " {"});
   code_.line({"tf::ByName tfpp{};"});
-  std::string optional;
   std::string values;
-  const auto flush = [&] {
-    if (!optional.empty()) code_.line({"tf::Unexpected<Owner> ", optional, ";"});
-    optional.clear();
-  };
   int unit = 1;
   for (const Member& member : members) {
-    if (!member.is_required) {
-      if (member.item.is_read_only()) continue;
-      if (optional.size() + member.name.size() > 70) flush();
-      optional.append(optional.empty() ? "" : ", ").append(member.name).append(" = tfpp");
-      continue;
-    }
-    flush();
+    if (!member.is_required) continue;
     const std::string type = joined({"decltype(Base::Required::", member.name, ")"});
     values.append(values.empty() ? "" : ", ").append(member.name);
     braces.usage += joined({braces.usage.empty() ? "{." : ", .", member.name, " = ",
@@ -264,7 +253,7 @@ void ClassWriter::write_braces(const std::string& name, const Members& members, 
                 digit, ", Owner>> ", member.name, ";"});
     values += joined({".template tfpp_as<", type, ">(tfpp_where)"});
   }
-  flush();
+  write_unexpected(members);
   if (!has_required) return code_.close("};");
   braces.usage += '}';
   if (is_nested || braces.forms > 1)
@@ -276,6 +265,22 @@ void ClassWriter::write_braces(const std::string& name, const Members& members, 
                    "return Pending(Base(tfpp_required(tfpp_where)), tfpp_where);");
   }
   code_.close("};");
+}
+
+/// Writes the designators of the optional arguments. They come last: in any order of designators,
+/// g++ then reaches one of them or skips a required one, and so prints the call.
+void ClassWriter::write_unexpected(const Members& members) {
+  std::string names;
+  const auto flush = [&] {
+    if (!names.empty()) code_.line({"tf::Unexpected<Owner> ", names, ";"});
+    names.clear();
+  };
+  for (const Member& member : members) {
+    if (member.is_required || member.item.is_read_only()) continue;
+    if (names.size() + member.name.size() > 64) flush();
+    names.append(names.empty() ? "" : ", ").append(member.name).append(" = tfpp");
+  }
+  flush();
 }
 
 /// Returns the parameter type for one form of the designators of the class `owner`.

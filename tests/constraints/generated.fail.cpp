@@ -312,11 +312,11 @@ void f() { shapes::Legacy("a", {.rules = List{}}); }
 #endif
 
 #ifdef CASE_optional_in_constructor
-// expect-first-error: pass each optional one to its setter
+// expect-error: pass each optional one to its setter
 void f() { Server("a", {.flavor = "x", .name = "n"}); }
 #endif
 
-#ifdef CASE_optional_out_of_order
+#ifdef CASE_optional_after_required
 // expect-short-error: pass each optional one to its setter
 void f() { Server("a", {.name = "n", .flavor = "x"}); }
 #endif
@@ -337,22 +337,22 @@ void f() { Gateway("a", {.main = nullptr}); }
 #endif
 
 #ifdef CASE_optional_in_provider
-// expect-first-error: pass each optional one to its setter
+// expect-error: pass each optional one to its setter
 void f() { shapes::Provider({.region = "r", .token = "t"}); }
 #endif
 
 #ifdef CASE_optional_in_module
-// expect-first-error: pass each optional one to its setter
+// expect-error: pass each optional one to its setter
 void f() { network::Module("a", {.cidr = "c", .max_size = 1, .owner = "o"}); }
 #endif
 
 #ifdef CASE_optional_in_nested_constructor
-// expect-first-error: pass each optional one to its setter
+// expect-error: pass each optional one to its setter
 void f() { Gateway::Main({.label = "x", .port = 1}); }
 #endif
 
 #ifdef CASE_optional_in_setter
-// expect-first-error: pass each optional one to its setter
+// expect-error: pass each optional one to its setter
 void f() { Gateway("a").main({.label = "x", .port = 1}); }
 #endif
 
@@ -453,8 +453,8 @@ void f() {
 void f() {
   (void)Site("a", {.limits = {.region = {.mode = "m"}},
                    .methods = {"a"},
-                   .note = 1,
-                   .origin = {.host = "h", .path = "/"}});
+                   .origin = {.host = "h", .path = "/"},
+                   .note = 1});
 }
 #endif
 
@@ -465,5 +465,5 @@ void f(Server& s) { s.boot({.key = "k", .size = 1}); }
 
 #ifdef CASE_empty_optional_block_in_braces
 // expect-short-error: write Origin\(\{.host =
-void f(Site& s) { s.origin({.filter = {}, .host = "h"}); }
+void f(Site& s) { s.origin({.host = "h", .filter = {}}); }
 #endif

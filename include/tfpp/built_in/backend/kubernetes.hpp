@@ -13,9 +13,8 @@ template <class Base, int Form = 0, class Owner = Base>
 struct ExecBraces {
   tf::ByName tfpp{};
   typename decltype(Base::Required::api_version)::template OwnedBy<Owner> api_version;
-  tf::Unexpected<Owner> args = tfpp;
   typename decltype(Base::Required::command)::template OwnedBy<Owner> command;
-  tf::Unexpected<Owner> env = tfpp;
+  tf::Unexpected<Owner> args = tfpp, env = tfpp;
   auto tfpp_required([[maybe_unused]] tf::Location tfpp_where) const {
     return typename Base::Required{api_version, command};
   }

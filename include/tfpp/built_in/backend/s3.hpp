@@ -12,8 +12,8 @@ namespace tf = ::tfpp::typed;
 template <class Base, int Form = 0, class Owner = Base>
 struct AssumeRoleBraces {
   tf::ByName tfpp{};
-  tf::Unexpected<Owner> duration = tfpp, external_id = tfpp, policy = tfpp, policy_arns = tfpp;
   typename decltype(Base::Required::role_arn)::template OwnedBy<Owner> role_arn;
+  tf::Unexpected<Owner> duration = tfpp, external_id = tfpp, policy = tfpp, policy_arns = tfpp;
   tf::Unexpected<Owner> session_name = tfpp, source_identity = tfpp, tags = tfpp;
   tf::Unexpected<Owner> transitive_tag_keys = tfpp;
   auto tfpp_required([[maybe_unused]] tf::Location tfpp_where) const {
@@ -110,9 +110,9 @@ struct AssumeRole : tf::NestedObject<AssumeRole<Lazy>> {
 template <class Base, int Form = 0, class Owner = Base>
 struct AssumeRoleWithWebIdentityBraces {
   tf::ByName tfpp{};
-  tf::Unexpected<Owner> duration = tfpp, policy = tfpp, policy_arns = tfpp;
   typename decltype(Base::Required::role_arn)::template OwnedBy<Owner> role_arn;
-  tf::Unexpected<Owner> session_name = tfpp, web_identity_token = tfpp, web_identity_token_file = tfpp;
+  tf::Unexpected<Owner> duration = tfpp, policy = tfpp, policy_arns = tfpp, session_name = tfpp;
+  tf::Unexpected<Owner> web_identity_token = tfpp, web_identity_token_file = tfpp;
   auto tfpp_required([[maybe_unused]] tf::Location tfpp_where) const {
     return typename Base::Required{role_arn};
   }
