@@ -171,6 +171,28 @@ BOOST_AUTO_TEST_CASE(the_findings_of_the_original_are_listed_and_recorded) {
           "\nnet/main.tf:output.a:value:undeclared-variable\n", "roots = {\n    \"app\"};"});
 }
 
+BOOST_AUTO_TEST_CASE(lint_rules_for_cpp_are_applied_to_the_original_too) {
+  expect(run({{"old/main.tf",
+               "variable \"a\" {}\noutput \"b\" {\n  value = [\"see var.a\", { k = 1, k = var.a "
+               "}]\n}\n"}},
+             "convert && cat new/known_findings.txt"),
+         {":repeated-key\n", ":streamed-reference\n"});
+}
+
+BOOST_AUTO_TEST_CASE(an_uncalled_module_that_needs_a_caller_may_be_invalid) {
+  expect(run({{"old/main.tf",
+               "terraform {\n  required_providers {\n    a = { configuration_aliases = [a.b] }\n  "
+               "}\n}\n"}},
+             "convert && cat new/validate.cpp"),
+         {"roots = {\n    \".\"};"});
+}
+
+BOOST_AUTO_TEST_CASE(a_tree_that_only_opentofu_reads_selects_it) {
+  expect(
+      run({{"old/main.tofu", resource}}, "tfpp init new --from old && cat new/*.cpp"),
+      {"TerraformProgram(\"tofu\")", "{.write = {.target = tfpp::Target{tfpp::Product::opentofu}"});
+}
+
 BOOST_AUTO_TEST_CASE(roots_with_the_same_backend_settings_are_marked_as_partial) {
   const std::string backend = "terraform {\n  backend \"gcs\" { bucket = \"states\" }\n}\n";
   expect(run({{"old/a/main.tf", backend}, {"old/b/main.tf", backend}, {"old/c/main.tf", resource}},

@@ -5,8 +5,10 @@
 #include "tree_folders.hpp"
 #include <tfpp/convert.hpp>
 #include <tfpp/impl/base/shell_word.hpp>
+#include <tfpp/impl/check/built_lint.hpp>
 #include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/files/convert/cpp_names.hpp>
+#include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/project/states/shared_states.hpp>
 #include <tfpp/project.hpp>
 
@@ -32,14 +34,15 @@ class TreeConverter {
   TreeConverter(SourceTree tree, const SchemaSources& sources)
       : tree_(std::move(tree)), folders_(load_folders(tree_, nullptr)) {
     missed_ = trace_needs(tree_, folders_);
-    const auto only_tofu_reads = [&](const std::string& path) {
+    const bool runs_tofu = fs::path(sources.program).filename() == "tofu";
+    const auto needs_tofu = [&](const std::string& path) {
       const FileName name(path);
       return is_module_file(path) && name.suffixes->is_opentofu &&
-             !tree_.files.contains(
-                 joined({name.stem, tfpp::detail::file_suffix(name.kind, name.syntax)}));
+             (runs_tofu || !tree_.files.contains(joined(
+                               {name.stem, tfpp::detail::file_suffix(name.kind, name.syntax)})));
     };
     SchemaSources own = sources;
-    if (std::ranges::any_of(tree_.files, only_tofu_reads)) {
+    if (std::ranges::any_of(tree_.files, needs_tofu)) {
       options_.target = tfpp::Target{tfpp::Product::opentofu};
       out_.parts["target"] = ".target = tfpp::Target{tfpp::Product::opentofu}, ";
       if (own.program == "terraform") own.program = "tofu";
@@ -59,7 +62,7 @@ class TreeConverter {
     out_.parts["first"] = shell_word(project_.roots().front().path());
     add_copies();
     // This throws what the first `build/generate` would.
-    project_.save(project / "terraform", {.write = {.line_width = 100},
+    project_.save(project / "terraform", {.write = {.target = options_.target, .line_width = 100},
                                           .dry_run = true,
                                           .moves = tfpp::MoveHistory{.version = 1},
                                           .refuse_losses = true});
@@ -187,20 +190,47 @@ class TreeConverter {
     }
   }
 
-  /// Records what the checks find today, with and without the installed modules of the original.
-  void add_findings() {
+  /// Returns what the project's checks will find, with and without the installed modules.
+  [[nodiscard]] tfpp::Diagnostics findings() const {
     tfpp::Diagnostics found = check(project_, options_);
     const auto has_modules = [&](const tfpp::Root& root) {
       return exists(tree_.top / root.path() / ".terraform/modules");
     };
     if (std::ranges::any_of(project_.roots(), has_modules)) {
-      options_.directory = tree_.top.string();
-      found.add(check(project_, options_));
+      tfpp::CheckOptions installed = options_;
+      installed.directory = tree_.top.string();
+      found.add(check(project_, installed));
     }
+    for (const auto& [path, folder] : folders_) {
+      for (const tfpp::LoadedDirectory& module : folder.versions) {
+        const std::vector<tfpp::LoadedFile> loaded = files_of(module);
+        std::vector<tfpp::ModuleFile> named;
+        named.reserve(loaded.size());
+        for (const tfpp::LoadedFile& file : loaded)
+          named.push_back({tfpp::detail::path_in(path, file.path), &file.document});
+        found.add(tfpp::detail::lint_built(named, *module, /*with_loaded=*/true));
+      }
+    }
+    return found;
+  }
+
+  /// Returns whether a module works only with provider configurations from a caller.
+  static bool needs_caller(const tfpp::Document& module) {
+    bool has_aliases = false;
+    tfpp::detail::for_each_requirement(
+        module, [&](std::string_view, const tfpp::ValueReader& entry) {
+          has_aliases = has_aliases || entry["configuration_aliases"];
+        });
+    return has_aliases;
+  }
+
+  void add_findings() {
     std::set<std::string> lines;
     std::set<std::string> invalid;
+    for (const auto& [path, folder] : folders_)
+      if (folder.is_root && needs_caller(*folder.versions.back())) invalid.insert(path);
     std::string list;
-    for (const tfpp::Diagnostic& each : found) {
+    for (const tfpp::Diagnostic& each : findings()) {
       if (each.violates(tfpp::rules::missing_schema)) {
         out_.parts["disabled"] = ", .disabled = {\"missing-schema\"}";
         continue;
@@ -213,7 +243,8 @@ class TreeConverter {
       list += joined({"  ",
                       tfpp::detail::text::printable(
                           joined({each.range.file, ": ", tfpp::detail::word_of(each.severity), ": ",
-                                  each.summary, each.address.empty() ? "" : " in ", each.address})),
+                                  each.summary, each.address.empty() ? "" : " in ", each.address,
+                                  each.path.empty() ? "" : ", ", each.path})),
                       " [", each.rule, "]\n"});
       std::string folder = each.range.file;
       while (!folders_.contains(folder) && folder != ".") folder = folder_of(folder);

@@ -93,7 +93,7 @@ tfpp::CheckOptions check_options() {
 // you add a move or accept the loss, as in {"ROOT:terraform_data.web"}. A changed argument can
 // still replace a resource, so read the plan.
 tfpp::ProjectOptions save_options() {
-  return {.write = {.line_width = 100},
+  return {.write = {@target@.line_width = 100},
           .moves = tfpp::MoveHistory{.version = 1},
           .refuse_losses = true,
           .accepted_losses = {}};

@@ -92,7 +92,7 @@ add_test(NAME tests COMMAND tests)
 %#include <set>
 %#include <string>
 !
-%// The roots that had errors before they were converted. Remove a root once it is fixed.
+%// The roots that were invalid before they were converted. Remove a root once it is fixed.
 %static const std::set<std::string> known_invalid_roots = {@invalid_roots@};
 %
 !int main() try {

@@ -13,7 +13,9 @@ namespace detail {
 /// Applies the lint rules about how the program built the files of one module. They need facts that
 /// the written text does not have, so the findings have C++ lines only.
 /// @param module all files of the module, loaded and merged
-Diagnostics lint_built(const std::vector<ModuleFile>& files, const Document& module);
+/// @param with_loaded whether to check loaded blocks too, because they are about to become C++
+Diagnostics lint_built(const std::vector<ModuleFile>& files, const Document& module,
+                       bool with_loaded = false);
 
 }  // namespace detail
 }  // namespace v1

@@ -28,7 +28,8 @@ namespace detail {
 
 class BuiltLint {
  public:
-  Diagnostics run(const std::vector<ModuleFile>& files, const Document& module) && {
+  Diagnostics run(const std::vector<ModuleFile>& files, const Document& module,
+                  bool with_loaded) && {
     for (const ModuleFile& file : files) declare(*file.document);
     declare(module);
     for (const ModuleFile& file : files) {
@@ -38,7 +39,7 @@ class BuiltLint {
         // A scope prefixes loaded blocks too.
         for (const auto [kind, address] : block_.notes())
           if (kind.text() == former_name_note) check_former_name(address.text());
-        if (block.where().line() != 0) check_block(block);
+        if (with_loaded || block.where().line() != 0) check_block(block);
       }
     }
     return std::move(found_);
@@ -287,8 +288,9 @@ class BuiltLint {
   std::map<std::string_view, std::string_view> rivals_{};
 };
 
-TFPP_INLINE Diagnostics lint_built(const std::vector<ModuleFile>& files, const Document& module) {
-  return BuiltLint().run(files, module);
+TFPP_INLINE Diagnostics lint_built(const std::vector<ModuleFile>& files, const Document& module,
+                                   bool with_loaded) {
+  return BuiltLint().run(files, module, with_loaded);
 }
 
 }  // namespace detail
