@@ -132,6 +132,8 @@ try 'a new project with two providers' ./providers.sh "$work/command"
 try 'the shared components of docs/components.md' ./sharing.sh "$work/command"
 try "a team's first month with Terraform" ./first_month.sh "$work/command" terraform
 try "a team's first month with OpenTofu" ./first_month.sh "$work/command" tofu
+try 'an existing code base with Terraform' ./adoption.sh "$work/command" terraform
+try 'an existing code base with OpenTofu' ./adoption.sh "$work/command" tofu
 try 'install of the headers alone' installs_headers_only
 [[ ${1:-} != optimized ]] || try 'the examples, optimized' builds_the_examples
 wait $! || failed=1

@@ -1,0 +1,5 @@
+module "web" {
+  source = "../../modules/service"
+  env    = "prod"
+  port   = 443
+}

@@ -1,0 +1,13 @@
+variable "env" {
+  type = string
+}
+
+variable "port" {
+  type    = number
+  default = 80
+}
+
+# Lint reports this variable.
+variable "legacy" {
+  default = false
+}
