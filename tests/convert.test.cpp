@@ -93,6 +93,22 @@ BOOST_AUTO_TEST_CASE(no_line_is_longer_than_100_columns) {
   for (std::string line; std::getline(lines, line);) BOOST_TEST(line.size() <= 100U, line);
 }
 
+BOOST_AUTO_TEST_CASE(a_comment_in_an_expression_stands_above_its_element) {
+  const auto code = [](const std::string& value) {
+    return to_cpp(native("output o {\nvalue = " + value + "\n}"));
+  };
+  BOOST_TEST(
+      has(code("toset([\n# One.\n\"http://a\",\n{\nb = 1 /* Two. */\n},\n])"), R"(fn::toset(List{
+    // One.
+    "http://a",
+    Object{
+      // Two.
+      {"b", 1}}}))"));
+  // A backslash would continue a C++ comment, and an argument has no line of its own.
+  BOOST_TEST(has(code("toset([\n# C:\\\n1,\n])"), "expr("));
+  BOOST_TEST(has(code("max(\n# One.\n1,\n)"), "# One."));
+}
+
 BOOST_AUTO_TEST_CASE(blocks_use_the_forms_of_the_manual) {
   const std::string code = to_cpp(native(R"(
     terraform {
@@ -164,7 +180,7 @@ BOOST_AUTO_TEST_CASE(types_are_built_from_functions_where_that_is_exact) {
 BOOST_AUTO_TEST_CASE(blocks_use_their_classes) {
   const std::string code = to_cpp(*load_file(TFPP_TEST_CASES "/../native/objects/blocks.tf"));
   for (const char* part :
-       {R"(= Action("local_command", "a"))", ".action_trigger(ActionTrigger()",
+       {R"( Action("local_command", "a"))", ".action_trigger(ActionTrigger()",
         ".events(ActionEvent::before_create, ActionEvent::after_update)", ".actions(a_command, ",
         "Import(b_data[0])", R"(Moved("terraform_data.old", a_data))"})
     BOOST_TEST(has(code, part));

@@ -205,7 +205,7 @@ class BlockTranslator {
     if (std::string own = parent == nullptr ? "" : usual_calls(*parent, at); !own.empty())
       return own;
     const std::string body = is_flat(at) ? members_of(at) : with_items("Body()", at, nullptr);
-    if (at.label_count() == 0) return called(".block", {literal(type), body});
+    if (at.label_count() == 0) return called_with_name(".block", literal(type), body);
     return called(".block", {literal(type), bracketed("{", labels_of(at), "}"), body});
   }
 
@@ -285,7 +285,7 @@ class BlockTranslator {
       return called(".set", {literal(name), called("raw", {ValueTranslator::json(own, reading)})});
     const std::string setter = setter_of(type, name);
     const Pieces parameters = setter.empty() ? Pieces() : parameters_of(*type, name, own, reading);
-    return parameters.empty() ? called(".set", {literal(name), values_.value(own, reading)})
+    return parameters.empty() ? called_with_name(".set", literal(name), values_.value(own, reading))
                               : called(setter, parameters);
   }
 
@@ -336,7 +336,7 @@ class BlockTranslator {
   [[nodiscard]] Pieces type_of(std::string_view text) const {
     const ParsedType parsed = parse_type(text);
     if (!parsed.ok() || (values_.keeps_spelling() && parsed.type().text() != text)) return {};
-    if (has_comment(text)) return {called("type", {source_literal(text)})};
+    if (!InnerComments(text).are_in("")) return {called("type", {source_literal(text)})};
     return {TypeTranslator(parsed.type(), values_.scope()).code()};
   }
 

@@ -3,6 +3,7 @@
 
 #include <tfpp/expr/references.hpp>
 #include <tfpp/impl/document/expr/loop.hpp>
+#include <tfpp/impl/files/convert/cpp_comments.hpp>
 #include <tfpp/impl/files/convert/cpp_getters.hpp>
 #include <tfpp/impl/files/convert/cpp_scope.hpp>
 #include <tfpp/impl/language/grammar/function_table.hpp>
@@ -26,7 +27,8 @@ namespace detail::cpp {
 /// template directive, stays in native syntax inside `expr`.
 class ExpressionTranslator {
  public:
-  explicit ExpressionTranslator(CodeScope& scope) : scope_(&scope) {}
+  explicit ExpressionTranslator(CodeScope& scope, InnerComments comments = InnerComments())
+      : scope_(&scope), comments_(std::move(comments)) {}
 
   /// Returns the code for a whole expression, unless it is better left in native syntax.
   [[nodiscard]] std::optional<std::string> whole(const SyntaxTree& tree) const {
@@ -84,8 +86,13 @@ class ExpressionTranslator {
   }
   [[nodiscard]] Pieces children(const SyntaxTree& tree, const SyntaxNode& node, int depth) const {
     Pieces out;
-    for (const SyntaxNode each : node) out.push_back(child(tree, each, depth).code);
-    return out;
+    std::vector<TextSpan> places;
+    for (const SyntaxNode each : node) {
+      out.push_back(child(tree, each, depth).code);
+      places.push_back({each.begin_offset(), each.end_offset()});
+    }
+    if (node.kind() != SyntaxKind::tuple) return out;
+    return comments_.above(std::move(out), places, {node.begin_offset(), node.end_offset()});
   }
 
   [[nodiscard]] std::optional<Piece> translate(const SyntaxTree& tree, const SyntaxNode& node,
@@ -147,6 +154,7 @@ class ExpressionTranslator {
   [[nodiscard]] std::optional<Piece> object(const SyntaxTree& tree, const SyntaxNode& node,
                                             int depth) const {
     Pieces members;
+    std::vector<TextSpan> places;
     std::set<std::string> keys;
     for (SyntaxNode::Iterator each = node.begin(); each != node.end(); ++each) {
       const SyntaxNode name = *each;
@@ -157,7 +165,9 @@ class ExpressionTranslator {
       const std::string key = child(tree, name, depth).as_expr();
       if (!keys.insert(key).second) return std::nullopt;
       members.push_back(entry_of(key, child(tree, *++each, depth).code));
+      places.push_back({name.begin_offset(), (*each).end_offset()});
     }
+    members = comments_.above(std::move(members), places, {node.begin_offset(), node.end_offset()});
     return Piece{bracketed("Object{", members, "}"), Kind::constant};
   }
 
@@ -347,6 +357,7 @@ class ExpressionTranslator {
   }
 
   CodeScope* scope_;
+  InnerComments comments_;
   /// The number of `for` expressions around the current node.
   mutable std::size_t loops_ = 0;
 };

@@ -24,6 +24,8 @@ enum Mark : char {
   hang,             ///< The rest of the group may start on this line and break by itself.
   split_text = 14,  ///< A string literal may end here, and continue on the next line.
   split_raw_text,
+  split_comment,
+  comment_start,  ///< Lets a translator count the comments that it has placed.
   object_start,  ///< With `object_end`, this encloses the number of an object that has no name yet.
   object_end,
 };
@@ -44,6 +46,7 @@ class LineBreaker {
   /// Deeper code is not indented further, so that it has room and its size stays linear.
   static constexpr std::size_t deepest_indentation = 34;
 
+  /// Which breaks a group takes. With `inner`, only the groups inside it break any further.
   enum class Breaks : char { none, inner, first, all };
   struct Group {
     std::size_t start;
@@ -59,7 +62,7 @@ class LineBreaker {
 
   static bool is_opening(char c) { return c == open_group || c == open_text; }
   static bool is_break(char c) { return c == '\n' || (c >= space_or_break && c <= closing_break); }
-  static bool is_split(char c) { return c == split_text || c == split_raw_text; }
+  static bool is_split(char c) { return c >= split_text && c <= split_comment; }
   static std::size_t width_of(char c) {
     const bool is_mark = c >= open_group && c <= object_end && c != '\t';
     return !is_mark || c == space_or_break || c == closing_break ? 1 : 0;
@@ -88,8 +91,7 @@ class LineBreaker {
     const auto with = [&](Breaks breaks) { return Group{indentation_, inner, breaks}; };
     if (groups_.back().breaks == Breaks::none || fits(at, column(), /*hangs=*/false))
       return with(Breaks::none);
-    if (code_[at + 1] == break_point && fits(at, inner, /*hangs=*/false))
-      return with(Breaks::first);
+    if (is_break(code_[at + 1]) && fits(at, inner, /*hangs=*/false)) return with(Breaks::first);
     return with(fits(at, column(), /*hangs=*/true) ? Breaks::inner : Breaks::all);
   }
 
@@ -99,17 +101,18 @@ class LineBreaker {
     out_.append(indentation_ = indentation, ' ');
   }
 
-  /// Continues a literal on the next line, unless its next word fits with the closing quote.
+  /// Continues a literal or comment on the next line, unless its next word fits.
   void split(std::size_t at) {
-    const bool is_raw = code_[at] == split_raw_text;
+    constexpr std::string_view parts[][2] = {{"\"", "\""}, {")\"", "R\"("}, {"", "//"}};
+    const auto& [end, start] = parts[code_[at] - split_text];
     std::size_t used = column();
     for (++at; at < code_.size() && !is_break(code_[at]) && !is_split(code_[at]); ++at)
       used += width_of(code_[at]);
-    if (at < code_.size() && is_split(code_[at])) used += is_raw ? 2 : 1;
+    if (at < code_.size() && is_split(code_[at])) used += end.size();
     if (used <= line_width) return;
-    out_ += is_raw ? ")\"" : "\"";
+    out_ += end;
     start_line(groups_.back().indentation);
-    out_ += is_raw ? "R\"(" : "\"";
+    out_ += start;
   }
 
   void write(std::size_t at) {
@@ -121,9 +124,10 @@ class LineBreaker {
       groups_.pop_back();
     } else if (is_split(c)) {
       if (group.breaks != Breaks::none) split(at);
-    } else if (c == '\n' || (is_break(c) && group.breaks >= Breaks::first)) {
+    } else if (c == '\n' || (is_break(c) && group.breaks >= Breaks::first) ||
+               (c == closing_break && group.breaks == Breaks::inner)) {
       start_line(c == closing_break ? group.start : group.indentation);
-      if (group.breaks == Breaks::first) group.breaks = Breaks::none;
+      if (group.breaks == Breaks::first) group.breaks = Breaks::inner;
     } else if (width_of(c) != 0) {
       out_ += is_break(c) ? ' ' : c;
     }

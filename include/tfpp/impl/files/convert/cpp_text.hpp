@@ -40,7 +40,7 @@ inline std::string hanging(const std::string& code) {
 
 /// Returns `head`, a space and `rest`, which moves to the next line if it must.
 inline std::string followed(std::string_view head, const std::string& rest) {
-  return group_of(std::string(head) + char{space_or_break} + hanging(rest));
+  return std::string(head) + group_of(char{space_or_break} + hanging(rest));
 }
 
 /// Returns a list in brackets. The last argument of a call may continue the first line.
@@ -56,6 +56,12 @@ inline std::string bracketed(std::string_view open, Pieces items, std::string_vi
 
 inline std::string called(std::string_view function, Pieces arguments) {
   return bracketed(joined({function, "("}), std::move(arguments), ")");
+}
+
+/// Returns a call whose first argument is a name, which stays on the line of the function.
+inline std::string called_with_name(std::string_view function, std::string_view name,
+                                    const std::string& value) {
+  return followed(joined({function, "(", name, ","}), value) + ')';
 }
 
 /// Returns a member of a braced object.
@@ -94,7 +100,7 @@ inline std::string line_literal(std::string_view text, bool is_raw) {
   std::string out;
   while (!text.empty()) {
     std::size_t size = (std::min)(text.find_first_not_of(" \n", text.find(' ')), text.size());
-    if (size > 60) size = (std::min)(text.find_first_of("/,:", 8), std::size_t{20}) + 1;
+    if (size > 60) size = (std::min)(text.find_first_of("/,:-_&", 8), std::size_t{40}) + 1;
     while (size < text.size() && (static_cast<unsigned char>(text[size]) & 0xC0) == 0x80) ++size;
     // A split must not hide a trigraph from the escapes.
     while (size < text.size() && text[size] == '?') ++size;

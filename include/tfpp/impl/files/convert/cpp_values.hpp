@@ -18,11 +18,6 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail::cpp {
 
-/// Returns whether native syntax has a comment, which only a string can carry into the program.
-inline bool has_comment(std::string_view text) {
-  return has_line_break(text) && find_comment(text, {0, text.size()}).begin != text.size();
-}
-
 /// Translates values to the fluent API.
 class ValueTranslator {
  public:
@@ -48,11 +43,13 @@ class ValueTranslator {
         (keeps_spelling_ && to_expr(parsed.tree(), is_template_text).view().text != text))
       return called("raw", {json(at, reading)});
     // The builder would take this text for a placeholder of a loop variable.
-    const bool is_kept =
-        (!is_template_text && has_comment(text)) || text.find(loop_mark) != std::string_view::npos;
-    if (std::optional<std::string> code =
-            is_kept ? std::nullopt : ExpressionTranslator(*scope_).whole(parsed.tree()))
-      return std::move(*code);
+    const bool is_kept = text.find(loop_mark) != std::string_view::npos;
+    const InnerComments comments(is_template_text ? "" : text);
+    const std::size_t mark = scope_->mark();
+    std::optional<std::string> code =
+        is_kept ? std::nullopt : ExpressionTranslator(*scope_, comments).whole(parsed.tree());
+    if (code && comments.are_in(keeps_spelling_ ? "" : *code)) return std::move(*code);
+    scope_->forget(mark);
     return is_template_text ? called("template_expr", {literal(text)})
                             : called("expr", {source_literal(text)});
   }
