@@ -84,6 +84,28 @@ BOOST_AUTO_TEST_CASE(roots_may_differ_only_in_the_prefix_of_their_workspaces) {
   BOOST_TEST(has_diagnostic(project.add(root("other", "db")), "shared-state"));
 }
 
+BOOST_AUTO_TEST_CASE(roots_with_partial_backends_may_have_equal_settings) {
+  const auto project = [](const char* resource, bool is_partial) {
+    Project out;
+    for (const char* name : {"dev", "prod"}) {
+      Root root = Root(name).backend("gcs", {{"bucket", "b"}}).add(Variable(name));
+      if (resource != nullptr) root.add(Resource("terraform_data", resource).set("input", name));
+      out.add(is_partial ? root.partial_backend() : root);
+    }
+    return out;
+  };
+  const tfpp_test::ScratchDirectory out;
+  const ProjectOptions options{.moves = MoveHistory{}, .refuse_losses = true};
+  BOOST_CHECK_THROW(project("a", false).save(out.path(), options), Error);
+  BOOST_TEST(!check(project("a", true)).has_errors());
+  BOOST_TEST(
+      says(project("a", true).save(out.path(), options).warnings.at(0), {"-backend-config"}));
+  const SaveReport renamed = project("b", true).save(out.path(), options);
+  BOOST_TEST(renamed.moves.size() == 2U);
+  for (const auto& [root, moves] : renamed.moves) BOOST_TEST(moves.unknown.empty(), renamed);
+  BOOST_CHECK_THROW(project(nullptr, true).save(out.path(), options), Error);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace project_like_document_tests
