@@ -35,7 +35,8 @@ class GitRules {
     fs::path folder = top;
     for (const fs::path& part : real.lexically_relative(top)) {
       if (asked_.insert(folder).second) ask(folder, folder == top);
-      if (ignored_.contains(folder /= part)) return true;
+      folder /= part;
+      if (ignored_.contains(folder)) return true;
     }
     return false;
   }

@@ -5,6 +5,7 @@
 #include "lock_files.hpp"
 #include "module_tree.hpp"
 #include "needed_files.hpp"
+#include <tfpp/blocks/terraform.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
