@@ -45,7 +45,8 @@ cmake -S . -B build -G Ninja
 cmake --build build 2>&1 | tee "$work/log"
 ! grep warning "$work/log" || fail 'the build warns'
 passes_tests
-build/generate
+build/generate 2>&1 | tee "$work/log"
+! grep 'cannot be compared' "$work/log" || fail 'the first save doubts a state'
 for folder in envs/dev envs/prod modules/service; do
   [[ $folder != envs/prod ]] || eval "$(grep -E '^  (mv|cp) ' ../steps)"
   tfpp diff ../old/$folder terraform/$folder

@@ -151,7 +151,7 @@ class TreeConverter {
         const auto [function, is_new] = functions_.try_emplace(
             {canonical(tree_.top / original), code}, joined({scope, "::", file.function}));
         calls += joined(
-            {"\n      .file(", string_literal(file.path, true), ", ", function->second, "())"});
+            {"\n    .file(", string_literal(file.path, true), ", ", function->second, "())"});
         if (!is_new) continue;
         declarations += joined({file.type, " ", file.function, "();\n"});
         add_source(original, file.code);

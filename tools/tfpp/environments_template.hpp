@@ -35,6 +35,8 @@ inline constexpr TemplateFile environment_files[] = {
 
 #include <tfpp/all.hpp>
 
+%#include <filesystem>
+%
 +#include <map>
 +#include <string>
 +
@@ -60,6 +62,11 @@ tfpp::CheckOptions check_options();
 /// The options with which the generator saves the project.
 tfpp::ProjectOptions save_options();
 
+%/// Returns whether the generator has run.
+%inline bool was_generated() {
+%  return std::filesystem::exists(std::filesystem::path(output_folder) / ".tfpp-manifest.json");
+%}
+%
 %/// Returns what the checks find, except what known_findings.txt lists.
 %tfpp::Diagnostics new_findings(const tfpp::Project& project);
 %
@@ -78,7 +85,7 @@ tfpp::ProjectOptions save_options();
 +Settings settings() { return tfpp::load_value(PROJECT_DIRECTORY "/settings.json").as<Settings>(); }
 +
 ?const tfpp::Schemas& schemas() {
-?  static const tfpp::LoadedSchemas loaded = tfpp::load_schemas(PROJECT_DIRECTORY "/@schemas@");
+?  static const auto loaded = tfpp::load_schemas(PROJECT_DIRECTORY "/@schemas@");
 ?  if (!loaded) throw tfpp::Error(loaded.diagnostics().text());
 ?  return *loaded;
 ?}
@@ -167,6 +174,12 @@ int main(int argc, char** argv) {
     if (found.has_errors()) return 1;
     tfpp::ProjectOptions options = save_options();
     options.overwrite_edits = overwrite_edits;
+%    if (!was_generated() && !overwrite_edits) {
+%      // Nothing can have moved yet, and a search for moves would doubt a root with a lock file.
+%      std::cout << project.save(output_folder, {.write = options.write});
+%      project.save(output_folder, options);  // Records the states.
+%      return 0;
+%    }
     std::cout << project.save(output_folder, options);
   } catch (const std::exception& error) {
     const std::string_view message = error.what();
@@ -183,8 +196,6 @@ int main(int argc, char** argv) {
 // This defines main, so leave it out of any further file of tests.
 #define BOOST_TEST_MODULE infra
 #include <boost/test/unit_test.hpp>
-%
-%#include <filesystem>
 
 using namespace tfpp::testing;
 
@@ -202,13 +213,12 @@ BOOST_AUTO_TEST_CASE(the_configuration_is_valid) {
 %  BOOST_TEST(found.empty(), found);
 }
 
-%static bool was_generated(boost::unit_test::test_unit_id) {
-%  return std::filesystem::exists(std::filesystem::path(output_folder) / ".tfpp-manifest.json");
-%}
+%static bool can_compare(boost::unit_test::test_unit_id) { return was_generated(); }
 %
 // If this fails, run build/generate, and commit what it writes.
 +BOOST_AUTO_TEST_CASE(the_generated_files_are_current) {
-%BOOST_AUTO_TEST_CASE(the_generated_files_are_current, *boost::unit_test::precondition(was_generated)) {
+%BOOST_AUTO_TEST_CASE(the_generated_files_are_current,
+%                     *boost::unit_test::precondition(can_compare)) {
   BOOST_TEST(configuration(@given@).is_current(output_folder, save_options()));
 }
 +

@@ -182,7 +182,7 @@ tfpp::Document configuration(const Settings& ports);
 Settings settings() { return {{"api", 8080}, {"web", 8000}}; }
 
 ?const tfpp::Schemas& schemas() {
-?  static const tfpp::LoadedSchemas loaded = tfpp::load_schemas(PROJECT_DIRECTORY "/@schemas@");
+?  static const auto loaded = tfpp::load_schemas(PROJECT_DIRECTORY "/@schemas@");
 ?  if (!loaded) throw tfpp::Error(loaded.diagnostics().text());
 ?  return *loaded;
 ?}
