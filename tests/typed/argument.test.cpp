@@ -125,6 +125,23 @@ BOOST_AUTO_TEST_CASE(fixed_and_dynamic_objects_are_both_kept_in_either_order) {
       R"("named":"${merge({ for k, v in var.p : k => { port = v } }, { s = { port = 22 } })}")");
 }
 
+BOOST_AUTO_TEST_CASE(braces_hold_the_elements_of_a_list_or_set) {
+  BOOST_TEST(body_of(server().zones({"a"})) == R"("name":"n","zones":["a"])");
+  BOOST_TEST(body_of(server().zones({"a", "b"})) == R"("name":"n","zones":["a","b"])");
+  BOOST_TEST(body_of(server().groups({std::string("${a}"), var("b"), server().id(), 1})) ==
+             R"("name":"n","groups":["$${a}","${var.b}","${shapes_server.a.id}",1])");
+  BOOST_TEST(body_of(server().zones({var("b")})) == R"("name":"n","zones":["${var.b}"])");
+  BOOST_TEST(body_of(server().zones({})) == R"("name":"n","zones":[])");
+}
+
+BOOST_AUTO_TEST_CASE(an_invalid_element_names_the_argument) {
+  BOOST_TEST(rejects(
+      [] {
+        server().zones({1, std::numeric_limits<double>::infinity()});
+      },
+      {"zones (argument.test.cpp:"}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace typed_argument_tests

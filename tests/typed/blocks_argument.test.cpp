@@ -4,11 +4,15 @@
 #include <tfpp/load.hpp>
 
 #include <map>
+#include <string>
 #include <vector>
 
 namespace typed_blocks_argument_tests {
 
 using namespace tfpp_test::typed;
+using fixtures::needs::Many;
+using fixtures::needs::Probe;
+using fixtures::needs::Site;
 
 BOOST_AUTO_TEST_SUITE(typed_blocks_argument)
 
@@ -85,6 +89,60 @@ BOOST_AUTO_TEST_CASE(braces_without_designators_are_a_list_of_blocks) {
   const Server::Disk one({.size = 1});
   BOOST_TEST(body_of(server().disk({one}).disk({one, Server::Disk({2})})) ==
              R"("name":"n","disk":[{"size":1},{"size":1},{"size":2}])");
+}
+
+BOOST_AUTO_TEST_CASE(a_required_block_takes_bare_designators) {
+  const Site site(
+      "a", {.limits = {.region = {.mode = "m"}}, .methods = {"GET"}, .origin = {.host = "h"}});
+  BOOST_TEST(body_of(site) ==
+             R"("limits":{"region":{"mode":"m"}},"methods":["GET"],"origin":{"host":"h"})");
+  BOOST_TEST(body_of(Probe("a", {.target = {.port = 1}})) == R"("target":{"port":1})");
+}
+
+BOOST_AUTO_TEST_CASE(designators_mix_with_the_other_forms_of_a_block) {
+  const auto region = [](auto& it) { it.mode("m").codes({"DE"}); };
+  const auto origin = Site::Origin({.host = "h"}).path("/");
+  const std::string limits =
+      R"("limits":{"region":{"mode":"m","codes":["DE"]}},"methods":["GET"],)";
+  BOOST_TEST(body_of(Site("a", {.limits = {.region = region},
+                                .methods = {"GET"},
+                                .origin = {.host = "h"}})) == limits + R"("origin":{"host":"h"})");
+  BOOST_TEST(body_of(Site("a", {.limits = {.region = region},
+                                .methods = {"GET"},
+                                .origin = std::vector{origin}})) ==
+             limits + R"("origin":{"host":"h","path":"/"})");
+  BOOST_TEST(body_of(Site("a", {.limits = Site::Limits({.region = {.mode = "m"}}),
+                                .methods = List{},
+                                .origin = {origin, origin}})
+                         .limits({.region = region})
+                         .methods({"GET"})) ==
+             limits + R"("origin":[{"host":"h","path":"/"},{"host":"h","path":"/"}])");
+}
+
+BOOST_AUTO_TEST_CASE(a_required_attribute_keeps_its_other_forms) {
+  BOOST_TEST(body_of(Probe("a", {.target = {{"port", 1}}})) == R"("target":{"port":1})");
+  BOOST_TEST(body_of(Probe("a", {.target = var("t")})) == R"("target":"${var.t}")");
+}
+
+BOOST_AUTO_TEST_CASE(many_required_blocks_are_all_designators_or_none) {
+  const auto one = [](auto& it) { it.x(1); };
+  BOOST_TEST(
+      body_of(
+          Many("a", {.a = {.x = 1}, .b = {.x = 1}, .c = {.x = 1}, .d = {.x = 1}, .e = {.x = 1}})) ==
+      body_of(Many("a", {.a = one, .b = one, .c = one, .d = one, .e = one})));
+}
+
+BOOST_AUTO_TEST_CASE(a_stored_required_struct_still_fits_the_constructor_and_the_setters) {
+  const Site::Required required{.limits = [](auto& it) { it.region({.mode = "m"}); },
+                                .methods = {"GET"},
+                                .origin = Site::Origin({.host = "h"})};
+  const std::map<std::string, Site::Required> stored{{"a", required}};
+  BOOST_TEST(body_of(Site("a", stored.at("a")).methods(required.methods).limits(required.limits)) ==
+             R"("limits":{"region":{"mode":"m"}},"methods":["GET"],"origin":{"host":"h"})");
+}
+
+BOOST_AUTO_TEST_CASE(empty_braces_add_an_empty_block) {
+  BOOST_TEST(body_of(server().boot({})) == R"("name":"n","boot":{})");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-// The classes that the build generates from schema/shapes.json and typed/collisions.json.
+// The classes that the build generates from schema/shapes.json and the schemas in typed/.
 #include "support/written.hpp"
 
 #include <boost/test/unit_test.hpp>
+#include <fixtures/needs.hpp>
 #include <fixtures/odd.hpp>
 #include <fixtures/shapes.hpp>
 

@@ -17,14 +17,15 @@ struct ByName {
   ByName() = default;
 };
 
-/// The `Owner` for a `Class` that has no required arguments to show.
+/// Internal. The `Owner` for a `Class` that has no required arguments to show.
 template <class Class>
 struct NothingRequired {
   static void tfpp_usage() { static_assert(detail::is_value<Class>, TFPP_USE_SETTER); }
 };
 
-/// An argument that is not required. Giving it a value does not compile, and the generated class
-/// `Owner` shows its call. That is one error, however many such arguments there are.
+/// Internal. An argument that is not required. Giving it a value does not compile, and the
+/// generated class `Owner` shows its call. That is one error, however many such arguments there
+/// are.
 template <class Owner, bool IgnoresEmptyBraces = false>
 struct Unexpected {
   // NOLINTBEGIN(google-explicit-constructor): any value must reach the error message.
@@ -50,9 +51,10 @@ struct Unexpected {
 /// What the classes of releases up to 0.5 have in place of `Unexpected`.
 using NotRequired = Unexpected<NothingRequired<void>, true>;
 
-/// A required block that is no bare designators: its class, a function, a range and so on. Only an
-/// aggregate takes designators, and no aggregate takes a function, so each mixture of the two needs
-/// a struct of its own. This member cannot be omitted, which makes only one of them fit a call.
+/// Internal. A required block that is no bare designators: its class, a function, a range and so
+/// on. Only an aggregate takes designators, and no aggregate takes a function, so each mixture of
+/// the two needs a struct of its own. This member cannot be omitted, which makes only one of them
+/// fit a call.
 template <class Pending>
 struct Given : Pending {
   template <class V>
