@@ -438,6 +438,7 @@ tfpp_add_test(project RANDOM
   structs/formats.test.cpp
   structs/layers.test.cpp
   structs/settings.test.cpp
+  structs/signatures.test.cpp
   testing/blocks.test.cpp
   testing/diagnostics.test.cpp
   testing/documented_guards.test.cpp
@@ -557,7 +558,6 @@ set(tool_tests
   typed/argument.test.cpp
   typed/block.test.cpp
   typed/blocks_argument.test.cpp
-  typed/braces.test.cpp
   typed/collisions.test.cpp
   typed/reference.test.cpp)
 if(TARGET tfpp_command)

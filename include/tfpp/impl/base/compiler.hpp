@@ -85,7 +85,11 @@
   static void name();                                             \
   [[maybe_unused]] static const bool name##_ran = (name(), true); \
   static void name()
+#ifdef _MSC_VER
+#define TFPP_SIGNATURE __FUNCSIG__
+#else
 #define TFPP_SIGNATURE std::source_location::current().function_name()
+#endif
 #define TFPP_MATH(name) std::name
 #define TFPP_IS(trait, ...) std::is_##trait##_v<__VA_ARGS__>
 #define TFPP_HIDE_VALUE(variable) \

@@ -27,7 +27,8 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-template <auto Value>
+/// Without `Owner`, MSVC may print the signature of another struct's member.
+template <class Owner, auto Value>
 constexpr const char* signature() noexcept {
   return TFPP_SIGNATURE;
 }
@@ -146,10 +147,11 @@ struct NextMember<std::index_sequence<Before...>> {
 
 template <class T, std::size_t... Indexes>
 TFPP_HIDDEN MemberNames member_names_by(std::index_sequence<Indexes...> /*indexes*/) {
-  static constexpr const char* signatures[] = {signature<with_members(
-      unconstructed<T>.value, NextMember<std::make_index_sequence<Indexes>>())>()...};
+  static constexpr const char* signatures[] = {
+      signature<T, with_members(unconstructed<T>.value,
+                                NextMember<std::make_index_sequence<Indexes>>())>()...};
   static std::string_view names[sizeof...(Indexes)];
-  static const MemberNames found = find_names(signatures, sizeof...(Indexes), names);
+  static const MemberNames found = find_member_names(signatures, sizeof...(Indexes), names);
   return found;
 }
 
@@ -157,7 +159,7 @@ template <class T, template <class...> class List, class... Described>
 TFPP_HIDDEN MemberNames member_names_by(List<Described...>* /*members*/) {
   static constexpr const char* signatures[] = {Described::name..., ""};
   static std::string_view names[sizeof...(Described) + 1];
-  static const MemberNames found = find_names(signatures, sizeof...(Described), names);
+  static const MemberNames found = described_names(signatures, sizeof...(Described), names);
   return found;
 }
 
@@ -188,13 +190,16 @@ template <class E, class List>
 struct Candidates;
 template <class E, int... Offsets>
 struct Candidates<E, std::integer_sequence<int, Offsets...>> {
+  static constexpr auto find = find_names;
   static constexpr std::size_t count = sizeof...(Offsets);
   static constexpr int lowest = std::is_signed_v<std::underlying_type_t<E>> ? -128 : 0;
-  static constexpr const char* signatures[] = {signature<static_cast<E>(lowest + Offsets)>()...};
+  static constexpr const char* signatures[] = {
+      signature<void, static_cast<E>(lowest + Offsets)>()...};
   static constexpr unsigned long long values[] = {number_of(static_cast<E>(lowest + Offsets))...};
 };
 template <class E, template <class...> class List, class... Described>
 struct Candidates<E, List<Described...>> {
+  static constexpr auto find = described_names;
   static constexpr std::size_t count = sizeof...(Described) + 1;
   static constexpr const char* signatures[] = {Described::name..., ""};
   static constexpr unsigned long long values[] = {number_of(Described::value)..., 0};
@@ -205,7 +210,7 @@ TFPP_HIDDEN const Enumerators& enumerators_among() {
   using All = Candidates<E, List>;
   constexpr std::size_t count = All::count;
   static std::string_view names[count];
-  static const Enumerators found{find_names(All::signatures, count, names), All::values,
+  static const Enumerators found{All::find(All::signatures, count, names), All::values,
                                  std::is_signed_v<std::underlying_type_t<E>>};
   return found;
 }

@@ -25,8 +25,15 @@ struct MemberNames {
   [[nodiscard]] const std::string_view* end() const noexcept { return first + size; }
 };
 
-/// Sets each of `names` to the last name in its signature, or to nothing if that is a number.
+/// Sets each of `names` to the last name in its signature, or to nothing if that ends with a
+/// number.
+/// @throws Error for a signature that is not in the form of g++, clang or MSVC.
 MemberNames find_names(const char* const* signatures, std::size_t count, std::string_view* names);
+/// Like `find_names`, but each signature must have a name.
+MemberNames find_member_names(const char* const* signatures, std::size_t count,
+                              std::string_view* names);
+/// Like `find_names`, for the plain names that Boost.Describe gives.
+MemberNames described_names(const char* const* words, std::size_t count, std::string_view* names);
 
 /// Values of an enum, converted from its underlying type. One that is no enumerator has no name.
 struct Enumerators {

@@ -21,14 +21,50 @@ inline std::string_view without_underscore(std::string_view name) noexcept {
   return name.substr(0, name.size() - (name.size() > 1 && name.ends_with('_') ? 1 : 0));
 }
 
+[[noreturn]] inline void reject_signature(std::string_view signature) {
+  fail({"cannot read the name of a member or enumerator from this compiler's signature \"",
+        signature,
+        "\"; annotate the type with Boost.Describe: BOOST_DESCRIBE_STRUCT or BOOST_DESCRIBE_ENUM"});
+}
+
+/// Returns a signature up to the end of its last template argument, or nothing.
+inline std::string_view up_to_last_argument(std::string_view signature) noexcept {
+  if (signature.ends_with(']') && signature.find("Value = ") != std::string_view::npos)
+    return signature.substr(0, signature.size() - 1);
+  for (const std::string_view ending : {">(void) noexcept", ">(void)"})
+    if (signature.ends_with(ending)) return signature.substr(0, signature.size() - ending.size());
+  return {};
+}
+
 TFPP_INLINE MemberNames find_names(const char* const* signatures, std::size_t count,
                                    std::string_view* names) {
   for (std::size_t i = 0; i < count; ++i) {
-    std::string_view name = signatures[i];
-    name = name.substr(0, name.find_last_not_of("]})") + 1);
-    name = name.substr(name.find_last_of(" .:()-") + 1);
-    names[i] = name.empty() || (name[0] >= '0' && name[0] <= '9') ? "" : without_underscore(name);
+    std::string_view text = up_to_last_argument(signatures[i]);
+    text = text.substr(0, text.find_last_not_of("}) ") + 1);
+    const std::size_t before = text.find_last_of(" .,:()<>-");
+    const std::string_view name = text.substr(before + 1);
+    if (before == std::string_view::npos || name.empty()) reject_signature(signatures[i]);
+    // A value without a name is a number, or a cast such as `(Flag)true`.
+    const bool is_value = text[before] == ')' || (name[0] >= '0' && name[0] <= '9');
+    if (!is_value && (name.find_first_of("!\"#%&'*+/;=?@[]^`{|}~") != std::string_view::npos ||
+                      (text[before] == '>' && !text.substr(0, before).ends_with('-'))))
+      reject_signature(signatures[i]);
+    names[i] = is_value ? "" : without_underscore(name);
   }
+  return {names, count};
+}
+
+TFPP_INLINE MemberNames find_member_names(const char* const* signatures, std::size_t count,
+                                          std::string_view* names) {
+  const MemberNames found = find_names(signatures, count, names);
+  for (std::size_t i = 0; i < count; ++i)
+    if (names[i].empty()) reject_signature(signatures[i]);
+  return found;
+}
+
+TFPP_INLINE MemberNames described_names(const char* const* words, std::size_t count,
+                                        std::string_view* names) {
+  for (std::size_t i = 0; i < count; ++i) names[i] = without_underscore(words[i]);
   return {names, count};
 }
 
