@@ -36,3 +36,7 @@ target_include_directories(tfpp_wide_location SYSTEM BEFORE PRIVATE wide_locatio
 target_link_libraries(tfpp_wide_location PRIVATE tfpp::core tfpp_developer_warnings)
 add_dependencies(tfpp_unit_tests tfpp_wide_location)
 add_test(NAME headers/wide_location COMMAND tfpp_wide_location)
+
+if(NOT CMAKE_CROSSCOMPILING)
+  add_test(NAME headers/msvc COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/msvc.sh)
+endif()

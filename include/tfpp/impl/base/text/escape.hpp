@@ -161,7 +161,7 @@ void append_marker_escaped(Text& out, std::string_view text) {
 template <class Text>
 void append_template_escaped(Text& out, std::string_view text) {
   if (text.starts_with(byte_order_mark)) {
-    out += R"(${"\uFEFF"})";
+    out += "${\"\\uFEFF\"}";
     text.remove_prefix(byte_order_mark.size());
   }
   append_marker_escaped(out, text);

@@ -40,12 +40,14 @@ concept ViewedByTemplate = !std::derived_from<T, View> &&
 }  // namespace v1
 }  // namespace tfpp
 
+#if TFPP_DROPS_DESIGNATORS
+
 /// Internal. Defines an explicit twin of a converting constructor of the class template `Class`.
 /// Conversions do not see it and parentheses may call it, but braces that select it are an error.
 /// It cannot be a template, which g++ 12 would overlook. The tag gives it a symbol of its own.
-#define TFPP_TWIN(Class, Parameter, ...)                                                     \
-  TFPP_TWIN_SYMBOL explicit Class(Parameter value) requires(__VA_OPT__(                      \
-      __VA_ARGS__ &&) detail::drops_designators("write {{key, value}}, not {.key = value}")) \
+#define TFPP_TWIN(Class, Parameter, constraint)                                            \
+  TFPP_TWIN_SYMBOL explicit Class(Parameter value) requires(                               \
+      constraint && detail::drops_designators("write {{key, value}}, not {.key = value}")) \
       : Class(converted<Parameter>(value)) {}
 
 /// Internal. Defines the twins for the usual types of values.
@@ -55,17 +57,21 @@ concept ViewedByTemplate = !std::derived_from<T, View> &&
   TFPP_INLINE_EVEN_UNOPTIMIZED static Class converted(const Parameter& value) { \
     return value;                                                               \
   }                                                                             \
-  TFPP_TWIN(Class, std::nullptr_t)                                              \
-  TFPP_TWIN(Class, std::nullopt_t)                                              \
-  TFPP_TWIN(Class, const char*)                                                 \
-  TFPP_TWIN(Class, const bool&)                                                 \
-  TFPP_TWIN(Class, const int&)                                                  \
-  TFPP_TWIN(Class, const unsigned&)                                             \
-  TFPP_TWIN(Class, const long&)                                                 \
-  TFPP_TWIN(Class, const unsigned long&)                                        \
-  TFPP_TWIN(Class, const double&)                                               \
-  TFPP_TWIN(Class, const std::string&)                                          \
-  TFPP_TWIN(Class, const std::string_view&)                                     \
+  TFPP_TWIN(Class, std::nullptr_t, true)                                        \
+  TFPP_TWIN(Class, std::nullopt_t, true)                                        \
+  TFPP_TWIN(Class, const char*, true)                                           \
+  TFPP_TWIN(Class, const bool&, true)                                           \
+  TFPP_TWIN(Class, const int&, true)                                            \
+  TFPP_TWIN(Class, const unsigned&, true)                                       \
+  TFPP_TWIN(Class, const long&, true)                                           \
+  TFPP_TWIN(Class, const unsigned long&, true)                                  \
+  TFPP_TWIN(Class, const double&, true)                                         \
+  TFPP_TWIN(Class, const std::string&, true)                                    \
+  TFPP_TWIN(Class, const std::string_view&, true)                               \
   TFPP_TWIN(Class, const Expr&, for_expressions)                                \
-  TFPP_TWIN(Class, const Object&)                                               \
-  TFPP_TWIN(Class, const List<0>&)
+  TFPP_TWIN(Class, const Object&, true)                                         \
+  TFPP_TWIN(Class, const List<0>&, true)
+
+#else
+#define TFPP_TWINS(Class, for_expressions)
+#endif

@@ -44,7 +44,7 @@ inline std::string quoted_word(std::string_view word) {
     const text::CodePoint code = text::decode_utf8(word, at);
     const std::size_t size = code.length == 0 ? 1 : code.length;
     if (code.length == 0 || code.value < 0x20 || code.value == 0x7F)
-      out += "\ufffd";
+      out += "\xEF\xBF\xBD";
     else
       out += word.substr(at, size);
     at += size;

@@ -61,11 +61,18 @@ class ValueSpeller {
   /// Terraform escapes the characters that Go cannot print. Listing them all would take a large
   /// table that depends on the version.
   static bool is_surely_printable(std::string_view rest) noexcept {
-    constexpr std::string_view ranges[][2] = {{" ", "~"},           {"\u00A1", "\u0377"},
-                                              {"\u03A3", "\u052F"}, {"\u2010", "\u2027"},
-                                              {"\u20A0", "\u20BF"}, {"\u3041", "\u3096"},
-                                              {"\u30A0", "\u30FF"}, {"\u4E00", "\u9FEF"},
-                                              {"\uAC00", "\uD7A3"}, {"\U0001F300", "\U0001F6D4"}};
+    // After ASCII: U+00A1 to 0377, 03A3 to 052F, 2010 to 2027, 20A0 to 20BF, 3041 to 3096, 30A0 to
+    // 30FF, 4E00 to 9FEF, AC00 to D7A3, and 1F300 to 1F6D4.
+    constexpr std::string_view ranges[][2] = {{" ", "~"},
+                                              {"\xC2\xA1", "\xCD\xB7"},
+                                              {"\xCE\xA3", "\xD4\xAF"},
+                                              {"\xE2\x80\x90", "\xE2\x80\xA7"},
+                                              {"\xE2\x82\xA0", "\xE2\x82\xBF"},
+                                              {"\xE3\x81\x81", "\xE3\x82\x96"},
+                                              {"\xE3\x82\xA0", "\xE3\x83\xBF"},
+                                              {"\xE4\xB8\x80", "\xE9\xBF\xAF"},
+                                              {"\xEA\xB0\x80", "\xED\x9E\xA3"},
+                                              {"\xF0\x9F\x8C\x80", "\xF0\x9F\x9B\x94"}};
     for (const auto& range : ranges) {
       const std::string_view character = rest.substr(0, range[0].size());
       if (character >= range[0] && character <= range[1]) return true;

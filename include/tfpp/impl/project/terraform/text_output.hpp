@@ -49,7 +49,9 @@ inline std::string plain_line(std::string_view line) {
       out += line[at];
     }
   }
-  for (const std::string_view frame : {"│ ", "│", "╷", "╵"}) {
+  // The box-drawing characters around a diagnostic: its side, its top and its bottom.
+  for (const std::string_view frame :
+       {"\xE2\x94\x82 ", "\xE2\x94\x82", "\xE2\x95\xB7", "\xE2\x95\xB5"}) {
     if (out.starts_with(frame)) {
       out.erase(0, frame.size());
       break;
