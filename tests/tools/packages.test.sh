@@ -27,6 +27,11 @@ refused '^tfpp needs old_compiler 12.0 or newer, but this machine has 11.4.*Debi
 refused 'missing.*: g\+\+.*this machine has 11\.2\..[^:]*$' want_version no_compiler g++ 12.0
 refused '^These packages are missing.*: some-package.*update failed.*apt-get install some-package' \
   want no_program some-package
+on_a_mac() {
+  uname() { echo Darwin; }
+  missing_packages=(g++ ninja-build boost libre2-dev valgrind)
+}
+refused 'xcode-select --install.*install valgrind.*: brew install ninja boost re2$' on_a_mac
 (want_version new_compiler g++ 12.0 && install_missing)
 
 g++() { false; }

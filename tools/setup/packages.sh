@@ -95,6 +95,27 @@ as_root() {
   fi
 }
 
+# Prints the commands that install the missing packages on macOS.
+advise_homebrew() {
+  local package formulas=()
+  for package in "${missing_packages[@]}"; do
+    case $package in
+      g++ | make | git) echo 'Please run: xcode-select --install' >&2 ;;
+      ninja-build) formulas+=(ninja) ;;
+      python3) formulas+=(python) ;;
+      nodejs | npm) formulas+=(node) ;;
+      pkg-config) formulas+=(pkgconf) ;;
+      libssl-dev) formulas+=(openssl@3) ;;
+      libyaml-dev) formulas+=(libyaml) ;;
+      zlib1g-dev) formulas+=(zlib) ;;
+      libcli11-dev | libre2-dev | libutf8proc-dev) package=${package#lib} && formulas+=("${package%-dev}") ;;
+      boost | ccache | cmake | doxygen | graphviz | openssl | shellcheck) formulas+=("$package") ;;
+      *) echo "Please install $package, for which no Homebrew formula is known." >&2 ;;
+    esac
+  done
+  ((${#formulas[@]} == 0)) || echo "Please run: brew install ${formulas[*]}" >&2
+}
+
 install_missing() {
   if ((${#missing_packages[@]} > 0)); then
     printf 'These packages are missing (Debian names): %s\n' "${missing_packages[*]}" >&2
@@ -107,6 +128,7 @@ install_missing() {
     return 1
   fi
   ((${#missing_packages[@]} > 0)) || return 0
+  [[ $(uname) != Darwin ]] || { advise_homebrew; return 1; }
   command -v apt-get >/dev/null || { echo 'Please install them.' >&2; return 1; }
   if ((EUID != 0)) && ! command -v sudo >/dev/null; then
     echo 'Please install them as root; sudo is not available.' >&2
