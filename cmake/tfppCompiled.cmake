@@ -17,7 +17,7 @@ function(tfpp_sources variable folder)
   set(functions functions/charsets.cpp functions/compression.cpp functions/crypto.cpp functions/numbers.cpp
     functions/patterns.cpp functions/unicode.cpp functions/yaml.cpp)
   set(generator generate/class_writer.cpp generate/generate.cpp generate/inputs.cpp generate/library.cpp
-    generate/providers.cpp)
+    generate/providers.cpp generate/start.cpp)
   set(sources "")
   foreach(group IN LISTS ARGN)
     list(APPEND sources ${${group}})

@@ -44,9 +44,11 @@ Package root_of(const Options& options) {
 std::string source_of(const Options& options) {
   if (!options.source.empty()) return options.source;
   const std::filesystem::path path = options.module;
-  if (!is_directory(path) || path.is_absolute()) return options.module;
-  if (options.module == "." || options.module == "..") return options.module + '/';
-  return *path.begin() == "." || *path.begin() == ".." ? options.module : "./" + options.module;
+  if (!is_directory(path)) return options.module;
+  std::string source = tfpp::PathText(path);
+  if (path.has_root_path()) return source;
+  if (source == "." || source == "..") return source + '/';
+  return *path.begin() == "." || *path.begin() == ".." ? source : "./" + source;
 }
 
 void add_module(Library& library, const tfpp::detail::ModuleInterface& module,
@@ -111,7 +113,7 @@ std::string generate(const Options& options) {
   if (!options.depfile.empty()) {
     const std::filesystem::path target =
         std::filesystem::path(options.output) / library.common_header();
-    write_file(options.depfile, inputs.make_rule(target.string()));
+    write_file(options.depfile, inputs.make_rule(tfpp::PathText(target)));
     // The target of the rule must end up newer than the inputs, even if nothing has changed.
     last_write_time(target, last_write_time(std::filesystem::path(options.depfile)));
   }

@@ -6,9 +6,15 @@
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/language/syntax/version_constraint.hpp>
 #include <tfpp/impl/language/syntax/version_matching.hpp>
+#include <tfpp/load_directory.hpp>
+#include <tfpp/temporary_directory.hpp>
+#include <tfpp/write_hcl.hpp>
+
+#ifndef _WIN32
 #include <tfpp/impl/project/terraform/environment.hpp>
 #include <tfpp/impl/project/terraform/text_output.hpp>
 #include <tfpp/terraform/working_directory.hpp>
+#endif
 
 #include <boost/json/parse.hpp>
 
@@ -30,6 +36,60 @@ using tfpp::detail::fail;
                                    const std::string& report) {
   throw tfpp::Error(tfpp::detail::text::printable(tfpp::detail::joined(what)) + ":\n" + report);
 }
+
+std::string escaped_for_make(std::string_view path) {
+  std::string out;
+  for (const char c : path) {
+    if (c == ' ' || c == '#') out += '\\';
+    out.append(c == '$' ? 2 : 1, c);
+  }
+  return out;
+}
+
+}  // namespace
+
+#ifdef _WIN32
+
+namespace {
+
+[[noreturn]] void fail_without_schemas(const std::string& program, const std::string& where) {
+  fail_with_report(
+      {"tfpp cannot run ", program, " on Windows, so make the schemas by hand"},
+      tfpp::detail::joined({where, "\n\n  ", program, " init -backend=false\n  cmd /c \"", program,
+                            " providers schema -json > schemas.json\"\n\n"
+                            "Then pass that file: as --schemas, as the path of `tfpp schema pack`, "
+                            "or as SCHEMA of tfpp_generate."}));
+}
+
+fs::path installed_module(const Options& options, const fs::path& /*scratch*/) {
+  fail({options.module, " is not a directory, and tfpp cannot run ", options.program,
+        " on Windows to install it; call the module in a configuration, run `", options.program,
+        " get` there, and pass its directory in .terraform/modules, with --source (SOURCE in "
+        "CMake) for its address"});
+}
+
+}  // namespace
+
+std::string default_program() { return "terraform"; }
+
+tfpp::Schemas installed_providers(const std::string& program,
+                                  const std::vector<WantedProvider>& providers) {
+  tfpp::Terraform settings;
+  for (const WantedProvider& each : providers)
+    settings.required_provider("wanted" + std::to_string(&each - providers.data()),
+                               {each.source, each.version});
+  fail_without_schemas(program, "Save this as main.tf in an empty directory:\n\n" +
+                                    tfpp::to_hcl(tfpp::Document().add(settings)) +
+                                    "\nIn that directory, run:");
+}
+
+tfpp::Schemas providers_in_use(const std::string& program) {
+  fail_without_schemas(program, "In this directory, run:");
+}
+
+#else
+
+namespace {
 
 /// Downloads a module into `scratch` and returns its directory.
 fs::path installed_module(const Options& options, const fs::path& scratch) {
@@ -59,15 +119,6 @@ fs::path installed_module(const Options& options, const fs::path& scratch) {
                    tfpp::detail::printable_output(output.err));
 }
 
-std::string escaped_for_make(std::string_view path) {
-  std::string out;
-  for (const char c : path) {
-    if (c == ' ' || c == '#') out += '\\';
-    out.append(c == '$' ? 2 : 1, c);
-  }
-  return out;
-}
-
 }  // namespace
 
 std::string default_program() {
@@ -92,6 +143,12 @@ tfpp::Schemas installed_providers(const std::string& program,
                      result.diagnostics.text());
   return directory.schemas();
 }
+
+tfpp::Schemas providers_in_use(const std::string& program) {
+  return tfpp::WorkingDirectory(tfpp::TerraformProgram(program), ".").schemas();
+}
+
+#endif
 
 std::vector<WantedProvider> wanted_providers(const std::vector<std::string>& entries) {
   std::vector<WantedProvider> all;
@@ -129,10 +186,10 @@ const tfpp::ProviderSchema& provider_in(const tfpp::Schemas& schemas,
 
 /// A directory is a dependency too, because it changes when a file is added or removed.
 void Inputs::note_read(const std::string& path) {
-  read_.push_back(fs::absolute(path).lexically_normal().string());
+  read_.push_back(tfpp::PathText(fs::absolute(path).lexically_normal()));
   if (!fs::is_directory(path)) return;
   for (const fs::directory_entry& entry : fs::directory_iterator(read_.back()))
-    if (entry.is_regular_file()) read_.push_back(entry.path().string());
+    if (entry.is_regular_file()) read_.push_back(tfpp::PathText(entry.path()));
   std::ranges::sort(read_);
 }
 
@@ -156,7 +213,8 @@ tfpp::detail::ModuleInterface Inputs::module() {
   const std::string& name = options_.module;
   const tfpp::Schemas known = schemas();
   const tfpp::TemporaryDirectory scratch;
-  const bool is_local = fs::is_directory(name) || name.starts_with('.') || name.starts_with('/');
+  const bool is_local =
+      fs::is_directory(name) || name.starts_with('.') || fs::path(name).has_root_path();
   const tfpp::LoadedDirectory loaded = tfpp::load_directory(
       is_local ? name : installed_module(options_, scratch.path()).string(), {.schemas = &known});
   if (!loaded) fail_with_report({"cannot read the module ", name}, loaded.diagnostics().text());

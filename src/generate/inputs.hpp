@@ -21,6 +21,10 @@ struct WantedProvider {
 [[nodiscard]] tfpp::Schemas installed_providers(const std::string& program,
                                                 const std::vector<WantedProvider>& providers);
 
+/// Asks `program` for the schemas of the providers in the current directory.
+/// @throws tfpp::Error if that fails.
+[[nodiscard]] tfpp::Schemas providers_in_use(const std::string& program);
+
 /// Reads entries of the form `SOURCE` or `SOURCE=CONSTRAINT`.
 /// @throws tfpp::Error for another form, or for a source that is repeated.
 [[nodiscard]] std::vector<WantedProvider> wanted_providers(const std::vector<std::string>& entries);

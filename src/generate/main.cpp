@@ -3,6 +3,7 @@
 // so that a project needs none of the tool's dependencies. It reads only the arguments that
 // cmake/tfppGenerate.cmake passes: `gen --NAME=VALUE...`.
 #include "generate.hpp"
+#include "start.hpp"
 
 #include <exception>
 #include <iostream>
@@ -10,7 +11,7 @@
 #include <string>
 #include <vector>
 
-int main(int argc, char** argv) {
+int tfpp_generate::run_main(int argc, char** argv) {
   try {
     tfpp_generate::Options options;
     const std::map<std::string, std::string*> values{
@@ -20,6 +21,7 @@ int main(int argc, char** argv) {
         {"--source", &options.source},   {"--version", &options.version}};
     const std::map<std::string, std::vector<std::string>*> lists{{"--exclude", &options.exclude},
                                                                  {"--include", &options.include},
+                                                                 {"--require", &options.require},
                                                                  {"--schemas", &options.schemas}};
     for (int i = 2; i < argc; ++i) {
       const std::string argument = argv[i];

@@ -21,8 +21,11 @@ add_executable(tfpp_command
   target.cpp terminal.cpp)
 set_target_properties(tfpp_command PROPERTIES OUTPUT_NAME tfpp)
 target_link_libraries(tfpp_command
-  PRIVATE tfpp::compiled tfpp_found_functions tfpp_generator_code tfpp_run_program
-          tfpp_developer_warnings CLI11::CLI11)
+  PRIVATE tfpp::compiled tfpp_found_functions tfpp_generator_code tfpp_developer_warnings
+          CLI11::CLI11)
+if(NOT WIN32)
+  target_link_libraries(tfpp_command PRIVATE tfpp_run_program)
+endif()
 # The library does the work. Optimizing the code that parses options would only slow the build.
 if(CMAKE_CXX_FLAGS_RELEASE MATCHES "-O3")
   target_compile_options(tfpp_command PRIVATE $<$<CONFIG:Release>:-Og>)

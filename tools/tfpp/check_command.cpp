@@ -193,7 +193,8 @@ class CheckRun {
       options.disabled.emplace_back(tfpp::rules::unchecked_module_call.id);
       options.disabled.emplace_back(tfpp::rules::unreadable_module.id);
     }
-    const std::string source = "./" + files::relative(module.directory, module.root).string();
+    const std::string source =
+        "./" + tfpp::PathText(files::relative(module.directory, module.root));
     tfpp::Document caller;
     // Without instances, the defaults of the variables are not taken for their values.
     caller.add(tfpp::Module("called").source(source).count(0));

@@ -52,7 +52,7 @@ class ConversionInput {
     needed_ = needed_paths_of_tree(loaded);
     find_unread(loaded);
     for (tfpp::LoadedFile& file : files_)
-      file.path = files::path(file.path).lexically_relative(directory).string();
+      file.path = tfpp::PathText(files::path(file.path).lexically_relative(directory));
   }
 
   /// Returns the files, with paths relative to their module.

@@ -198,7 +198,7 @@ class TreeConverter {
     };
     if (std::ranges::any_of(project_.roots(), has_modules)) {
       tfpp::CheckOptions installed = options_;
-      installed.directory = tree_.top.string();
+      installed.directory = tfpp::PathText(tree_.top);
       found.add(check(project_, installed));
     }
     for (const auto& [path, folder] : folders_) {
@@ -314,7 +314,7 @@ class TreeConverter {
     const bool is_generated = folder == "." || tree_.has_files_in(folder);
     return joined({"  ",
                    is_generated ? "" : "mkdir -p " + shell_word("terraform/" + folder) + " && ",
-                   command, " ", shell_word((tree_.top / path).string()), " ",
+                   command, " ", shell_word(tfpp::PathText(tree_.top / path)), " ",
                    shell_word("terraform/" + path), "\n"});
   }
 

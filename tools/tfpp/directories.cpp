@@ -104,7 +104,7 @@ std::vector<std::string> module_directories(const std::string& directory) {
   std::set<std::string> found;
   for (const std::string& path : terraform_files(directory, true))
     if (FileName(path).is_configuration())
-      found.insert(std::filesystem::path(path).parent_path().string());
+      found.insert(tfpp::PathText(std::filesystem::path(path).parent_path()));
   if (found.empty()) return {directory};
   return {found.begin(), found.end()};
 }

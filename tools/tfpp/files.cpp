@@ -11,8 +11,6 @@
 #include <tfpp/impl/language/hcl/text.hpp>
 #include <tfpp/save.hpp>
 
-#include <unistd.h>
-
 #include <iostream>
 #include <set>
 #include <utility>
@@ -28,8 +26,8 @@ std::string read_standard_input(int& error) {
     throw CommandError("only one of the paths can be - (standard input)");
   using namespace tfpp::detail;
   std::string text;
-  error = read_rest(tfpp::detail::system::File(::dup(STDIN_FILENO)), text, max_stream_size,
-                    Content::text);
+  static const tfpp::detail::system::File input(0);
+  error = read_rest(input, text, max_stream_size, Content::text);
   return text;
 }
 

@@ -4,7 +4,8 @@
 #include <tfpp/impl/check/module/reference_graph.hpp>
 #include <tfpp/impl/project/terraform/program_run.hpp>
 #include <tfpp/load_directory.hpp>
-#include <tfpp/terraform.hpp>
+#include <tfpp/temporary_directory.hpp>
+#include <tfpp/terraform/program.hpp>
 
 #include <filesystem>
 #include <fstream>
@@ -158,7 +159,11 @@ void write_graph(const std::string& path, const std::string& text) {
 
 /// Renders the graph as SVG.
 /// @throws CommandError if Graphviz is not installed or fails.
-std::string render_svg(const std::string& dot) {
+std::string render_svg([[maybe_unused]] const std::string& dot) {
+#ifdef _WIN32
+  throw CommandError(
+      "--svg cannot run Graphviz on Windows; run: tfpp graph | dot -Tsvg -o graph.svg");
+#else
   tfpp::detail::ProgramCall call;
   call.program = tfpp::detail::find_on_path("dot");
   if (call.program.empty()) throw CommandError("--svg needs Graphviz: cannot find dot on PATH");
@@ -170,6 +175,7 @@ std::string render_svg(const std::string& dot) {
   if (outcome.end != tfpp::detail::ProgramEnd::exited || outcome.status != 0)
     throw tfpp::Error("dot failed: " + outcome.err);
   return outcome.out;
+#endif
 }
 
 }  // namespace

@@ -164,7 +164,7 @@ void write_project(const std::filesystem::path& folder, const ProjectContents& c
     std::error_code error;
     create_directories((folder / name).parent_path(), error);
     if (error)
-      throw CommandError("cannot create " + (folder / name).parent_path().string() + ": " +
+      throw CommandError("cannot create " + tfpp::PathText((folder / name).parent_path()) + ": " +
                          error.message());
     return folder / name;
   };
@@ -186,7 +186,7 @@ void write_project(const std::filesystem::path& folder, const ProjectContents& c
 
 void claim(const std::filesystem::path& path) {
   if (exists(symlink_status(path)))
-    throw CommandError(path.string() + " already exists; choose another directory");
+    throw CommandError(tfpp::PathText(path) + " already exists; choose another directory");
 }
 
 /// Adds the files of the templates that have lines for these `marks`.

@@ -32,7 +32,7 @@ inline std::set<std::string> lock_files_of(const std::string& roots) {
     const fs::path lock = at->path().parent_path() / name;
     if (tfpp::detail::FileName(at->path().filename().string()).is_configuration() &&
         fs::is_regular_file(lock))
-      files.insert(lock.string());
+      files.insert(tfpp::PathText(lock));
   }
   return files;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 // The tfpp command-line tool: option definitions and dispatch.
 #include "commands.hpp"
+#include "generate/start.hpp"
 #include <tfpp/version.hpp>
 
 #include <exception>
@@ -54,6 +55,8 @@ struct CommandLine {
 
   CommandLine() {
     app.set_version_flag("--version", "tfpp " + std::string(tfpp::version), "Show the version");
+    // On Windows, CLI11 would take a path that starts with a slash for an option.
+    app.allow_windows_style_options(false);
     app.require_subcommand(1);
     app.footer(epilogue);
     app.get_formatter()->column_width(34);
@@ -314,7 +317,7 @@ Exit run(CommandLine& line) {
 
 }  // namespace
 
-int main(int argc, char** argv) {
+int tfpp_generate::run_main(int argc, char** argv) {
   try {
     CommandLine line;
     try {

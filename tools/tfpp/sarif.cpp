@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "sarif.hpp"
 
+#include <tfpp/impl/base/filesystem_path.hpp>
+#include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/language/diagnostic/printed_text.hpp>
 #include <tfpp/rules.hpp>
 #include <tfpp/version.hpp>
@@ -26,7 +28,12 @@ std::string uri_of(std::string_view path) {
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~/";
   constexpr std::string_view digits = "0123456789ABCDEF";
   std::string out = path.starts_with('/') ? "file://" : "";
-  for (const char c : path) {
+  if (tfpp::detail::filesystem_path(path).has_root_name() && path[1] == ':') {
+    out.append("file:///").append(path.substr(0, 2));
+    path.remove_prefix(2);
+  }
+  for (char c : path) {
+    if (tfpp::detail::system::separators.find(c) != std::string_view::npos) c = '/';
     const auto byte = static_cast<unsigned char>(c);
     if (unreserved.find(c) == std::string_view::npos) {
       out += {'%', digits[byte / 16U], digits[byte % 16U]};

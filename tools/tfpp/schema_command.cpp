@@ -7,7 +7,6 @@
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/base/text/encoding.hpp>
 #include <tfpp/schema_diff.hpp>
-#include <tfpp/terraform/working_directory.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -196,7 +195,7 @@ tfpp::Schemas SchemaSources::read() const {
       tfpp_generate::wanted_providers(providers);
   if (paths.empty()) {
     if (!wanted.empty()) return tfpp_generate::installed_providers(program, wanted);
-    return tfpp::WorkingDirectory(tfpp::TerraformProgram(program), ".").schemas();
+    return tfpp_generate::providers_in_use(program);
   }
   tfpp::Schemas all = read_schemas(paths);
   if (wanted.empty()) return all;

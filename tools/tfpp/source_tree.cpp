@@ -23,7 +23,7 @@ namespace fs = std::filesystem;
 using tfpp::detail::joined;
 
 bool is_within(const fs::path& path, const fs::path& folder) {
-  return (path / "").native().starts_with((folder / "").native());
+  return tfpp::PathText(path / "").starts_with(tfpp::PathText(folder / ""));
 }
 
 /// Asks Git which files it ignores.
@@ -63,11 +63,20 @@ class GitRules {
     covered_.insert(folder.string());
   }
 
-  static tfpp::CommandOutput git(const fs::path& folder, const std::vector<std::string>& words) {
+  static tfpp::CommandOutput git([[maybe_unused]] const fs::path& folder,
+                                 [[maybe_unused]] const std::vector<std::string>& words) {
+#ifdef _WIN32
+    throw CommandError(
+        "cannot tell which files Git ignores, and those may hold secrets, because tfpp cannot run "
+        "git on Windows; "
+        "convert in WSL, or convert a copy of the committed files that is outside any repository "
+        "and has no .gitignore");
+#else
     if (tfpp::detail::find_on_path("git").empty())
       throw CommandError("cannot tell which files of " + folder.string() +
                          " Git ignores, and those may hold secrets; install git");
     return tfpp::TerraformProgram("git", {"-c", "core.fsmonitor=false"}).run(words, folder);
+#endif
   }
 
   static void list(const fs::path& folder, std::vector<std::string> words,
@@ -178,11 +187,12 @@ class TreeReader {
 std::string SourceTree::shown(const std::string& path) const {
   const fs::path file = path == "." ? top : top / path;
   const fs::path here = fs::current_path();
-  return (is_within(file, here) ? file.lexically_relative(here) : file).string();
+  return tfpp::PathText(is_within(file, here) ? file.lexically_relative(here) : file);
 }
 
 std::string SourceTree::path_of(const std::filesystem::path& file) const {
-  return file.empty() ? "" : absolute(file).lexically_normal().lexically_relative(top).string();
+  return file.empty() ? ""
+                      : tfpp::PathText(absolute(file).lexically_normal().lexically_relative(top));
 }
 
 bool SourceTree::contains(const std::filesystem::path& real) const { return is_within(real, top); }

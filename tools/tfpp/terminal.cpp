@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "terminal.hpp"
 
+#include "generate/start.hpp"
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/language/diagnostic/printed_text.hpp>
 #include <tfpp/impl/language/diagnostic/remedies.hpp>
-
-#include <unistd.h>
 
 #include <cstdlib>
 #include <filesystem>
@@ -54,9 +53,9 @@ std::string colored(const tfpp::Diagnostic& diagnostic) {
   return out;
 }
 
-int descriptor_of(const std::ostream& stream) {
-  if (&stream == &std::cout) return STDOUT_FILENO;
-  return &stream == &std::cerr ? STDERR_FILENO : -1;
+bool is_terminal(const std::ostream& stream) {
+  if (&stream == &std::cout) return tfpp_generate::is_terminal(1);
+  return &stream == &std::cerr && tfpp_generate::is_terminal(2);
 }
 
 /// Rewrites the advice in a message of the library for users of the command.
@@ -84,8 +83,7 @@ std::string failure_text(const std::exception& error) {
 bool supports_color(const std::ostream& stream) {
   const char* none = std::getenv("NO_COLOR");
   if (none != nullptr && *none != '\0') return false;
-  const int descriptor = descriptor_of(stream);
-  return descriptor >= 0 && ::isatty(descriptor) != 0;
+  return is_terminal(stream);
 }
 
 void print(std::ostream& out, const tfpp::Diagnostics& diagnostics) {
@@ -128,7 +126,7 @@ void print_failure(const std::exception& error) {
 }
 
 Progress::Progress(std::string_view activity, std::size_t count)
-    : activity_(activity), count_(count), shown_(count > 1 && ::isatty(STDERR_FILENO) != 0) {}
+    : activity_(activity), count_(count), shown_(count > 1 && is_terminal(std::cerr)) {}
 
 Progress::~Progress() {
   if (shown_) std::cerr << "\r\033[K" << std::flush;

@@ -46,7 +46,7 @@ class NeedTracer {
     if (outside_.empty()) return std::move(missed_);
     for (const std::string& line : outside_) print_line(std::cerr, line);
     throw CommandError(joined({"the code needs modules or files outside ", tree_.shown("."),
-                               "; pass --from ", common_.string()}));
+                               "; pass --from ", tfpp::PathText(common_)}));
   }
 
  private:
@@ -105,7 +105,7 @@ class NeedTracer {
 
   void leave(const fs::path& real, const std::string& place) {
     widen(real);
-    outside_.insert(joined({place, ": needs ", real.string()}));
+    outside_.insert(joined({place, ": needs ", tfpp::PathText(real)}));
   }
 
   void widen(const fs::path& real) {
