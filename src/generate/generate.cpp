@@ -17,9 +17,9 @@ namespace {
 
 /// Returns the last name in a module's directory, URL or registry address.
 std::string default_name_of(const std::string& module) {
-  if (std::filesystem::is_directory(module))
-    return std::filesystem::canonical(module).filename().string();
-  const std::filesystem::path address = module.substr(0, module.find('?'));
+  if (std::filesystem::is_directory(filesystem_path(module)))
+    return std::filesystem::canonical(filesystem_path(module)).filename().string();
+  const std::filesystem::path address = filesystem_path(module.substr(0, module.find('?')));
   const bool is_in_registry =
       std::ranges::count(module, '/') == 2 && module.find_first_of(".:") == std::string::npos;
   return (is_in_registry ? address.parent_path() : address).stem().string();
@@ -43,7 +43,7 @@ Package root_of(const Options& options) {
 /// Terraform takes a source for a directory only if it starts with `./` or `../`.
 std::string source_of(const Options& options) {
   if (!options.source.empty()) return options.source;
-  const std::filesystem::path path = options.module;
+  const std::filesystem::path path = filesystem_path(options.module);
   if (!is_directory(path)) return options.module;
   std::string source = tfpp::PathText(path);
   if (path.has_root_path()) return source;
@@ -109,13 +109,12 @@ std::string generate(const Options& options) {
   } else {
     add_providers(library, select(inputs.schemas(), library.root(), options), options);
   }
-  std::string summary = library.save(options.output);
+  std::string summary = library.save(filesystem_path(options.output));
   if (!options.depfile.empty()) {
-    const std::filesystem::path target =
-        std::filesystem::path(options.output) / library.common_header();
-    write_file(options.depfile, inputs.make_rule(tfpp::PathText(target)));
+    const std::filesystem::path target = filesystem_path(options.output) / library.common_header();
+    write_file(filesystem_path(options.depfile), inputs.make_rule(tfpp::PathText(target)));
     // The target of the rule must end up newer than the inputs, even if nothing has changed.
-    last_write_time(target, last_write_time(std::filesystem::path(options.depfile)));
+    last_write_time(target, last_write_time(filesystem_path(options.depfile)));
   }
   return summary;
 }

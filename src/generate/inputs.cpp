@@ -186,9 +186,9 @@ const tfpp::ProviderSchema& provider_in(const tfpp::Schemas& schemas,
 
 /// A directory is a dependency too, because it changes when a file is added or removed.
 void Inputs::note_read(const std::string& path) {
-  read_.push_back(tfpp::PathText(fs::absolute(path).lexically_normal()));
-  if (!fs::is_directory(path)) return;
-  for (const fs::directory_entry& entry : fs::directory_iterator(read_.back()))
+  read_.push_back(tfpp::PathText(fs::absolute(filesystem_path(path)).lexically_normal()));
+  if (!fs::is_directory(filesystem_path(path))) return;
+  for (const fs::directory_entry& entry : fs::directory_iterator(filesystem_path(read_.back())))
     if (entry.is_regular_file()) read_.push_back(tfpp::PathText(entry.path()));
   std::ranges::sort(read_);
 }
@@ -213,8 +213,8 @@ tfpp::detail::ModuleInterface Inputs::module() {
   const std::string& name = options_.module;
   const tfpp::Schemas known = schemas();
   const tfpp::TemporaryDirectory scratch;
-  const bool is_local =
-      fs::is_directory(name) || name.starts_with('.') || fs::path(name).has_root_path();
+  const bool is_local = fs::is_directory(filesystem_path(name)) || name.starts_with('.') ||
+                        filesystem_path(name).has_root_path();
   const tfpp::LoadedDirectory loaded = tfpp::load_directory(
       is_local ? name : installed_module(options_, scratch.path()).string(), {.schemas = &known});
   if (!loaded) fail_with_report({"cannot read the module ", name}, loaded.diagnostics().text());

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "generate.hpp"
+#include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/check/module_interface.hpp>
 #include <tfpp/schema.hpp>
 
@@ -9,6 +10,8 @@
 #include <vector>
 
 namespace tfpp_generate {
+
+using tfpp::detail::filesystem_path;
 
 struct WantedProvider {
   std::string source{};

@@ -31,8 +31,7 @@ bool tfpp_generate::is_terminal(int descriptor) {
 
 int wmain(int argc, wchar_t** wide_arguments) {
   namespace system = tfpp::detail::system;
-  // Microsoft's std::filesystem::path then converts strings as UTF-8. That of libstdc++ always
-  // does.
+  // Microsoft's std::filesystem::path then converts strings as UTF-8.
   std::setlocale(LC_CTYPE, ".UTF-8");
   for (const int descriptor : {0, 1, 2}) static_cast<void>(::_setmode(descriptor, _O_BINARY));
   std::vector<std::string> arguments;

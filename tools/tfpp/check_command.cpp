@@ -47,15 +47,17 @@ Requests requests_of(const CheckArguments& arguments, const std::optional<tfpp::
       continue;
     }
     std::error_code error;
-    if (!files::exists(path, error)) throw CommandError("no such file or directory: " + path);
+    if (!files::exists(filesystem_path(path), error))
+      throw CommandError("no such file or directory: " + path);
     if (!is_configuration_file(path)) {
       throw CommandError(path +
                          " is not a Terraform file: its name must end in .tf, .tf.json, "
                          ".tftest.hcl, .tfvars, ...");
     }
-    const files::path parent = files::path(path).parent_path();
+    const files::path parent = filesystem_path(path).parent_path();
     const std::string directory = parent.empty() ? "." : parent.string();
-    out.named_files[directory].insert(path_in(directory, files::path(path).filename().string()));
+    out.named_files[directory].insert(
+        path_in(directory, filesystem_path(path).filename().string()));
   }
   if (arguments.recursive) out.modules = module_tree(trees, target);
   return out;
@@ -69,7 +71,7 @@ std::string other_provider_version(const std::string& root, const tfpp::Schemas&
     if (diagnostic.violates(tfpp::rules::schema_version))
       return diagnostic.range.file + " requires another version of a provider";
   const std::string lock = path_in(root, tfpp::grammar::dependency_lock_file);
-  if (!files::is_regular_file(lock)) return {};
+  if (!files::is_regular_file(filesystem_path(lock))) return {};
   const auto major = [](std::string_view version) { return version.substr(0, version.find('.')); };
   for (const tfpp::ProviderSchema& provider : schemas.providers()) {
     const std::string source(provider.source());
@@ -154,7 +156,7 @@ class CheckRun {
     tfpp::CheckOptions options = options_;
     if (uses_kept_schemas_) schemas_ = kept_schemas(directory);
     if (uses_kept_schemas_ && schemas_ &&
-        !files::exists(files::path(directory) / tfpp::packed_schemas_suffix)) {
+        !files::exists(filesystem_path(directory) / tfpp::packed_schemas_suffix)) {
       // Nobody chose these schemas for the module, so it is not wrong if they do not fit.
       options.disabled.emplace_back(tfpp::rules::schema_version.id);
       if (!found_schemas_fit(root.empty() ? directory : root)) schemas_.reset();
@@ -194,7 +196,8 @@ class CheckRun {
       options.disabled.emplace_back(tfpp::rules::unreadable_module.id);
     }
     const std::string source =
-        "./" + tfpp::PathText(files::relative(module.directory, module.root));
+        "./" + tfpp::PathText(files::relative(filesystem_path(module.directory),
+                                              filesystem_path(module.root)));
     tfpp::Document caller;
     // Without instances, the defaults of the variables are not taken for their values.
     caller.add(tfpp::Module("called").source(source).count(0));

@@ -30,9 +30,10 @@ class ConversionInput {
  public:
   explicit ConversionInput(const ConvertArguments& arguments)
       : target_(parse_target(arguments.target)),
-        is_directory_(files::is_directory(arguments.path)) {
+        is_directory_(files::is_directory(filesystem_path(arguments.path))) {
     const files::path directory =
-        is_directory_ ? files::path(arguments.path) : files::absolute(arguments.path).parent_path();
+        is_directory_ ? filesystem_path(arguments.path)
+                      : files::absolute(filesystem_path(arguments.path)).parent_path();
     directory_ = is_directory_ ? arguments.path : folder_of_file(arguments.path);
     schemas_ = arguments.schemas.empty() ? kept_schemas(directory.string())
                                          : read_schemas(arguments.schemas);
@@ -40,7 +41,7 @@ class ConversionInput {
       tfpp::Loaded loaded = load_path(arguments.path, target_);
       accept(loaded.diagnostics(), arguments.path);
       needed_ = needed_paths_of_file(arguments.path, *loaded);
-      files_.push_back({.path = files::path(arguments.path).filename().string(),
+      files_.push_back({.path = filesystem_path(arguments.path).filename().string(),
                         .document = *std::move(loaded)});
       return;
     }
@@ -52,7 +53,7 @@ class ConversionInput {
     needed_ = needed_paths_of_tree(loaded);
     find_unread(loaded);
     for (tfpp::LoadedFile& file : files_)
-      file.path = tfpp::PathText(files::path(file.path).lexically_relative(directory));
+      file.path = tfpp::PathText(filesystem_path(file.path).lexically_relative(directory));
   }
 
   /// Returns the files, with paths relative to their module.
@@ -69,7 +70,8 @@ class ConversionInput {
     for (const NeededPath& needed : needed_)
       if (!output || !is_in(*output, needed)) names.push_back(needed.description(directory_));
     for (const std::string& name : unread_)
-      if (!output || files_at(files::path(*output) / name, {}).empty()) names.push_back(name);
+      if (!output || files_at(filesystem_path(*output) / filesystem_path(name), {}).empty())
+        names.push_back(name);
     if (names.empty()) return;
     print_line(std::cerr, "note: the configuration also needs these, which were not written:");
     for (const std::string& name : names) print_line(std::cerr, "  " + name);
@@ -80,7 +82,8 @@ class ConversionInput {
  private:
   [[nodiscard]] bool is_in(const std::string& output, const NeededPath& needed) const {
     const files::path there =
-        (files::absolute(output) / needed.relative_to(directory_)).lexically_normal();
+        (files::absolute(filesystem_path(output)) / needed.relative_to(directory_))
+            .lexically_normal();
     if (identity_of(there.string()) == identity_of(files::absolute(needed.path).string()))
       return true;
     if (needed.is_unknown(directory_)) return false;
@@ -98,8 +101,8 @@ class ConversionInput {
     for (const tfpp::LoadedFile& file : loaded.files()) read.insert(file.path);
     for (const std::string& file : terraform_files(directory_, false))
       if (!read.contains(file) && !tfpp::detail::FileName(file).is_configuration())
-        unread_.push_back(files::path(file).filename().string());
-    if (const char* lock = ".terraform.lock.hcl"; files::exists(files::path(directory_) / lock))
+        unread_.push_back(filesystem_path(file).filename().string());
+    if (const char* lock = ".terraform.lock.hcl"; files::exists(filesystem_path(directory_) / lock))
       unread_.emplace_back(lock);
   }
 
@@ -161,7 +164,8 @@ Exit convert(const ConvertArguments& arguments, tfpp::Syntax syntax) {
   }
 
   std::error_code ignored;
-  if (arguments.output.empty() || files::equivalent(arguments.path, arguments.output, ignored))
+  if (arguments.output.empty() || files::equivalent(filesystem_path(arguments.path),
+                                                    filesystem_path(arguments.output), ignored))
     throw CommandError(
         "name another directory with --output, because Terraform would read the files of both "
         "syntaxes");
@@ -170,7 +174,8 @@ Exit convert(const ConvertArguments& arguments, tfpp::Syntax syntax) {
   for (const tfpp::LoadedFile& file : input.all()) {
     const tfpp::detail::FileName name(file.path);
     const std::string path = std::string(name.stem).append(name.suffixes->of(syntax));
-    if (!texts.emplace(files::path(arguments.output) / path, new_text(file)).second)
+    if (!texts.emplace(filesystem_path(arguments.output) / filesystem_path(path), new_text(file))
+             .second)
       throw CommandError("two files would become " + path + "; rename one of them");
   }
   for (const auto& [path, text] : texts) {

@@ -76,8 +76,9 @@ class TreeConverter {
   [[nodiscard]] std::vector<tfpp::LoadedFile> files_of(const tfpp::LoadedDirectory& module) const {
     std::vector<tfpp::LoadedFile> own;
     for (const tfpp::LoadedFile& file : module.files())
-      if (is_module_file(file.path) && tree_.files.contains(tree_.path_of(file.path)))
-        own.emplace_back(file).path = fs::path(file.path).filename().string();
+      if (is_module_file(file.path) &&
+          tree_.files.contains(tree_.path_of(filesystem_path(file.path))))
+        own.emplace_back(file).path = filesystem_path(file.path).filename().string();
     return own;
   }
 
@@ -96,7 +97,7 @@ class TreeConverter {
     std::map<std::string, std::size_t> counts;
     for (const auto& [path, folder] : folders_) {
       if (folder.is_root) roots.push_back(loaded_folder<tfpp::Root>(path));
-      ++counts[fs::path(path).filename().string()];
+      ++counts[filesystem_path(path).filename().string()];
     }
     std::vector<tfpp::detail::RootBackend> backends;
     backends.reserve(roots.size());
@@ -113,7 +114,7 @@ class TreeConverter {
     tfpp::detail::cpp::NameScope scopes;
     for (const auto& [path, folder] : folders_) {
       if (!folder.is_root) project_.add(loaded_folder<tfpp::LocalModule>(path));
-      const std::string name = fs::path(path).filename().string();
+      const std::string name = filesystem_path(path).filename().string();
       // With the suffix, a folder such as `aws` or `local` hides no name that the code uses.
       const std::string scope =
           scopes.claim(tfpp::detail::cpp::snake_case(path == "."         ? "top"
@@ -148,8 +149,9 @@ class TreeConverter {
         std::string code = file.code;
         for (std::size_t at = 0; (at = code.find("namespace " + scope, at)) != std::string::npos;)
           code.erase(at, scope.size() + std::string_view("namespace ").size());
-        const auto [function, is_new] = functions_.try_emplace(
-            {canonical(tree_.top / original), code}, joined({scope, "::", file.function}));
+        const auto [function, is_new] =
+            functions_.try_emplace({canonical(tree_.top / filesystem_path(original)), code},
+                                   joined({scope, "::", file.function}));
         calls += joined(
             {"\n    .file(", string_literal(file.path, true), ", ", function->second, "())"});
         if (!is_new) continue;
@@ -179,14 +181,14 @@ class TreeConverter {
       if (is_module_file(path)) continue;
       // Terraform rewrites a lock file, so no save may own it.
       if (fs::path(path).filename() == tfpp::grammar::dependency_lock_file) {
-        out_.copies["terraform/" + path] = tree_.top / path;
+        out_.copies["terraform/" + path] = tree_.top / filesystem_path(path);
         continue;
       }
-      out_.copies["files/" + path] = tree_.top / path;
+      out_.copies["files/" + path] = tree_.top / filesystem_path(path);
       out_.parts["copy"] =
           "  // Templates, scripts, variable files and other data.\n"
           "  project.copy(\".\", PROJECT_DIRECTORY \"/files\");\n";
-      project_.copy(path, tree_.top / path);
+      project_.copy(path, tree_.top / filesystem_path(path));
     }
   }
 
@@ -194,7 +196,7 @@ class TreeConverter {
   [[nodiscard]] tfpp::Diagnostics findings() const {
     tfpp::Diagnostics found = check(project_, options_);
     const auto has_modules = [&](const tfpp::Root& root) {
-      return exists(tree_.top / root.path() / ".terraform/modules");
+      return exists(tree_.top / filesystem_path(root.path()) / ".terraform/modules");
     };
     if (std::ranges::any_of(project_.roots(), has_modules)) {
       tfpp::CheckOptions installed = options_;
@@ -268,7 +270,7 @@ class TreeConverter {
     for (const auto& [path, reason] : tree_.left_out) {
       // A link to a folder shows its states a second time.
       if (reason == Omission::state && !path.ends_with(".backup") && !path.ends_with(".info") &&
-          is_without_links(tree_.top / folder_of(path)))
+          is_without_links(tree_.top / filesystem_path(folder_of(path))))
         moves += bring("mv", path);
     }
     std::string copies;
@@ -314,7 +316,7 @@ class TreeConverter {
     const bool is_generated = folder == "." || tree_.has_files_in(folder);
     return joined({"  ",
                    is_generated ? "" : "mkdir -p " + shell_word("terraform/" + folder) + " && ",
-                   command, " ", shell_word(tfpp::PathText(tree_.top / path)), " ",
+                   command, " ", shell_word(tfpp::PathText(tree_.top / filesystem_path(path))), " ",
                    shell_word("terraform/" + path), "\n"});
   }
 

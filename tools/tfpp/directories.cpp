@@ -73,7 +73,7 @@ std::vector<std::string> terraform_files(const std::string& directory, bool recu
       std::error_code error;
       if (!is_directory_path(path)) {
         if (is_known) out.push_back(std::move(path));
-      } else if (recursive && !std::filesystem::is_symlink(path, error)) {
+      } else if (recursive && !std::filesystem::is_symlink(filesystem_path(path), error)) {
         pending.push_back(std::move(path));
       }
     };
@@ -104,7 +104,7 @@ std::vector<std::string> module_directories(const std::string& directory) {
   std::set<std::string> found;
   for (const std::string& path : terraform_files(directory, true))
     if (FileName(path).is_configuration())
-      found.insert(tfpp::PathText(std::filesystem::path(path).parent_path()));
+      found.insert(tfpp::PathText(filesystem_path(path).parent_path()));
   if (found.empty()) return {directory};
   return {found.begin(), found.end()};
 }

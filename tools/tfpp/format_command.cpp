@@ -22,7 +22,7 @@ std::vector<std::string> files_of(const FormatArguments& arguments) {
   std::vector<std::string> out;
   for (const std::string& path : arguments.paths) {
     std::error_code error;
-    if (path == "-" || !files::is_directory(path, error)) {
+    if (path == "-" || !files::is_directory(filesystem_path(path), error)) {
       out.push_back(path);
       continue;
     }
@@ -50,7 +50,7 @@ class DiffPrinter {
   /// @param paths All files of the run. Any of them may pass a value of another to a secret.
   explicit DiffPrinter(const std::vector<std::string>& paths) {
     for (const std::string& path : paths)
-      if (path != "-") secrets_.add_module_of(path);
+      if (path != "-") secrets_.add_module_of(filesystem_path(path));
   }
 
   void print(const std::string& name, const std::string& before, const std::string& after) {

@@ -134,7 +134,8 @@ DrawnModule module_at(const std::string& path, const std::optional<tfpp::Target>
   tfpp::Loaded loaded = load_path(path, target);
   const bool has_errors = !loaded;
   if (has_errors) print(std::cerr, loaded.diagnostics());
-  return {*std::move(loaded), !has_errors && (path == "-" || !has_siblings(path)), has_errors};
+  return {*std::move(loaded), !has_errors && (path == "-" || !has_siblings(filesystem_path(path))),
+          has_errors};
 }
 
 /// Explains the gray nodes.

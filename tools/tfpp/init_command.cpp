@@ -158,15 +158,16 @@ void write_project(const std::filesystem::path& folder, const ProjectContents& c
   namespace fs = std::filesystem;
   std::vector<fs::path> created;
   const auto prepare = [&](const std::string& name) {
-    fs::path first_new = absolute(folder / name);
+    fs::path first_new = absolute(folder / filesystem_path(name));
     while (!exists(symlink_status(first_new.parent_path()))) first_new = first_new.parent_path();
     created.push_back(first_new);
     std::error_code error;
-    create_directories((folder / name).parent_path(), error);
+    create_directories((folder / filesystem_path(name)).parent_path(), error);
     if (error)
-      throw CommandError("cannot create " + tfpp::PathText((folder / name).parent_path()) + ": " +
+      throw CommandError("cannot create " +
+                         tfpp::PathText((folder / filesystem_path(name)).parent_path()) + ": " +
                          error.message());
-    return folder / name;
+    return folder / filesystem_path(name);
   };
   try {
     if (!contents.schemas.providers().empty())
@@ -209,7 +210,7 @@ void add_templates(ProjectContents& contents, const std::filesystem::path& folde
 }  // namespace
 
 Exit init(const InitArguments& arguments) {
-  const std::filesystem::path folder(arguments.directory);
+  const std::filesystem::path folder = filesystem_path(arguments.directory);
   const SchemaSources& sources = arguments.sources;
   const bool is_converted = arguments.from.has_value();
   const bool has_roots = is_converted || !arguments.environments.empty();

@@ -25,8 +25,8 @@ inline std::set<std::string> lock_files_of(const std::string& roots) {
   const std::string name(tfpp::grammar::dependency_lock_file);
   std::set<std::string> files;
   if (roots.empty() && fs::is_regular_file(name)) files.insert(name);
-  if (!fs::is_directory(roots)) return files;
-  for (fs::recursive_directory_iterator at(roots), end; at != end; ++at) {
+  if (!fs::is_directory(filesystem_path(roots))) return files;
+  for (fs::recursive_directory_iterator at(filesystem_path(roots)), end; at != end; ++at) {
     // Installed modules bring lock files that Terraform does not use.
     if (at->path().filename().string().starts_with('.')) at.disable_recursion_pending();
     const fs::path lock = at->path().parent_path() / name;

@@ -64,8 +64,14 @@ struct CommandLine {
     add_check();
     explain = app.add_subcommand("explain",
                                  "Add C++ lines to Terraform's -json output on standard input");
-    explain->add_option("path", explained, "Directory that Terraform ran in, with its source maps")
-        ->check(CLI::ExistingDirectory);
+    explain
+        ->add_option("path", explained, "Directory that Terraform ran in, with its source maps")
+        // That of CLI11 does not read the name as UTF-8 on Windows.
+        ->check(CLI::Validator(
+            [](const std::string& path) {
+              return is_directory_path(path) ? "" : "Directory does not exist: " + path;
+            },
+            "DIR"));
     add_fmt();
     add_conversions();
     add_diff();

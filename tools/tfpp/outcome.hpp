@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/filesystem_path.hpp>
+
 #include <stdexcept>
 
 namespace tfpp_command {
+
+using tfpp::detail::filesystem_path;
 
 /// The process exit code.
 enum class Exit : int {

@@ -135,10 +135,11 @@ tfpp::Schemas read_schemas(const std::vector<std::string>& paths) {
 }
 
 std::optional<tfpp::Schemas> kept_schemas(const std::string& directory) {
-  std::filesystem::path file = std::filesystem::path(directory) / tfpp::packed_schemas_suffix;
+  std::filesystem::path file = filesystem_path(directory) / tfpp::packed_schemas_suffix;
   std::error_code error;
   // The roots of a project are below its schemas, and in the same repository.
-  for (auto at = std::filesystem::canonical(directory.empty() ? "." : directory, error);
+  for (auto at =
+           std::filesystem::canonical(filesystem_path(directory.empty() ? "." : directory), error);
        at.has_relative_path() && !std::filesystem::exists(file, error); at = at.parent_path()) {
     file = at / project_schemas_file;
     if (std::filesystem::exists(at / ".git", error)) break;

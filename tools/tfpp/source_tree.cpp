@@ -143,7 +143,7 @@ class TreeReader {
       if (name == "." || name == "..") continue;
       const std::string path = tfpp::detail::path_in(folder, name);
       std::error_code error;
-      const fs::path real = canonical(real_folder / name, error);
+      const fs::path real = canonical(real_folder / filesystem_path(name), error);
       if (real == project_) continue;
       if (const std::optional<Omission> reason = omission_of(path, real)) {
         tree_.left_out.emplace(path, *reason);
@@ -159,7 +159,7 @@ class TreeReader {
 
   /// @param real Empty for a link that leads nowhere.
   std::optional<Omission> omission_of(const std::string& path, const fs::path& real) {
-    const std::string name = fs::path(path).filename().string();
+    const std::string name = filesystem_path(path).filename().string();
     if (tfpp::detail::is_tool_data(name)) return Omission::tool_data;
     if (real.empty() || is_other(real) || open_.contains(real)) return Omission::unusable;
     if (!tree_.contains(real)) return Omission::outside;
@@ -170,7 +170,7 @@ class TreeReader {
       return tfpp::detail::is_state(name, real.string()) ? std::optional(Omission::state)
                                                          : std::nullopt;
     if (const auto secret = as_state_or_plan(name, real)) return secret;
-    if (git_.ignores(tree_.top / path, tree_.top) || git_.ignores(real, tree_.top))
+    if (git_.ignores(tree_.top / filesystem_path(path), tree_.top) || git_.ignores(real, tree_.top))
       return Omission::ignored;
     return tfpp::detail::is_project_path(path) ? std::nullopt : std::optional(Omission::unusable);
   }
@@ -185,7 +185,7 @@ class TreeReader {
 }  // namespace
 
 std::string SourceTree::shown(const std::string& path) const {
-  const fs::path file = path == "." ? top : top / path;
+  const fs::path file = path == "." ? top : top / filesystem_path(path);
   const fs::path here = fs::current_path();
   return tfpp::PathText(is_within(file, here) ? file.lexically_relative(here) : file);
 }
@@ -207,9 +207,9 @@ bool is_module_file(const std::string& path) {
 }
 
 SourceTree read_source_tree(const std::string& directory, const std::filesystem::path& project) {
-  if (!fs::is_directory(directory))
+  if (!fs::is_directory(filesystem_path(directory)))
     throw CommandError(directory + " is not a directory; pass the folder of the Terraform code");
-  const fs::path top = fs::canonical(directory);
+  const fs::path top = fs::canonical(filesystem_path(directory));
   const fs::path real_project = weakly_canonical(absolute(project));
   if (is_within(real_project, top) && exists(project) && !is_empty(project))
     throw CommandError(joined({project.string(), " holds files of ", directory,

@@ -77,7 +77,7 @@ class NeedTracer {
 
   void stay_inside(const std::string& folder, const tfpp::ValueReader& value, bool is_source) {
     const std::string way = value.try_as<std::string>().value_or("");
-    const fs::path path = (fs::path(folder) / way).lexically_normal();
+    const fs::path path = (filesystem_path(folder) / filesystem_path(way)).lexically_normal();
     if (*path.begin() != ".." || (is_source && !exists(tree_.top / path))) return;
     fs::path above = tree_.top;
     for (const fs::path& part : path)
@@ -99,7 +99,7 @@ class NeedTracer {
   }
 
   void miss(const std::string& path, Omission reason, const std::string& place) {
-    if (reason == Omission::outside) leave(canonical(tree_.top / path), place);
+    if (reason == Omission::outside) leave(canonical(tree_.top / filesystem_path(path)), place);
     if (reason == Omission::ignored) missed_.insert(path);
   }
 
@@ -193,7 +193,7 @@ TreeFolders load_folders(const SourceTree& tree, const tfpp::Schemas* schemas) {
     for (const tfpp::LoadedDirectory& module : versions)
       for (const tfpp::Diagnostic& each : module.diagnostics())
         if (each.severity == tfpp::Severity::error &&
-            !tree.left_out.contains(tree.path_of(each.range.file)))
+            !tree.left_out.contains(tree.path_of(filesystem_path(each.range.file))))
           errors.add(each);
   }
   print(std::cerr, errors);
