@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // End-to-end tests of the `tfpp` executable.
+#include "command/tested_command.hpp"
 #include "support/fake_program.hpp"
 #include "support/preconditions.hpp"
 #include "support/process.hpp"
@@ -24,7 +25,7 @@ using tfpp_test::Files;
 using tfpp_test::ProcessResult;
 
 ProcessResult tfpp(std::vector<std::string> arguments) {
-  arguments.insert(arguments.begin(), TFPP_COMMAND);
+  arguments.insert(arguments.begin(), tfpp_test::tested_command());
   return tfpp_test::run_process(arguments, tfpp_test::environment_without("NO_COLOR"));
 }
 
@@ -33,7 +34,7 @@ ProcessResult tfpp_with_input(const std::string& arguments, const std::string& t
   const tfpp_test::ScratchDirectory folder;
   folder.write({{"input", text}});
   const std::string command =
-      std::string(TFPP_COMMAND) + " " + arguments + " <" + (folder.path() / "input").string();
+      tfpp_test::tested_command() + " " + arguments + " <" + (folder.path() / "input").string();
   return tfpp_test::run_process({"sh", "-c", command}, tfpp_test::environment_without("NO_COLOR"));
 }
 
@@ -293,8 +294,8 @@ BOOST_AUTO_TEST_CASE(graph_grays_out_objects_that_other_files_may_declare) {
 
 BOOST_AUTO_TEST_CASE(graph_says_that_drawing_needs_graphviz) {
   const Folder folder(Files{{"main.tf.json", unformatted}});
-  const ProcessResult result =
-      tfpp_test::run_process({TFPP_COMMAND, "graph", "--svg", folder.path()}, {"PATH=/nowhere"});
+  const ProcessResult result = tfpp_test::run_process(
+      {tfpp_test::tested_command(), "graph", "--svg", folder.path()}, {"PATH=/nowhere"});
   BOOST_TEST(result.status == 2);
   BOOST_TEST(has(result.err, "--svg needs Graphviz"));
 }
@@ -388,8 +389,8 @@ BOOST_AUTO_TEST_CASE(schema_pack_asks_terraform_for_schemas_and_versions) {
   const tfpp_test::FakeProgram program(
       std::string("[ $1 = version ] || exec cat ") + shapes +
       R"(; echo '{"provider_selections": {"registry.terraform.io/hashicorp/shapes": "4.5.6"}}')");
-  const std::string command = "cd " + program.folder().string() +
-                              " && " TFPP_COMMAND " schema pack --program " +
+  const std::string command = "cd " + program.folder().string() + " && " +
+                              tfpp_test::tested_command() + " schema pack --program " +
                               program.path().string();
   BOOST_TEST(
       tfpp_test::run_process({"sh", "-c", command}, tfpp_test::environment_without("NO_COLOR"))

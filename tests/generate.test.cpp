@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // End-to-end tests of `tfpp gen`. The tests in typed/ compile and run what it generates.
+#include "command/tested_command.hpp"
 #include "support/fake_program.hpp"
 #include "support/process.hpp"
 #include "support/terraform.hpp"
@@ -34,7 +35,7 @@ struct Generated {
 
   /// Returns the standard output, or `failed: ` and the standard error.
   std::string gen(std::vector<std::string> arguments) const {
-    arguments.insert(arguments.begin(), {TFPP_COMMAND, "gen"});
+    arguments.insert(arguments.begin(), {tfpp_test::tested_command(), "gen"});
     arguments.push_back("--output=" + folder.path().string());
     const ProcessResult result = run_process(arguments, environment_without("NO_COLOR"));
     return result.status == 0 ? result.out : "failed: " + result.err;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include "command/tested_command.hpp"
 #include "support/process.hpp"
 #include "support/scratch_directory.hpp"
 
@@ -18,8 +19,8 @@ class Sandbox {
   /// Runs a script, in which `tfpp` is the command under test.
   [[nodiscard]] tfpp_test::ProcessResult run(const std::string& script) const {
     return tfpp_test::run_process(
-        {"sh", "-c", R"(cd "$1" || exit 99; tfpp() { "$0" "$@"; }; )" + script, TFPP_COMMAND,
-         directory_.path().string()},
+        {"sh", "-c", R"(cd "$1" || exit 99; tfpp() { "$0" "$@"; }; )" + script,
+         tfpp_test::tested_command(), directory_.path().string()},
         tfpp_test::environment_without("NO_COLOR"));
   }
 
