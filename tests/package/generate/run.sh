@@ -28,7 +28,7 @@ if grep -E 'Generating|Building' log; then exit 1; fi
 
 # The very next build must notice a new file in the module, and a changed schema.
 echo '{"variable": {"zone": {}}}' >modules/network/more.tf.json
-build_fails_with 'names::zone'
+build_fails_with 'write Module.*[.]zone = '
 rm modules/network/more.tf.json
 build
 sed -i 's/"monitoring"/"watching"/' aws.json
