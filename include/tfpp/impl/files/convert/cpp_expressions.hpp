@@ -214,8 +214,8 @@ class ExpressionTranslator {
     if (step == node.end() || (*step).kind() != SyntaxKind::attribute ||
         !grammar::has_word("key value", (*step).text()))
       return std::nullopt;
-    std::string code = joined({scope_->use(bound), ".", (*step).text()});
-    return with_steps(tree, std::move(code), ++step, depth);
+    const std::string code = joined({scope_->use(bound), ".", (*step).text()});
+    return with_steps(tree, code, ++step, depth);
   }
 
   [[nodiscard]] std::optional<Piece> postfix(const SyntaxTree& tree, const SyntaxNode& node,

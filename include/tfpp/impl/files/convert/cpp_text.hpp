@@ -105,7 +105,7 @@ inline std::string line_literal(std::string_view text, bool is_raw) {
     // A split must not hide a trigraph from the escapes.
     while (size < text.size() && text[size] == '?') ++size;
     const std::string word = string_literal(text.substr(0, size), keeps_unicode);
-    if (!out.empty()) out += is_raw ? split_raw_text : split_text;
+    if (!out.empty()) out += char{is_raw ? split_raw_text : split_text};
     out += is_raw ? text.substr(0, size) : std::string_view(word).substr(1, word.size() - 2);
     text.remove_prefix(size);
   }
