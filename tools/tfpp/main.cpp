@@ -66,7 +66,7 @@ struct CommandLine {
                                  "Add C++ lines to Terraform's -json output on standard input");
     explain
         ->add_option("path", explained, "Directory that Terraform ran in, with its source maps")
-        // That of CLI11 does not read the name as UTF-8 on Windows.
+        // CLI11's own check does not read the name as UTF-8 on Windows.
         ->check(CLI::Validator(
             [](const std::string& path) {
               return is_directory_path(path) ? "" : "Directory does not exist: " + path;

@@ -171,6 +171,7 @@ class ProviderBlock : public TypedBody<Derived, Untyped> {
 ///     const auto vpc = declared<aws::Vpc>("main");  // vpc.id() is aws_vpc.main.id
 ///
 /// The result has no arguments, so do not add it to a document.
+/// @throws Error if `name` is not a valid name for a block.
 template <class Block>
 [[nodiscard]] Block declared(std::string_view name) {
   return Block(typed::Blank(), name);

@@ -51,10 +51,10 @@ struct Unexpected {
 /// What the classes of releases up to 0.5 have in place of `Unexpected`.
 using NotRequired = Unexpected<NothingRequired<void>, true>;
 
-/// Internal. A required block that is no bare designators: its class, a function, a range and so
-/// on. Only an aggregate takes designators, and no aggregate takes a function, so each mixture of
-/// the two needs a struct of its own. This member cannot be omitted, which makes only one of them
-/// fit a call.
+/// Internal. A required block that is passed as its class, a function or a range, and not as
+/// designators. Only an aggregate takes designators, and no aggregate takes a function, so each
+/// mixture of the two needs its own struct. This member cannot be omitted, so exactly one of those
+/// structs fits a call.
 template <class Pending>
 struct Given : Pending {
   template <class V>

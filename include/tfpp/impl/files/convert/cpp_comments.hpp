@@ -32,7 +32,7 @@ class InnerComments {
     }
   }
 
-  /// Returns whether `code` has all comments. One that stands elsewhere needs a string.
+  /// Returns whether `code` has all the comments. If not, the expression must stay a string.
   [[nodiscard]] bool are_in(std::string_view code) const {
     return static_cast<std::size_t>(std::ranges::count(code, char{comment_start})) == spans_.size();
   }
@@ -58,7 +58,8 @@ class InnerComments {
   }
 
  private:
-  /// Returns nothing for text that could continue the comment, or draw a warning.
+  /// Returns the C++ comment, or an empty string if the text has a backslash, a trigraph or a
+  /// control character.
   static std::string comment_of(std::string_view text) {
     text.remove_suffix(text.starts_with("/*") ? 2 : 0);
     text.remove_prefix(text.starts_with('#') ? 1 : 2);

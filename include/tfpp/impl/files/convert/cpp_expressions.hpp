@@ -55,7 +55,7 @@ class ExpressionTranslator {
     expression,
     /// An expression that needs parentheses as an operand.
     operation,
-    /// A block, which stands for its reference wherever a value is due.
+    /// A block. A function takes it in place of its reference, but an operator needs `.ref()`.
     block,
   };
   struct Piece {

@@ -136,7 +136,7 @@ class LineBreaker {
   std::string_view code_;
   std::string out_;
   std::size_t line_start_ = 0;
-  /// That of the current line.
+  /// The indentation of the current line.
   std::size_t indentation_;
   std::vector<Group> groups_;
 };

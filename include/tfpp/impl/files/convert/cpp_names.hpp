@@ -201,8 +201,8 @@ inline SchemaType innermost(SchemaType type) {
   return type.is_collection() ? innermost(type.element()) : type;
 }
 
-/// Returns the getter that refers to an attribute of an object, or an empty string if there is none
-/// or it goes through `lookup`.
+/// Returns the name of the getter for an attribute, such as `id`. Returns an empty string if the
+/// object has no such attribute, or if its getter would write a call of `lookup`.
 inline std::string getter_name(SchemaType object, const grammar::BlockType* row,
                                std::string_view attribute) {
   const std::vector<std::string> names = member_names(object, row);

@@ -30,7 +30,7 @@ inline bool hides_a_name(const std::string& name) {
          grammar::has_word("body it k v", stem);
 }
 
-/// What the code has at hand for a block of the module.
+/// The C++ that refers to a block of the module: a variable, or a call such as `var("env")`.
 struct CodeObject {
   std::string code{};
   /// Whether it is a block, as opposed to a reference.
