@@ -9,12 +9,9 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstddef>
-#include <cstring>
-#include <filesystem>
 #include <iostream>
 #include <map>
 #include <set>
-#include <system_error>
 #include <utility>
 
 namespace tfpp_command {
@@ -70,15 +67,14 @@ std::vector<std::string> terraform_files(const std::string& directory, bool recu
       const bool is_known = FileName(name).suffixes != nullptr;
       if (name.starts_with('.') || !(is_known || recursive)) return;
       std::string path = path_in(current, name);
-      std::error_code error;
       if (!is_directory_path(path)) {
         if (is_known) out.push_back(std::move(path));
-      } else if (recursive && !std::filesystem::is_symlink(filesystem_path(path), error)) {
+      } else if (recursive && !tfpp::detail::system::is_link(path)) {
         pending.push_back(std::move(path));
       }
     };
     if (tfpp::detail::system::for_each_entry(current, visit)) continue;
-    const std::string reason = std::strerror(errno);
+    const std::string reason = tfpp::detail::system::error_text(errno);
     if (current == directory)
       throw CommandError(tfpp::detail::joined({"cannot read ", directory, ": ", reason}));
     warn_of_skipped(current, reason);

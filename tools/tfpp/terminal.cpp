@@ -3,11 +3,11 @@
 
 #include "generate/start.hpp"
 #include <tfpp/error.hpp>
+#include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/language/diagnostic/printed_text.hpp>
 #include <tfpp/impl/language/diagnostic/remedies.hpp>
 
-#include <cstdlib>
 #include <filesystem>
 #include <iostream>
 #include <new>
@@ -81,9 +81,7 @@ std::string failure_text(const std::exception& error) {
 }  // namespace
 
 bool supports_color(const std::ostream& stream) {
-  const char* none = std::getenv("NO_COLOR");
-  if (none != nullptr && *none != '\0') return false;
-  return is_terminal(stream);
+  return tfpp::detail::system::environment_variable("NO_COLOR").empty() && is_terminal(stream);
 }
 
 void print(std::ostream& out, const tfpp::Diagnostics& diagnostics) {

@@ -35,6 +35,15 @@
 #define TFPP_SAVE_WARNINGS TFPP_PRAGMA(GCC diagnostic push)
 #define TFPP_RESTORE_WARNINGS TFPP_PRAGMA(GCC diagnostic pop)
 #define TFPP_IGNORE_WARNING(name) TFPP_PRAGMA(GCC diagnostic ignored name)
+// Microsoft deprecates functions such as `strerror`, and a new Visual Studio project makes that an
+// error. These macros enclose the calls.
+#ifdef _MSC_VER
+#define TFPP_BEGIN_C_CALLS __pragma(warning(push)) __pragma(warning(disable : 4996))
+#define TFPP_END_C_CALLS __pragma(warning(pop))
+#else
+#define TFPP_BEGIN_C_CALLS
+#define TFPP_END_C_CALLS
+#endif
 #if defined(__GNUC__) && __GNUC__ >= 13
 #define TFPP_IGNORE_DANGLING_REFERENCES TFPP_IGNORE_WARNING("-Wdangling-reference")
 #else

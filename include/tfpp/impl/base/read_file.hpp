@@ -7,7 +7,6 @@
 #include <cerrno>
 #include <cstddef>
 #include <cstdint>
-#include <cstring>
 #include <string>
 #include <string_view>
 
@@ -31,7 +30,7 @@ inline std::string read_error_text(int error) {
            "less than 256 MiB";
   if (error == EILSEQ) return "it is not text, because it has a long run of zero bytes";
   if (error == EPIPE) return "it is a named pipe that no program writes to";
-  return std::strerror(error);
+  return system::error_text(error);
 }
 
 /// Appends the rest of `file` to `text`, which must stay smaller than `limit`. Returns 0, or an

@@ -18,7 +18,7 @@ namespace detail {
 
 TFPP_INLINE void fail_file(std::string_view what, const std::string& path, int error,
                            std::string_view hint) {
-  fail({"cannot ", what, " ", path, ": ", std::strerror(error), hint});
+  fail({"cannot ", what, " ", path, ": ", system::error_text(error), hint});
 }
 
 TFPP_INLINE ReplacementFile::ReplacementFile(std::string path, Leftovers leftovers,

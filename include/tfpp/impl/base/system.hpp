@@ -10,6 +10,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstdio>
+#include <cstdlib>
+#include <cstring>
 #include <string>
 #include <string_view>
 
@@ -28,6 +30,10 @@ struct Access {
   unsigned group = 0;
   bool has_other_names = false;
 };
+
+TFPP_BEGIN_C_CALLS
+
+inline const char* error_text(int error) { return std::strerror(error); }
 
 #ifdef _WIN32
 
@@ -79,13 +85,26 @@ inline std::wstring wide(const std::string& path) {
   return full.starts_with(LR"(\\)") ? LR"(\\?\UNC)" + full.substr(1) : LR"(\\?\)" + full;
 }
 
+inline std::string environment_variable(const char* name) {
+  const wchar_t* const value = ::_wgetenv(std::wstring(name, name + std::strlen(name)).c_str());
+  return value == nullptr ? "" : narrow(value);
+}
+
+inline constexpr unsigned long invalid_attributes = 0xFFFFFFFF;
+
+/// A junction counts too. With mingw-w64, <filesystem> recognizes neither kind.
+inline bool is_link(const std::string& path) {
+  constexpr unsigned long reparse_point = 0x400;
+  const unsigned long attributes = GetFileAttributesW(wide(path).c_str());
+  return attributes != invalid_attributes && (attributes & reparse_point) != 0;
+}
+
 inline FileType type_of(const std::string& path) {
-  constexpr unsigned long invalid = 0xFFFFFFFF;
   constexpr unsigned long directory = 0x10;
   constexpr unsigned long file_not_found = 2;
   constexpr unsigned long path_not_found = 3;
   const unsigned long attributes = GetFileAttributesW(wide(path).c_str());
-  if (attributes != invalid)
+  if (attributes != invalid_attributes)
     return (attributes & directory) != 0 ? FileType::directory : FileType::regular;
   const unsigned long error = GetLastError();
   errno = error == file_not_found ? ENOENT : EACCES;
@@ -173,8 +192,7 @@ bool for_each_entry(const std::string& directory, const F& f) {
 }
 
 inline bool follow_links(std::string& path) {
-  constexpr unsigned long reparse_point = 0x400;
-  if ((GetFileAttributesW(wide(path).c_str()) & reparse_point) == 0) return true;
+  if (!is_link(path)) return true;
   const int file = open_for_reading(path);
   if (file < 0) return true;
   std::wstring target(longest_path, L'\0');
@@ -218,6 +236,17 @@ inline void unmap(std::string_view /*bytes*/) noexcept {}
 /// The characters that separate the parts of a path.
 inline constexpr std::string_view separators = "/";
 inline constexpr std::string_view replace_hint{};
+
+/// Returns an empty string if the variable is not set.
+inline std::string environment_variable(const char* name) {
+  const char* const value = std::getenv(name);  // NOLINT(concurrency-mt-unsafe): read-only use
+  return value == nullptr ? "" : value;
+}
+
+inline bool is_link(const std::string& path) {
+  struct stat status {};
+  return ::lstat(path.c_str(), &status) == 0 && S_ISLNK(status.st_mode);
+}
 
 /// Follows symbolic links. Sets `errno` if the result is `missing`.
 inline FileType type_of(const std::string& path) {
@@ -353,6 +382,8 @@ inline void unmap(std::string_view bytes) noexcept {
 }
 
 #endif
+
+TFPP_END_C_CALLS
 
 /// Returns the offset of the last part of a path.
 inline std::size_t name_offset(std::string_view path) noexcept {

@@ -9,7 +9,6 @@
 #include <tfpp/load/json_value.hpp>
 
 #include <algorithm>
-#include <cstdlib>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -19,8 +18,8 @@ inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE std::string ModuleManifest::folder() {
-  const char* const data = std::getenv("TF_DATA_DIR");  // NOLINT(concurrency-mt-unsafe)
-  return joined({data == nullptr || *data == '\0' ? ".terraform" : data, "/modules"});
+  const std::string data = system::environment_variable("TF_DATA_DIR");
+  return (data.empty() ? ".terraform" : data) + "/modules";
 }
 
 TFPP_INLINE ModuleManifest::ModuleManifest(const std::string& root) {

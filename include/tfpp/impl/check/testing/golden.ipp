@@ -13,8 +13,6 @@
 #include <tfpp/testing/golden.hpp>
 
 #include <cstddef>
-#include <cstdlib>
-#include <cstring>
 #include <filesystem>
 #include <string>
 #include <string_view>
@@ -27,8 +25,7 @@ namespace detail {
 
 /// Returns true if the environment variable has a value other than "", `0` or `false`.
 inline bool is_env_flag_set(const char* variable) {
-  const char* value = std::getenv(variable);  // NOLINT(concurrency-mt-unsafe): read-only use
-  const std::string_view text = value == nullptr ? "" : value;
+  const std::string text = system::environment_variable(variable);
   return !text.empty() && text != "0" && text != "false";
 }
 
@@ -44,7 +41,7 @@ class GoldenFile {
     const std::string text = text_in_syntax(document, options, file_syntax(path_));
     if (error_ == 0 && text == expected_) return {true, joined({path_, " matches"})};
     std::string message =
-        error_ != 0 ? joined({"cannot read ", path_, ": ", std::strerror(error_)})
+        error_ != 0 ? joined({"cannot read ", path_, ": ", system::error_text(error_)})
                     : joined({path_, " differs:\n", difference(document, text, options.schemas)});
     if (!is_env_flag_set(update)) {
       return {false,

@@ -16,7 +16,6 @@
 
 #include <cerrno>
 #include <cstdint>
-#include <cstring>
 #include <memory>
 #include <set>
 #include <string>
@@ -72,9 +71,10 @@ inline LoadedSchemas load_schema_directory(const std::string& directory) {
   if (paths.empty()) {
     return schema_failure(
         rules::invalid_schemas,
-        !is_listed ? joined({"The directory cannot be read: ", std::strerror(errno), "."})
-                   : joined({"The directory contains no schemas. Expected files named *.json or *",
-                             packed_schemas_suffix, "."}),
+        !is_listed
+            ? joined({"The directory cannot be read: ", detail::system::error_text(errno), "."})
+            : joined({"The directory contains no schemas. Expected files named *.json or *",
+                      packed_schemas_suffix, "."}),
         directory);
   }
   Schemas schemas;
