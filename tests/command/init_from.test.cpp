@@ -75,7 +75,7 @@ BOOST_AUTO_TEST_CASE(links_to_one_file_share_a_function) {
           "ln -s ../dev/shared.tf old/prod && ln -s .. old/dev/up && convert && "
           "cat new/configuration.cpp && test ! -e new/src/prod/shared.cpp && echo once");
   BOOST_TEST(count_of(result.out, "dev_root::shared_tf()") == 2U, result.out << result.err);
-  expect(result, {"once", "dev/up (a broken link"});
+  expect(result, {"once", "dev/up (a link that cannot be followed"});
 }
 
 BOOST_AUTO_TEST_CASE(secrets_stay_behind_and_the_original_is_only_read) {

@@ -30,6 +30,15 @@ touch old/.gitignore
 refuses 'cannot run git' init new --from old
 [[ ! -e new ]]
 
+# Wine shows a link as one only if it leads to a folder.
+rm old/.gitignore
+mkdir outside
+echo secret >outside/key.txt
+ln -s ../outside old/keys
+"$here/tfpp.sh" init new --from old &>message
+grep -F 'keys (a link that cannot be followed' message
+[[ -z $(find new -name key.txt) ]]
+
 filters=('--run_test=command_*,generate')
 while read -r name reason; do
   [[ $name != '#' ]] || continue

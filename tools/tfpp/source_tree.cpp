@@ -2,6 +2,7 @@
 #include "source_tree.hpp"
 
 #include "outcome.hpp"
+#include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/project/copied_files.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/temporary_directory.hpp>
@@ -161,7 +162,10 @@ class TreeReader {
   std::optional<Omission> omission_of(const std::string& path, const fs::path& real) {
     const std::string name = filesystem_path(path).filename().string();
     if (tfpp::detail::is_tool_data(name)) return Omission::tool_data;
-    if (real.empty() || is_other(real) || open_.contains(real)) return Omission::unusable;
+    // With mingw-w64, `canonical` follows no link, so its target may be outside the tree.
+    if (real.empty() || is_other(real) || open_.contains(real) ||
+        tfpp::detail::system::is_link(tfpp::PathText(real)))
+      return Omission::unusable;
     if (!tree_.contains(real)) return Omission::outside;
     for (const fs::path& part : real.lexically_relative(tree_.top))
       if (tfpp::detail::is_tool_data(part.string())) return Omission::tool_data;
@@ -218,12 +222,13 @@ SourceTree read_source_tree(const std::string& directory, const std::filesystem:
 }
 
 std::string omissions_of(const SourceTree& tree) {
-  constexpr std::string_view reasons[] = {"a state",
-                                          "a plan",
-                                          "the data of a tool",
-                                          "Git ignores it",
-                                          "a link that leads outside",
-                                          "a broken link, a special file, or a name with : or \\"};
+  constexpr std::string_view reasons[] = {
+      "a state",
+      "a plan",
+      "the data of a tool",
+      "Git ignores it",
+      "a link that leads outside",
+      "a link that cannot be followed, a special file, or a name with : or \\"};
   std::map<std::string, std::string_view> shown;
   for (const auto& [path, reason] : tree.left_out) {
     std::size_t end = reason == Omission::ignored ? path.find('/') : std::string::npos;
