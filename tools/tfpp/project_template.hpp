@@ -32,6 +32,7 @@ set(CMAKE_POSITION_INDEPENDENT_CODE OFF)
 # All programs link this library. Add the .cpp file of each new component here.
 add_library(configuration STATIC configuration.cpp@sources@)
 target_link_libraries(configuration PUBLIC tfpp::compiled)
+target_compile_options(configuration PUBLIC $<$<CXX_COMPILER_ID:MSVC>:/utf-8>)
 # CMake drops a definition that has a number sign, so that is written as an escape.
 string(REPLACE "#" "\\043" project_directory "${PROJECT_SOURCE_DIR}")
 target_compile_definitions(configuration PUBLIC "PROJECT_DIRECTORY=\"${project_directory}\"")
