@@ -1,22 +1,25 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# What can be checked without MSVC: the sources need neither /Zc:preprocessor nor /utf-8, and the
-# CMake targets set /bigobj.
+# What can be checked without MSVC: the sources need neither /Zc:preprocessor nor /utf-8, they call no
+# function that /sdl rejects, the CMake targets set /bigobj, and an installation offers no archives.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-# refuse REASON PATTERN
+# refuse REASON PATTERN GREP-OPTION...
 refuse() {
   local status=0
-  LC_ALL=C grep -rnP --include='*.[chi]pp' --include='*.def' "$2" include src tools/tfpp || status=$?
+  LC_ALL=C grep -rnP --include='*.[chi]pp' --include='*.def' "${@:3}" "$2" include src tools/tfpp || status=$?
   ((status == 1)) || { echo "$1" && exit 1; }
 }
 refuse 'The default preprocessor of MSVC lacks __VA_OPT__.' '__VA_OPT__'
 refuse 'The default preprocessor of MSVC passes __VA_ARGS__ on as one argument.' 'TFPP_\w+\([^()]*__VA_ARGS__'
 refuse 'Without /utf-8, MSVC converts these characters to a code page; write \x bytes.' \
   '[^\x00-\x7F]|^(?!\s*//).*(?<!\\)\\(u[0-9A-Fa-f]{4}|U[0-9A-Fa-f]{8})'
+# The code that runs Terraform is for POSIX only.
+refuse 'Under /sdl, MSVC rejects these calls; use the functions of impl/base/system.hpp.' \
+  '\b(getenv|strerror|_wopen|fopen|sprintf|sscanf|strn?cpy|localtime|gmtime)\(' --exclude=system.hpp --exclude-dir=terraform
 
 echo 'int main() {}' >"$work/main.cpp"
 cat >"$work/CMakeLists.txt" <<END
@@ -32,3 +35,9 @@ cmake -S "$work" -B "$work/build" -DCMAKE_EXPORT_COMPILE_COMMANDS=ON >/dev/null
 commands=$(grep '"command"' "$work/build/compile_commands.json")
 [[ $commands == *main.cpp* && $commands == *core/build.cpp* ]]
 if grep -v /bigobj <<<"$commands"; then echo 'These commands lack /bigobj.' && exit 1; fi
+
+# A Debug program cannot link a Release archive there, so an installation must offer none.
+for is_msvc in OFF ON; do
+  cmake -S . -B "$work/$is_msvc" -DTFPP_CORE_ONLY=ON -DMSVC=$is_msvc >/dev/null
+done
+[[ -e $work/OFF/abi.txt && ! -e $work/ON/abi.txt ]]
