@@ -11,13 +11,15 @@ function(tfpp_add_functions folder)
   # Only OpenSSL 3 has this header.
   set(headers re2/re2.h yaml.h openssl/core_names.h zlib.h utf8proc.h)
   set(packages libre2-dev libyaml-dev libssl-dev zlib1g-dev libutf8proc-dev)
-  if(APPLE)
+  if(APPLE OR WIN32)
     list(APPEND names iconv)
     list(APPEND headers iconv.h)
     list(APPEND packages iconv)
   endif()
-  # vcpkg's static zlib on Windows, and zlib's own builds there.
+  # Their names on Windows.
   set(other_names_of_z zs zlib)
+  set(other_names_of_crypto libcrypto)
+  set(other_names_of_utf8proc utf8proc_static)
   set(libraries)
   set(includes)
   set(missing)

@@ -34,6 +34,8 @@ class Tfpp(ConanFile):
             for library in ("libyaml/[>=0.2]", "openssl/[>=3 <4]", "re2/[>=20220601]", "utf8proc/[>=2.8]",
                             "zlib/[>=1.2]"):
                 self.requires(library, transitive_headers=True, transitive_libs=True)
+            if self.settings.os == "Windows":
+                self.requires("libiconv/[>=1.17]", transitive_headers=True, transitive_libs=True)
 
     def layout(self):
         cmake_layout(self)
