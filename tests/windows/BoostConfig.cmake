@@ -20,6 +20,10 @@ function(boost_library name text)
 endfunction()
 
 boost_library(json "#include <boost/json/src.hpp>")
-boost_library(unit_test_framework
-  "#define BOOST_TEST_MODULE tfpp\n#include <boost/test/included/unit_test.hpp>
+# The tests of a project from `tfpp init` name their own module.
+set(framework "#include <boost/test/included/unit_test.hpp>")
+if(PROJECT_NAME STREQUAL tfpp)
+  set(framework "#define BOOST_TEST_MODULE tfpp\n${framework}
 #include \"${CMAKE_CURRENT_LIST_DIR}/../support/case_report.hpp\"")
+endif()
+boost_library(unit_test_framework "${framework}")

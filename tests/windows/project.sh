@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
 # project.sh LINUX-BUILD WINDOWS-BUILD: a project from `tfpp init --env` with typed classes builds for Windows, and
-# its generator runs under Wine. All its files are byte for byte those from Linux.
+# its generator and tests run under Wine. All its files are byte for byte those from Linux.
 set -euo pipefail
 here=$(dirname "$(realpath "$0")")
 linux=$(realpath "$1")
@@ -16,20 +16,22 @@ cat >schémas.json <<'END'
                                           "prefix": {"type": "string", "optional": true}}}}}}}}
 END
 
-# create FOLDER BUILD COMMAND CMAKE-ARGUMENT...: creates a project and builds its generator.
+# create FOLDER BUILD COMMAND CMAKE-ARGUMENT...: creates a project and configures its build.
 create() {
   "$3" init "$1" --env dev --env prod --schemas schémas.json >/dev/null
   cmake -S "$1" -B "$1.build" -G Ninja --log-level=ERROR -Dtfpp_DIR="$here" -DTFPP_BUILD="$2" -DTFPP_PROGRAM="$3" \
     -DCMAKE_UNITY_BUILD=ON -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON "${@:4}"
-  cmake --build "$1.build" --target generate
 }
 
 create linux "$linux" "$linux/tools/tfpp/tfpp"
+cmake --build linux.build --target generate
 linux.build/generate
 
 name='Windows 日本'
 create "$name" "$windows" "$here/tfpp.sh" --toolchain "$here/toolchain.cmake"
+cmake --build "$name.build"
 wine "$name.build/generate.exe"
+ctest --test-dir "$name.build" --output-on-failure --no-tests=error
 
 grep -q random_pet linux/terraform/prod/*
 [[ -s linux/terraform/.tfpp-manifest.json ]]
