@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/project/save/missing_moves.hpp>
 
 #include <algorithm>
@@ -43,8 +44,9 @@ inline void chain_rivals(const Inventory& after, std::vector<RecordedMove>& move
     for (const std::size_t i : chosen) later.insert(moves[i].key());
   }
   // Recorded moves are in the order in which they apply.
-  std::stable_partition(moves.begin(), moves.end(),
-                        [&](const RecordedMove& move) { return !later.contains(move.key()); });
+  sort_stably(moves.begin(), moves.end(), [&](const RecordedMove& a, const RecordedMove& b) {
+    return !later.contains(a.key()) && later.contains(b.key());
+  });
 }
 
 /// Adds the moves of another branch to `moves`, which ends with this save's `news`. The folder may
