@@ -25,8 +25,11 @@ std::string printed_by(const F& run) {
   std::FILE* const file = std::tmpfile();
   BOOST_TEST_REQUIRE(file != nullptr);
   const int original = dup(STDERR_FILENO);
+  // Windows buffers this stream unless it is a console.
+  static_cast<void>(std::fflush(stderr));
   dup2(fileno(file), STDERR_FILENO);
   run();
+  static_cast<void>(std::fflush(stderr));
   dup2(original, STDERR_FILENO);
   close(original);
   std::array<char, 512> text{};
