@@ -50,15 +50,18 @@ std::string escaped_for_make(std::string_view path) {
 
 #ifdef _WIN32
 
+std::string schema_commands(const std::string& program) {
+  return tfpp::detail::joined({"\n\n  ", program, " init -backend=false\n  cmd /c \"", program,
+                               " providers schema -json > schemas.json\"\n\n"});
+}
+
 namespace {
 
 [[noreturn]] void fail_without_schemas(const std::string& program, const std::string& where) {
-  fail_with_report(
-      {"tfpp cannot run ", program, " on Windows, so make the schemas by hand"},
-      tfpp::detail::joined({where, "\n\n  ", program, " init -backend=false\n  cmd /c \"", program,
-                            " providers schema -json > schemas.json\"\n\n"
-                            "Then pass that file: as --schemas, as the path of `tfpp schema pack`, "
-                            "or as SCHEMA of tfpp_generate."}));
+  fail_with_report({"tfpp cannot run ", program, " on Windows; make the schemas by hand"},
+                   where + schema_commands(program) +
+                       "Then pass that file: as --schemas, as the path of `tfpp schema pack`, "
+                       "or as SCHEMA of tfpp_generate.");
 }
 
 fs::path installed_module(const Options& options, const fs::path& /*scratch*/) {

@@ -28,6 +28,11 @@ struct WantedProvider {
 /// @throws tfpp::Error if that fails.
 [[nodiscard]] tfpp::Schemas providers_in_use(const std::string& program);
 
+#ifdef _WIN32
+/// Returns the commands that write schemas.json, as a paragraph between empty lines.
+[[nodiscard]] std::string schema_commands(const std::string& program);
+#endif
+
 /// Reads entries of the form `SOURCE` or `SOURCE=CONSTRAINT`.
 /// @throws tfpp::Error for another form, or for a source that is repeated.
 [[nodiscard]] std::vector<WantedProvider> wanted_providers(const std::vector<std::string>& entries);

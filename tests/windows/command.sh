@@ -35,9 +35,12 @@ rm old/.gitignore
 mkdir outside
 echo secret >outside/key.txt
 ln -s ../outside old/keys
+echo 'resource "random_pet" "a" {}' >old/main.tf
 "$here/tfpp.sh" init new --from old &>message
 grep -F 'keys (a link that cannot be followed' message
 [[ -z $(find new -name key.txt) ]]
+# A conversion goes on without schemas, and says how to make them.
+grep -F 'terraform providers schema -json' message
 
 filters=('--run_test=command_*,generate')
 while read -r name reason; do

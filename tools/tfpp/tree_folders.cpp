@@ -216,7 +216,8 @@ tfpp::Schemas schemas_of_tree(const SourceTree& tree, const TreeFolders& folders
                               const SchemaSources& sources) {
   const tfpp::Schemas given = read_schemas(sources.paths);
   tfpp::Schemas out;
-  for (const auto& [source, constraints] : required_providers(folders)) {
+  const auto required = required_providers(folders);
+  for (const auto& [source, constraints] : required) {
     std::string problem;
     tfpp::Schemas found = given;
     try {
@@ -246,6 +247,11 @@ tfpp::Schemas schemas_of_tree(const SourceTree& tree, const TreeFolders& folders
     print_line(std::cerr,
                joined({"note: the blocks of ", source, " are untyped, because ", problem}));
   }
+#ifdef _WIN32
+  if (sources.paths.empty() && !required.empty())
+    std::cerr << "To make the schemas, run this in a root that has all providers:"
+              << tfpp_generate::schema_commands(sources.program);
+#endif
   return out;
 }
 
