@@ -199,9 +199,11 @@ class PasswordSettings {
     for (std::size_t end = text_.find('\n', from); end != npos;) {
       const std::size_t first = end_of(" \t\r", end + 1);
       const bool is_blank = first == text_.size() || text_[first] == '\n';
-      if (!is_blank && first - end - 1 <= column) break;
+      const bool is_inside = !is_blank && first - end - 1 > column;
+      // A line of the block may have been commented out.
+      if (!is_blank && !is_inside && text_[first] != '#') break;
       end = text_.find('\n', first);
-      if (!is_blank) last = (std::min)(end, text_.size());
+      if (is_inside) last = (std::min)(end, text_.size());
     }
     return last;
   }
