@@ -8,6 +8,7 @@
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
+#include <tfpp/impl/meaning/compare/secrets.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
 #include <tfpp/impl/project/refactor/path_pattern.hpp>
 
@@ -160,15 +161,30 @@ class PathSearch {
         (text.find_first_not_of("./*") == std::string::npos || !is_present(needed)))
       return;
     // What is no path of a file may be a secret, such as a key that was passed instead of its path.
-    const bool is_suspect = reads_local_ || text.find_first_of("\n\"") != std::string::npos ||
-                            text.starts_with("-----");
-    if (use == Use::read && is_suspect && text != "*" && !is_present(needed)) return add("*", use);
+    if (use == Use::read && text != "*" && may_be_secret(text) && !is_present(needed))
+      return add("*", use);
     if (!seen_.emplace(needed.path, needed.pattern, needed.is_module).second) return;
     if (!places_) places_.emplace(file_->document);
     needed.place = file_->path.substr(file_->path.starts_with("./") ? 2 : 0);
     if (const auto span = places_->find(part_))
       needed.place += ':' + std::to_string(places_->source().position(span->begin).line);
     found_.push_back(std::move(needed));
+  }
+
+  bool may_be_secret(const std::string& path) {
+    if (reads_local_ || path.find_first_of("\n\"") != std::string::npos ||
+        path.starts_with("-----"))
+      return true;
+    if (!secret_) {
+      tfpp::detail::Secrets secrets;
+      std::vector<tfpp::detail::Secrets::Candidates> of_files;
+      for (const tfpp::LoadedFile& file : module_.files())
+        of_files.push_back(secrets.add(file.document));
+      secret_.emplace();
+      for (const auto& candidates : of_files)
+        *secret_ = secrets.among(candidates, std::move(*secret_));
+    }
+    return secret_->are_in(part_.node);
   }
 
   bool is_present(const NeededPath& needed) {
@@ -183,6 +199,7 @@ class PathSearch {
   std::map<std::string_view, tfpp::ValueReader> locals_{};
   const tfpp::LoadedFile* file_ = nullptr;
   std::optional<tfpp::detail::DocumentPlaces> places_{};
+  std::optional<tfpp::detail::SecretNodes> secret_{};
   /// What is being searched.
   tfpp::detail::DocumentPart part_{};
   /// In other text, such as a description, a word like `../network` is only prose.
