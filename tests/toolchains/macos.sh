@@ -16,7 +16,7 @@ export ZIG_GLOBAL_CACHE_DIR=$PWD/build/zig/cache ZIG_LOCAL_CACHE_DIR=$work/cache
 # The links expose Boost and CLI11 without the host's other headers.
 mkdir "$work/include"
 for header in boost/version.hpp CLI/CLI.hpp; do
-  found=$(g++ -M -x c++ - <<<"#include <$header>" | grep -om 1 "[^ ]*/$header")
+  found=$(g++ -M -x c++ - <<<"#include <$header>" | grep -o "[^ ]*/$header")
   ln -s "${found%/*}" "$work/include"
 done
 compile=("$zig" c++ -target aarch64-macos.13.3 -std=c++20 -O0 -g0 -fno-sanitize=undefined -Iinclude -isystem "$work/include")
