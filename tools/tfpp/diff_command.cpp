@@ -49,11 +49,11 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
   if (!is_directory_path(path)) {
     ComparedSide file{.configuration = valid_file(path, target, schemas),
                       .directory = folder_of_file(path)};
-    file.needed = needed_paths_of_file(path, file.configuration);
+    file.needed = needed_paths_of_file(path, file.configuration, schemas);
     return file;
   }
   tfpp::LoadedDirectory loaded = valid_module(path, target, schemas);
-  std::vector<NeededPath> needed = needed_paths_of_tree(loaded);
+  std::vector<NeededPath> needed = needed_paths_of_tree(loaded, schemas);
   std::set<std::string> read;
   for (const tfpp::LoadedFile& file : loaded.files()) read.insert(file.path);
   std::set<std::string> all = read;

@@ -7,6 +7,7 @@
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
+#include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 #include <tfpp/impl/meaning/compare/secrets.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
@@ -34,8 +35,9 @@ using tfpp::detail::PathPattern;
 /// Collects the paths that the files of one module name.
 class PathSearch {
  public:
-  PathSearch(const tfpp::LoadedDirectory& module, const std::string& root)
-      : module_(module), root_(root.empty() ? module.path() : root) {
+  PathSearch(const tfpp::LoadedDirectory& module, const std::string& root,
+             const tfpp::Schemas* schemas)
+      : module_(module), root_(root.empty() ? module.path() : root), schemas_(schemas) {
     for (const tfpp::ArgumentView& local : module->locals()) locals_[local.name] = local.value;
   }
 
@@ -176,10 +178,12 @@ class PathSearch {
         path.starts_with("-----"))
       return true;
     if (!secret_) {
+      const tfpp::detail::ModuleSchemas sensitive(*module_, schemas_, std::nullopt,
+                                                  tfpp::detail::ModuleSchemas::Versions::ignored);
       tfpp::detail::Secrets secrets;
       std::vector<tfpp::detail::Secrets::Candidates> of_files;
       for (const tfpp::LoadedFile& file : module_.files())
-        of_files.push_back(secrets.add(file.document));
+        of_files.push_back(secrets.add(file.document, &sensitive));
       secret_.emplace();
       for (const auto& candidates : of_files)
         *secret_ = secrets.among(candidates, std::move(*secret_));
@@ -196,6 +200,7 @@ class PathSearch {
 
   const tfpp::LoadedDirectory& module_;
   std::string root_;
+  const tfpp::Schemas* schemas_;
   std::map<std::string_view, tfpp::ValueReader> locals_{};
   const tfpp::LoadedFile* file_ = nullptr;
   std::optional<tfpp::detail::DocumentPlaces> places_{};
@@ -243,12 +248,14 @@ std::set<std::string> files_at(const std::filesystem::path& path, const std::str
   return files;
 }
 
-std::vector<NeededPath> needed_paths(const tfpp::LoadedDirectory& module, const std::string& root) {
-  return PathSearch(module, root).run();
+std::vector<NeededPath> needed_paths(const tfpp::LoadedDirectory& module, const std::string& root,
+                                     const tfpp::Schemas* schemas) {
+  return PathSearch(module, root, schemas).run();
 }
 
-std::vector<NeededPath> needed_paths_of_tree(const tfpp::LoadedDirectory& root) {
-  std::vector<NeededPath> all = needed_paths(root);
+std::vector<NeededPath> needed_paths_of_tree(const tfpp::LoadedDirectory& root,
+                                             const tfpp::Schemas* schemas) {
+  std::vector<NeededPath> all = needed_paths(root, {}, schemas);
   std::set<std::string> loaded{ModuleFolders::identity_of(root.path())};
   std::vector<NeededPath> pending = all;
   while (!pending.empty()) {
@@ -258,7 +265,8 @@ std::vector<NeededPath> needed_paths_of_tree(const tfpp::LoadedDirectory& root) 
     if (!call.is_module || !call.pattern.empty() ||
         !loaded.insert(ModuleFolders::identity_of(folder)).second)
       continue;
-    for (const NeededPath& needed : needed_paths(tfpp::load_directory(folder), root.path())) {
+    for (const NeededPath& needed :
+         needed_paths(tfpp::load_directory(folder), root.path(), schemas)) {
       pending.push_back(needed);
       const std::filesystem::path inside = needed.path.lexically_relative(call.path);
       if (inside.empty() || *inside.begin() == "..") all.push_back(needed);
@@ -268,10 +276,12 @@ std::vector<NeededPath> needed_paths_of_tree(const tfpp::LoadedDirectory& root) 
 }
 
 std::vector<NeededPath> needed_paths_of_file(const std::string& path,
-                                             const tfpp::Document& document) {
+                                             const tfpp::Document& document,
+                                             const tfpp::Schemas* schemas) {
   return needed_paths_of_tree(
       tfpp::LoadedDirectory(folder_of_file(path), document,
-                            {{.path = load_options(path, {}).name, .document = document}}, {}));
+                            {{.path = load_options(path, {}).name, .document = document}}, {}),
+      schemas);
 }
 
 std::string folder_of_file(const std::string& path) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/load_directory.hpp>
+#include <tfpp/schema.hpp>
 
 #include <filesystem>
 #include <set>
@@ -41,15 +42,19 @@ struct NeededPath {
 /// Linear.
 /// @param root The directory in which Terraform runs, if that is not the module's. Paths that do
 /// not start with `path.module` are relative to it.
+/// @param schemas They tell which arguments are secret.
 [[nodiscard]] std::vector<NeededPath> needed_paths(const tfpp::LoadedDirectory& module,
-                                                   const std::string& root = {});
+                                                   const std::string& root = {},
+                                                   const tfpp::Schemas* schemas = nullptr);
 
 /// Returns the `needed_paths` of `root`, and what the modules below it need outside their folders.
-[[nodiscard]] std::vector<NeededPath> needed_paths_of_tree(const tfpp::LoadedDirectory& root);
+[[nodiscard]] std::vector<NeededPath> needed_paths_of_tree(const tfpp::LoadedDirectory& root,
+                                                           const tfpp::Schemas* schemas = nullptr);
 
 /// Likewise, for the single file that was loaded from `path`.
 [[nodiscard]] std::vector<NeededPath> needed_paths_of_file(const std::string& path,
-                                                           const tfpp::Document& document);
+                                                           const tfpp::Document& document,
+                                                           const tfpp::Schemas* schemas = nullptr);
 
 /// Returns the directory of a file, which is `.` for a bare name or for standard input.
 [[nodiscard]] std::string folder_of_file(const std::string& path);
