@@ -463,6 +463,16 @@ BOOST_AUTO_TEST_CASE(an_argument_that_its_schema_calls_sensitive_is_a_secret) {
       has(messages_with_schemas(files("hunter1", "old"), files("hunter2", "shown")), "\"shown\""));
 }
 
+BOOST_AUTO_TEST_CASE(a_conversion_names_no_missing_file_that_a_sensitive_argument_reads) {
+  const tfpp_command_test::Sandbox sandbox(
+      Files{{"t.json", secret_schemas},
+            {"m/a.tf", with_secret("resource t_thing a { content = file(\"#\") }", "hunter1")}});
+  for (const char* command : {"tfpp cpp --schemas t.json m", "tfpp json --schemas t.json m/a.tf"}) {
+    const std::string notes = sandbox.run(command).err;
+    BOOST_TEST((has(notes, "a computed path") && !has(notes, mark)), command << '\n' << notes);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(the_elements_of_for_each_may_be_secrets) {
   for (const char* text :
        {"resource t r {\n for_each = { a = \"#\" }\n c = sensitive(each.value)\n}\n",

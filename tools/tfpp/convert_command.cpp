@@ -40,7 +40,7 @@ class ConversionInput {
     if (!is_directory_) {
       tfpp::Loaded loaded = load_path(arguments.path, target_);
       accept(loaded.diagnostics(), arguments.path);
-      needed_ = needed_paths_of_file(arguments.path, *loaded);
+      needed_ = needed_paths_of_file(arguments.path, *loaded, schemas());
       files_.push_back({.path = filesystem_path(arguments.path).filename().string(),
                         .document = *std::move(loaded)});
       return;
@@ -50,7 +50,7 @@ class ConversionInput {
     accept(loaded.diagnostics(), arguments.path);
     files_ = loaded.files();
     if (files_.empty()) throw CommandError(no_module_text(arguments.path));
-    needed_ = needed_paths_of_tree(loaded);
+    needed_ = needed_paths_of_tree(loaded, schemas());
     find_unread(loaded);
     for (tfpp::LoadedFile& file : files_)
       file.path = tfpp::PathText(filesystem_path(file.path).lexically_relative(directory));
