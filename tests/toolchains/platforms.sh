@@ -7,12 +7,16 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 flags=(-std=c++20 -Iinclude -Wall -Wextra -Wconversion -Werror -Wno-psabi)
 
+# run_in FOLDER COMMAND...: afterwards the folder holds only what the command printed and wrote.
+run_in() { rm -rf "$1" && mkdir "$1" && (cd "$1" && "${@:2}" >stdout); }
+
 for program in tests/toolchains/flags.cpp examples/loops.cpp; do
   g++ "${flags[@]}" $program -o "$work/native"
-  "$work/native" >"$work/expected"
+  run_in "$work/expected" "$work/native"
   for pair in i686:i386 aarch64:aarch64; do
     "${pair%:*}-linux-gnu-g++" "${flags[@]}" -static $program -o "$work/other"
-    "qemu-${pair#*:}" "$work/other" | diff -u "$work/expected" -
+    run_in "$work/actual" "qemu-${pair#*:}" "$work/other"
+    diff -ru "$work/expected" "$work/actual"
     echo "$program on ${pair%:*}: passed"
   done
 done
