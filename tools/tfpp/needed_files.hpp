@@ -49,12 +49,12 @@ struct NeededPath {
 
 /// Returns the `needed_paths` of `root`, and what the modules below it need outside their folders.
 [[nodiscard]] std::vector<NeededPath> needed_paths_of_tree(const tfpp::LoadedDirectory& root,
-                                                           const tfpp::Schemas* schemas = nullptr);
+                                                           const tfpp::Schemas* schemas);
 
 /// Likewise, for the single file that was loaded from `path`.
 [[nodiscard]] std::vector<NeededPath> needed_paths_of_file(const std::string& path,
                                                            const tfpp::Document& document,
-                                                           const tfpp::Schemas* schemas = nullptr);
+                                                           const tfpp::Schemas* schemas);
 
 /// Returns the directory of a file, which is `.` for a bare name or for standard input.
 [[nodiscard]] std::string folder_of_file(const std::string& path);
