@@ -45,7 +45,8 @@ constexpr std::string_view without_example[] = {"assumed-spelling",       "ignor
                                                 "null-root-output",       "omitted-credentials",
                                                 "shared-state",           "unchecked-folder",
                                                 "uncopied-state",         "undeclared-root-output",
-                                                "unknown-state-location", "unread-path"};
+                                                "unknown-state-location", "unread-path",
+                                                "undeclared-move-target"};
 
 /// An example from a page: the code blocks between a line that begins with `word` and a line that
 /// begins with `until`. A file name in backticks names the block below it; the default is
