@@ -397,6 +397,8 @@ tfpp_add_test(project RANDOM
   impl/project/save/rename_advice.test.cpp
   impl/project/save/block_digests.test.cpp
   impl/project/installed_modules.test.cpp
+  impl/project/hand_written.test.cpp
+  impl/project/save/branch_links.test.cpp
   impl/project/states/root_state.test.cpp
   laws/states.test.cpp
   impl/project/plan/offline_planner.test.cpp
@@ -516,6 +518,7 @@ tfpp_add_test(laws_judged CONFORMANCE RANDOM
   laws/composition.test.cpp
   laws/deployments.test.cpp
   laws/guards.test.cpp
+  laws/merges.test.cpp
   laws/modules.test.cpp)
 # judges.sh runs these two again with other versions of Terraform and with OpenTofu.
 tfpp_add_test(functions_judged CONFORMANCE RANDOM

@@ -92,8 +92,10 @@ tfpp::ProjectOptions save_options();
 ?
 // Lint finds mistakes that Terraform accepts, such as "${var.env}" in a C++ string.
 tfpp::CheckOptions check_options() {
-+  return {.lint = true, .disabled = {"unused-data", "unused-local", "unused-variable"}};
-%  return {@target@@with_schemas@.lint = true@disabled@};
++  return {.lint = true,
++          .disabled = {"unused-data", "unused-local", "unused-variable"},
++          .errors = {"undeclared-move-target"}};
+%  return {@target@@with_schemas@.lint = true@disabled@, .errors = {"undeclared-move-target"}};
 }
 
 // A renamed resource gets a moved block. Any other address that disappears stops the save, until
@@ -123,8 +125,8 @@ tfpp::ProjectOptions save_options() {
 %
 %@declarations@tfpp::Project configuration() {
   tfpp::Project project;
-  // Checks and tests find the installed modules of each root there.
-  project.saved_in(output_folder);
+  // Checks, tests and saves also see the hand-written files and the installed modules there.
+  project.laid_over(output_folder);
 +  for (const auto& [env, given] : environments) project.add(root_of(env, given));
 +?  infra::require_used_providers(project);
 +?  project = conform(project, schemas());
@@ -160,34 +162,15 @@ tfpp::ProjectOptions save_options() {
 #include <iostream>
 #include <string_view>
 
-int main(int argc, char** argv) {
-  const bool overwrite_edits = argc == 2 && std::string_view(argv[1]) == "--overwrite-edits";
-  if (argc > 1 && !overwrite_edits) {
-    std::cerr << "usage: generate [--overwrite-edits]\n";
-    return 2;
-  }
-  try {
-    const tfpp::Project project = configuration(@given@);
-+    const tfpp::Diagnostics found = check(project, check_options());
-%    const tfpp::Diagnostics found = new_findings(project);
-    std::cerr << found;
-    if (found.has_errors()) return 1;
-    tfpp::ProjectOptions options = save_options();
-    options.overwrite_edits = overwrite_edits;
-%    if (!was_generated() && !overwrite_edits) {
-%      // Nothing can have moved yet, and a search for moves would doubt a root with a lock file.
-%      std::cout << project.save(output_folder, {.write = options.write});
-%      project.save(output_folder, options);  // Records the states.
-%      return 0;
-%    }
-    std::cout << project.save(output_folder, options);
-  } catch (const std::exception& error) {
-    const std::string_view message = error.what();
-    std::cerr << message << '\n';
-    if (message.find("overwrite_edits") != std::string_view::npos)
-      std::cerr << "To save with that option, run " << argv[0] << " --overwrite-edits\n";
-    return 1;
-  }
+int main(int argc, char** argv) try {
+  const tfpp::Project project = configuration(@given@);
++  const tfpp::Diagnostics found = check(project, check_options());
+%  const tfpp::Diagnostics found = new_findings(project);
+  std::cerr << found;
+  return found.has_errors() ? 1 : save_as_command(project, save_options(), argc, argv);
+} catch (const std::exception& error) {
+  std::cerr << error.what() << '\n';
+  return 1;
 }
 )file"},
 

@@ -89,6 +89,7 @@ std::string cmake_message(std::string text) {
 
 void add_providers(Parts& parts, const tfpp::Schemas& schemas, const SchemaSources& sources) {
   parts["with_schemas"] = ".schemas = &schemas(), ";
+  parts["plan_options"] = ", {.schemas = &schemas()}";
   for (const tfpp_generate::Selection& each :
        tfpp_generate::select(schemas, {"infra", "infra"}, {.require = sources.providers})) {
     const std::string sign = each.constraint.empty() ? "" : "=";
@@ -132,7 +133,6 @@ void add_layout(Parts& parts, const std::string& program, bool has_roots) {
   parts["command"] = tfpp::detail::shell_word(program);
   parts["holder"] = has_roots ? "root" : "doc";
   parts["in_each_root"] = has_roots ? " in each root" : "";
-  parts["output"] = has_roots ? "output_folder" : "PROJECT_DIRECTORY";
   parts["cmake_output"] = has_roots ? "terraform" : ".";
   parts["roots"] = has_roots ? " --roots terraform" : "";
   if (program == "terraform") return;

@@ -137,10 +137,12 @@ add_test(NAME tests COMMAND tests)
 %static const std::set<std::string> known_invalid_roots = {@invalid_roots@};
 %
 !int main() try {
-!  // The lock files in that directory decide the versions of the providers.
+!  // The lock files of the project decide the versions of the providers.
 !  const auto verdict = tfpp::testing::accepted_by_terraform(
-!      configuration(@given@),
-!      {.program = tfpp::TerraformProgram(@program_literal@), .directory = @output@});
+!^      folder_with(configuration(settings())),
+!+      configuration(settings()),
+!%      configuration(),
+!      {.program = tfpp::TerraformProgram(@program_literal@)});
 !  std::cout << verdict << '\n';
 !~  return verdict ? 0 : 1;
 %  for (const std::string& root : verdict.invalid_roots())
@@ -219,6 +221,12 @@ tfpp::CheckOptions check_options();
 
 /// Builds one resource for each service.
 tfpp::Document configuration(const Settings& ports);
+
+/// The name selects the syntax: main.tf.json is JSON, and main.tf is native syntax.
+inline constexpr const char* output_file = "main.tf.json";
+
+/// Returns what Terraform will read: `doc`, and the hand-written files next to it.
+tfpp::Project folder_with(const tfpp::Document& doc);
 )file"},
 
     {"configuration.cpp", R"file(#include "configuration.hpp"
@@ -235,9 +243,13 @@ Settings settings() { return {{"api", 8080}, {"web", 8000}}; }
 ?
 // Lint finds mistakes that Terraform accepts, such as "${var.env}" in a C++ string.
 tfpp::CheckOptions check_options() {
-  return {@with_schemas@.directory = PROJECT_DIRECTORY,
-          .lint = true,
-          .disabled = {"unused-data", "unused-local", "unused-variable"}};
+  return {@with_schemas@.lint = true,
+          .disabled = {"unused-data", "unused-local", "unused-variable"},
+          .errors = {"undeclared-move-target"}};
+}
+
+tfpp::Project folder_with(const tfpp::Document& doc) {
+  return tfpp::Project().laid_over(PROJECT_DIRECTORY).add(tfpp::Root(".").file(output_file, doc));
 }
 
 tfpp::Document configuration(const Settings& ports) {
@@ -263,11 +275,10 @@ tfpp::Document configuration(const Settings& ports) {
 #include <iostream>
 
 int main(int argc, char** argv) {
-  // The name selects the syntax: main.tf.json is JSON, and main.tf is native syntax.
-  const char* const file = argc > 1 ? argv[1] : PROJECT_DIRECTORY "/main.tf.json";
+  const std::string file = argc > 1 ? argv[1] : PROJECT_DIRECTORY "/" + std::string(output_file);
   try {
     const tfpp::Document doc = configuration(settings());
-    const tfpp::Diagnostics found = check(doc, check_options());
+    const tfpp::Diagnostics found = check(folder_with(doc), check_options());
     std::cerr << found;
     if (found.has_errors()) return 1;
     doc.save(file, {.write = {.line_width = 100}});
@@ -287,7 +298,7 @@ int main(int argc, char** argv) {
 using namespace tfpp::testing;
 
 static tfpp::Plan plan(const Settings& given) {
-  return plan_offline(configuration(given), {@with_schemas@.directory = PROJECT_DIRECTORY});
+  return plan_offline(folder_with(configuration(given))@plan_options@).at(".");
 }
 
 BOOST_AUTO_TEST_CASE(the_configuration_is_valid) {
@@ -295,7 +306,7 @@ BOOST_AUTO_TEST_CASE(the_configuration_is_valid) {
   // A note says what was not checked, such as a module that the target install_modules has
   // not installed.
   options.fail_on_notes = true;
-  BOOST_TEST(checks_clean(configuration(settings()), options));
+  BOOST_TEST(checks_clean(folder_with(configuration(settings())), options));
 }
 
 BOOST_AUTO_TEST_CASE(a_service_gets_its_name_and_port) {

@@ -73,6 +73,18 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
   /// @throws Error if `folder` is empty.
   Project& saved_in(const PathText& folder) TFPP_LIFETIMEBOUND;
 
+  /// Like `saved_in`, and makes the project its whole `folder`, with the generated files laid over
+  /// it. Checks, plans, predicates and saves then also see the hand-written files and modules, the
+  /// templates and the variable files, as Terraform will after the save.
+  ///
+  ///     project.laid_over("infra").add(Root("prod").add(Output("id").value(local("by_hand"))));
+  ///
+  /// They cover the roots that have a generated file or call a generated module, and the modules
+  /// that these call. Of any other root, a save compares only the backend.
+  ///
+  /// @throws Error if `folder` is empty.
+  Project& laid_over(const PathText& folder) TFPP_LIFETIMEBOUND;
+
   /// Says that the `Scope` called `to` was called `from`. Each resource and module call whose name
   /// starts with `to` and an underscore gets a `moved` block, in `moved_scopes.tf.json` of its
   /// folder. Keep the call until every state has been applied.
@@ -128,11 +140,11 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
   ///   call fails.
   SaveReport save(const PathText& folder, const ProjectOptions& options = {}) const;
 
-  /// Passes if `save` would change nothing. Otherwise the message says how each file differs. With
-  /// `moves`, it also fails until a save has recorded the objects that were changed or added by
-  /// hand. After a save with moves, it does so for hand-written roots even without that option.
-  /// What `save` would only report, such as a state that two roots may share, is in the
-  /// message and does not fail it. To fail on that, test the report of a dry run.
+  /// Passes if `save` would change nothing, and the manifest exists. Otherwise the message says how
+  /// each file differs. With `moves`, it also fails until a save has recorded the objects that were
+  /// changed or added by hand. After a save with moves, it does so for hand-written roots even
+  /// without that option. What `save` would only report, such as a state that two roots may share,
+  /// is in the message and does not fail it. To fail on that, test the report of a dry run.
   ///
   ///     if (const auto current = project.is_current("out"); !current) std::cerr << current;
   ///
@@ -169,6 +181,7 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
   void add_folder(const Root& root);
   void add_folder(const LocalModule& module);
   void claim(const detail::FolderContent& folder);
+  void locate(detail::FolderContent& folder) const;
 
   std::vector<Root> roots_;
   std::vector<LocalModule> modules_;
@@ -183,6 +196,15 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
 ///
 ///     const Project project = conform(infrastructure(), schemas);
 [[nodiscard]] Project conform(const Project& project, const Schemas& schemas);
+
+/// Saves `project` as the `main` of a generator does: in the folder that `Project::laid_over` or
+/// `Project::saved_in` has named. The only argument, `--overwrite-edits`, sets the option of that
+/// name. Prints the report or the error, and returns the exit status: 0, 1 for an error, or 2 for
+/// another argument.
+///
+///     int main(int argc, char** argv) { return save_as_command(project(), {}, argc, argv); }
+[[nodiscard]] int save_as_command(const Project& project, ProjectOptions options, int argc,
+                                  const char* const* argv);
 
 /// Checks all roots and modules. Diagnostics have the file's path in the project and the C++ line.
 /// In addition to the usual rules, `shared-state` finds roots that have one state, and

@@ -70,7 +70,8 @@ struct SaveReport {
   /// Returns whether any file is written or removed.
   [[nodiscard]] bool has_changes() const noexcept { return !written.empty() || !removed.empty(); }
 
-  /// Returns a line for each change, and a summary: `1 written, 4 unchanged, 0 removed`.
+  /// Returns the losses, a line for each change, the doubts, and a summary: `1 written, 4
+  /// unchanged, 0 removed`.
   [[nodiscard]] std::string text() const;
 
   /// Prints `text()`.

@@ -9,16 +9,28 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns the 64-bit FNV-1a hash of `text` as 16 hexadecimal digits. It is stored in files, so it
-/// must never change. It detects edits, not forgeries.
-inline std::string fingerprint(std::string_view text) {
-  std::uint64_t hash = 0xCBF29CE484222325U;
-  for (const char c : text) hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001B3U;
-  std::string digits;
-  for (unsigned shift = 64; shift != 0; shift -= 4)
-    digits += "0123456789abcdef"[hash >> (shift - 4) & 15U];
-  return digits;
-}
+/// The 64-bit FNV-1a hash of text that comes in pieces. It is stored in files, so it must never
+/// change. It detects edits, not forgeries.
+class Fingerprint {
+ public:
+  Fingerprint& add(std::string_view text) noexcept {
+    for (const char c : text) hash_ = (hash_ ^ static_cast<unsigned char>(c)) * 0x100000001B3U;
+    return *this;
+  }
+
+  /// Returns 16 hexadecimal digits.
+  [[nodiscard]] std::string text() const {
+    std::string digits;
+    for (unsigned shift = 64; shift != 0; shift -= 4)
+      digits += "0123456789abcdef"[hash_ >> (shift - 4) & 15U];
+    return digits;
+  }
+
+ private:
+  std::uint64_t hash_ = 0xCBF29CE484222325U;
+};
+
+inline std::string fingerprint(std::string_view text) { return Fingerprint().add(text).text(); }
 
 }  // namespace detail
 }  // namespace v1

@@ -83,6 +83,20 @@ inline std::string read_file(const std::string& path, int& error, Content conten
   return text;
 }
 
+/// Returns the next `size` bytes of `file`, or fewer at its end. Sets `error` if reading fails.
+inline std::string read_piece(const system::File& file, std::size_t size, int& error) {
+  std::string piece(size, '\0');
+  const std::ptrdiff_t count = file ? file.read(piece.data(), size) : -1;
+  if (count < 0) error = errno;
+  piece.resize(count < 0 ? 0 : static_cast<std::size_t>(count));
+  return piece;
+}
+
+/// Returns enough of a regular file to recognize its format, and sets `error` like `read_piece`.
+inline std::string read_start(const std::string& path, int& error) {
+  return read_piece(system::File(system::open_for_reading(path)), 300, error);
+}
+
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp

@@ -26,7 +26,7 @@ TFPP_INLINE Diagnostics check_loaded(const LoadedDirectory& directory, const Che
   const CheckedModule module = checked_module(directory, options.target, !errors.may_lack_blocks());
   out = downgrade_unread(module, out);
   const CheckOptions adapted = errors.adapted(options);
-  ConfigurationCheck configuration(adapted, module);
+  ConfigurationCheck configuration(adapted, module, std::move(called));
   out.add(enabled(
       LoadErrors(out).elsewhere(configuration.run(std::move(documents), wants_only_failure)),
       options));
@@ -55,7 +55,8 @@ TFPP_INLINE Diagnostics check(const Loaded& loaded, const CheckOptions& options)
 }
 
 TFPP_INLINE Diagnostics check(const LoadedDirectory& directory, const CheckOptions& options) {
-  return detail::check_directory(directory, options);
+  detail::LoadedFolders called;
+  return detail::check_directory(directory, options, called);
 }
 
 }  // namespace v1

@@ -25,8 +25,12 @@ namespace detail {
 /// Checks a root module and all local and installed modules that it calls, directly or indirectly.
 class ConfigurationCheck {
  public:
-  ConfigurationCheck(const CheckOptions& options, const CheckedModule& root)
-      : options_(options), root_(root), custom_rules_(options.rules), folders_(root) {}
+  ConfigurationCheck(const CheckOptions& options, const CheckedModule& root,
+                     LoadedFolders loaded = {})
+      : options_(options),
+        root_(root),
+        custom_rules_(options.rules),
+        folders_(root, std::move(loaded)) {}
 
   /// @param documents the files of the root module
   [[nodiscard]] Diagnostics run(std::vector<const Document*> documents,

@@ -10,10 +10,11 @@ inline namespace v1 {
 namespace detail {
 
 /// Checks a loaded module. The result includes its load diagnostics.
-inline Diagnostics check_directory(const LoadedDirectory& loaded, const CheckOptions& options) {
+/// @param called See `check_loaded`.
+inline Diagnostics check_directory(const LoadedDirectory& loaded, const CheckOptions& options,
+                                   LoadedFolders& called) {
   check_names(options);
   const Schemas* schemas = options.schemas != nullptr ? options.schemas : supplied_schemas(*loaded);
-  LoadedFolders called;
   return check_loaded(with_schemas(loaded, {.target = options.target, .schemas = schemas}), options,
                       called);
 }

@@ -2,15 +2,19 @@
 #pragma once
 
 #include <tfpp/check/options.hpp>
+#include <tfpp/impl/base/file_text.hpp>
+#include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/document/model/holder.hpp>
 #include <tfpp/load/loaded_directory.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <functional>
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace tfpp {
@@ -21,6 +25,14 @@ namespace detail {
 inline std::string folder_of(const std::string& path) {
   const std::size_t slash = path.rfind('/');
   return slash == std::string::npos ? "." : path.substr(0, slash);
+}
+
+/// Returns the path in a project to which a local `source` leads from the folder `from`.
+inline std::string called_folder(const std::string& from, std::string_view source) {
+  std::string path = ModuleFolders::written_path_of(from, source);
+  std::replace(path.begin(), path.end(), '\\', '/');
+  if (path.ends_with('/')) path.pop_back();
+  return path;
 }
 
 /// Returns the directory of `root` in a project that is saved in `folder`, or nothing without one.
@@ -34,8 +46,8 @@ struct HeldFiles {
   /// The folders under test. The others count if one of these calls them.
   std::vector<std::string> folders{};
   std::map<std::string, Document, std::less<>> documents{};
-  /// The files that are not documents.
-  std::map<std::string, std::string, std::less<>> texts{};
+  /// The files that are not documents, with the hand-written ones that Terraform loads.
+  std::map<std::string, FileText, std::less<>> texts{};
   /// The names of the `terraform_remote_state` blocks that only a project can write.
   std::vector<std::string> missing_states{};
   /// Whether it is a whole project, which decides about the files beside its roots too.
@@ -44,6 +56,8 @@ struct HeldFiles {
   const Schemas* schemas = nullptr;
   /// The folder that `Project::saved_in` has named, or nothing.
   std::string saved_in{};
+  /// Whether it sees the other files in that folder.
+  bool is_laid_over = false;
   /// Checks the holder, which must still exist.
   std::function<Diagnostics(const CheckOptions&)> check{};
   /// Loads the first of `folders` from a temporary copy, which lasts as long as `copy`.

@@ -70,7 +70,8 @@ class ModuleFilesCheck {
     load.target = options_.target;
     const LoadedDirectory module =
         load_module(options_.TFPP_RENAMED(directory, folder), std::move(texts), load);
-    Diagnostics found = with_lines(check_directory(module, options_), module);
+    LoadedFolders called;
+    Diagnostics found = with_lines(check_directory(module, options_, called), module);
     if (options_.lint) found.add(enabled(lint_built(files_, *module), options_));
     return found;
   }

@@ -32,6 +32,8 @@ class Stamp {
   }
   /// An edit in progress may still be undone.
   void add(const Watched& edits) noexcept { is_final_ = is_final_ && edits.innermost() == nullptr; }
+  /// Marks a state that also depends on the disk, which may change at any time.
+  void add_unknown() noexcept { is_final_ = false; }
   void add(const void* place, std::size_t size) { spans_.emplace_back(place, size); }
   void add(std::string_view text) {
     add(nullptr, text.size());

@@ -3,13 +3,16 @@
 
 #include <tfpp/compare.hpp>
 #include <tfpp/impl/base/graph.hpp>
+#include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
+#include <tfpp/impl/project/hand_written.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
 #include <tfpp/impl/project/scope_moves.hpp>
 #include <tfpp/impl/project/states/remote_state.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/source_map.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <list>
@@ -28,15 +31,6 @@ inline namespace v1 {
 class Project;
 
 namespace detail {
-
-/// The files that a project writes into its roots by itself.
-inline constexpr std::string_view remote_state_file = "remote_state.tf.json";
-inline constexpr std::string_view shared_outputs_file = "shared_outputs.tf.json";
-inline constexpr std::string_view moved_scopes_file = "moved_scopes.tf.json";
-inline constexpr std::string_view moved_file = "moved.tf.json";
-inline constexpr std::string_view journal_file = ".tfpp-journal";
-
-using FileContents = std::map<std::string, FileContent, std::less<>>;
 
 /// Returns the paths of the roots, each after those that it reads, and otherwise in their order.
 /// @throws Error if a root that is read is missing, or if roots form a cycle.
@@ -76,13 +70,31 @@ inline std::vector<std::string> root_order(const std::vector<Root>& roots) {
   return paths;
 }
 
+/// Returns the folder in which a project is saved, or nothing.
+/// @param given The option `directory`: that folder, or the directory of one of the `roots`.
+inline std::string saved_folder_of(const FolderContent& own, const std::vector<std::string>& roots,
+                                   const std::string& given) {
+  if (given.empty()) return own.saved_in;
+  std::string folder = given;
+  const std::string path = PathText((filesystem_path(given) / "").lexically_normal());
+  for (const std::string& root : roots) {
+    if (('/' + path).ends_with('/' + root + '/') &&
+        system::type_of(path + root) == system::FileType::missing)
+      folder = path.substr(0, path.size() - root.size() - 1);
+  }
+  return folder.empty() ? "." : folder;
+}
+
 /// All documents and files of a project by path, including those that connect its roots.
 class Assembly {
  public:
+  /// @param reader Reads the folder in which the project is saved. Its path may be empty.
   /// @throws Error if a folder is missing, if roots form a cycle, or if two files have one path.
   Assembly(const std::vector<Root>& roots, const std::vector<LocalModule>& modules,
-           const FolderContent& own, const std::optional<Target>& target = {})
-      : order_(root_order(roots)), target_(target) {
+           const FolderContent& own, const std::optional<Target>& target,
+           const std::shared_ptr<FolderReader>& reader)
+      : order_(root_order(roots)), target_(target), saved_in_(reader->folder()) {
+    if (own.is_laid_over) hand_written_.emplace(reader);
     std::map<std::string, const FolderContent*> folders;
     for (const Root& root : roots) claim_folder(folders, root.content());
     for (const LocalModule& module : modules) claim_folder(folders, module.content());
@@ -100,16 +112,25 @@ class Assembly {
   }
 
   /// Assembles a folder without those that it calls and reads.
-  explicit Assembly(const FolderContent& folder) : order_{folder.path} {
+  /// @param directory The option of that name.
+  explicit Assembly(const FolderContent& folder, const std::string& directory = {})
+      : order_{folder.path}, saved_in_(saved_folder_of(folder, order_, directory)) {
+    if (folder.is_laid_over) hand_written_.emplace(std::make_shared<FolderReader>(saved_in_));
     for (const FolderLink& call : folder.calls) modules_.insert(call.path);
     add_folder(folder);
   }
 
   [[nodiscard]] const std::vector<std::string>& order() const noexcept { return order_; }
-  /// Returns the folder that `Project::saved_in` has named, or nothing.
+  /// Returns the folder in which the project is saved, or nothing.
   [[nodiscard]] const std::string& saved_in() const noexcept { return saved_in_; }
+  /// Returns the other files there, or null unless the project is laid over them.
+  [[nodiscard]] const HandWrittenFiles* hand_written() const noexcept {
+    return hand_written_ ? &*hand_written_ : nullptr;
+  }
+  [[nodiscard]] const std::optional<Target>& target() const noexcept { return target_; }
   /// Returns whether a file was added to the project itself, and not to a root or module.
   [[nodiscard]] bool is_loose(const std::string& path) const { return loose_.contains(path); }
+  [[nodiscard]] const std::set<std::string>& modules() const noexcept { return modules_; }
   [[nodiscard]] bool has_module(const std::string& path) const { return modules_.contains(path); }
   [[nodiscard]] const std::map<std::string, Document, std::less<>>& documents() const noexcept {
     return documents_;
@@ -143,6 +164,53 @@ class Assembly {
     return omitted_;
   }
 
+  /// Adds to `folder` what else Terraform will find in it: the files that the project or a folder
+  /// further up puts there, and the hand-written ones.
+  [[nodiscard]] FolderContent with_all_files(FolderContent folder) const {
+    const std::string start = path_in(folder.path, "");
+    const auto add = [&](const auto& all, auto& own) {
+      for (auto at = all.lower_bound(start); at != all.end() && at->first.starts_with(start); ++at)
+        if (at->first.find('/', start.size()) == std::string::npos)
+          own.emplace(at->first.substr(start.size()), at->second);
+    };
+    add(documents_, folder.documents);
+    add(files_, folder.files);
+    for (auto& [name, file] : hand_written_ ? hand_written_->in(folder.path) : FileContents())
+      if (find_document(folder, name) == nullptr) folder.files.emplace(name, std::move(file));
+    return folder;
+  }
+
+  /// Returns the folders that the `module` blocks of a folder name. A path may start with `..`.
+  const std::set<std::string>& calls_of(const std::string& path) const {
+    const auto [known, is_new] = calls_.try_emplace(path);
+    if (!is_new) return known->second;
+    FolderContent folder = with_all_files({path});
+    // Most files call no module, and need not be parsed.
+    std::erase_if(folder.files, [](const auto& file) {
+      return file.second.text.str().find(grammar::module_block.name) == std::string::npos;
+    });
+    for (const Document& file : configuration_of(folder, target_)) {
+      for (const BlockView& call : file.modules())
+        if (const std::string_view source = text_in(call.get("source"));
+            ModuleFolders::is_local(source))
+          known->second.insert(called_folder(path, source));
+    }
+    return known->second;
+  }
+
+  /// Returns `folders` and all that they call, at any depth.
+  [[nodiscard]] std::set<std::string> with_called(std::vector<std::string> folders) const {
+    // Links can give a folder any number of paths.
+    constexpr std::size_t most_folders = 100'000;
+    std::set<std::string> out;
+    while (!folders.empty() && out.size() < most_folders) {
+      const auto [path, is_new] = out.insert(std::move(folders.back()));
+      folders.pop_back();
+      if (is_new) folders.insert(folders.end(), calls_of(*path).begin(), calls_of(*path).end());
+    }
+    return out;
+  }
+
   void add_document(const std::string& path, Document document) {
     claim(path);
     documents_.emplace(path, std::move(document));
@@ -157,13 +225,14 @@ class Assembly {
       own.override_file = own.override_file || is_override_name(path);
       out[path].is_rendered = true;
       try {
-        out[path].text = text_in_syntax(document, own, file_syntax(path));
+        out[path].text = FileText(text_in_syntax(document, own, file_syntax(path)));
       } catch (const Error& error) {
         fail({path, ": ", error.what()});
       }
       if (!with_source_maps || holds_values(document.kind())) continue;
       const std::string map = joined({path, source_map_suffix});
-      if (!out.try_emplace(map, FileContent{source_map_text(document, path, out[path].text)})
+      if (!out.try_emplace(
+                  map, FileContent{FileText(source_map_text(document, path, out[path].text.str()))})
                .second)
         fail({"the project has a file ", map, ", which is the name of a source map"});
     }
@@ -182,31 +251,14 @@ class Assembly {
 
   void add_backends(const std::vector<Root>& roots) {
     backends_.reserve(roots.size());
-    for (const Root& root : roots)
-      roots_.emplace(root.path(), &backends_.emplace_back(with_all_files(root.content()), target_));
-  }
-
-  /// The project, or a folder further up, can put files into a root too.
-  const FolderContent& with_all_files(const FolderContent& root) {
-    FolderContent* whole = nullptr;
-    const std::string start = path_in(root.path, "");
-    const auto add = [&](const auto& all, auto member) {
-      for (auto at = all.lower_bound(start); at != all.end() && at->first.starts_with(start);
-           ++at) {
-        const std::string name = at->first.substr(start.size());
-        if (name.find('/') != std::string::npos || (root.*member).contains(name)) continue;
-        if (whole == nullptr) whole = &completed_.emplace_back(root);
-        (whole->*member).emplace(name, at->second);
-      }
-    };
-    add(documents_, &FolderContent::documents);
-    add(files_, &FolderContent::files);
-    return whole == nullptr ? root : *whole;
+    for (const Root& root : roots) {
+      const FolderContent& whole = completed_.emplace_back(with_all_files(root.content()));
+      roots_.emplace(root.path(), &backends_.emplace_back(whole, target_));
+    }
   }
 
   void add_folder(const FolderContent& folder) {
     if (schemas_ == nullptr) schemas_ = folder.schemas;
-    if (saved_in_.empty()) saved_in_ = folder.saved_in;
     for (const FolderLink& call : folder.calls) {
       if (modules_.contains(call.path)) continue;
       fail({folder.path, " (", to_text(call.where), ") calls the module ", call.path,
@@ -261,7 +313,9 @@ class Assembly {
 
   void add_scope_moves(const FolderContent& folder, const std::vector<MovedScope>& scopes) {
     if (scopes.empty()) return;
-    Document moves = ScopeMoves(configuration_of(folder, target_)).for_all(scopes);
+    Document moves = ScopeMoves(configuration_of(folder, target_),
+                                configuration_of(with_all_files(folder), target_))
+                         .for_all(scopes);
     if (!moves.empty()) add_document(path_in(folder.path, moved_scopes_file), std::move(moves));
   }
 
@@ -298,11 +352,13 @@ class Assembly {
   std::optional<Target> target_{};
   std::shared_ptr<const Schemas> schemas_{};
   std::string saved_in_{};
+  std::optional<HandWrittenFiles> hand_written_{};
+  mutable std::map<std::string, std::set<std::string>> calls_{};
   std::list<FolderContent> completed_{};
   std::vector<RootBackend> backends_{};
   std::map<std::string_view, const RootBackend*> roots_{};
   std::map<const RootBackend*, std::vector<std::string>> omitted_{};
-  std::set<std::string_view> modules_{};
+  std::set<std::string> modules_{};
   std::set<std::string> loose_{};
   std::map<std::string, Document, std::less<>> documents_{};
   FileContents files_{};
@@ -311,7 +367,9 @@ class Assembly {
 };
 
 /// Returns the files of `project`, which must outlive the result.
-Assembly assembly_of(const Project& project, const std::optional<Target>& target = {});
+/// @param directory The option of that name.
+Assembly assembly_of(const Project& project, const std::optional<Target>& target = {},
+                     const std::string& directory = {});
 
 }  // namespace detail
 }  // namespace v1

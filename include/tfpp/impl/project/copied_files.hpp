@@ -44,8 +44,11 @@ inline bool is_state_text(std::string_view text) noexcept {
 /// of states. States hold secrets, and a copy would replace the saved root's own state.
 inline bool is_state(std::string_view name, const std::string& path) {
   if (FileName(name).suffixes != nullptr) return false;
-  if (name.find(".tfstate") == std::string_view::npos)
-    return system::type_of(path) == system::FileType::regular && is_state_text(copied_text(path));
+  if (name.find(".tfstate") == std::string_view::npos) {
+    int error = 0;
+    return system::type_of(path) == system::FileType::regular &&
+           is_state_text(read_start(path, error));
+  }
   if (system::type_of(path) == system::FileType::directory)
     return name == grammar::local_workspaces.fallback;
   for (const std::string_view suffix : {".tfstate", ".backup", ".tfstate.lock.info"})

@@ -29,7 +29,7 @@ inline void make_parent_directories(const std::string& path) {
 /// Writes a file and its directories. The caller looks for leftovers, once for each directory.
 inline void write_project_file(const std::string& path, const FileContent& content) {
   make_parent_directories(path);
-  replace_file(path, content.text, ReplacementFile::Leftovers::ignored, content.mode);
+  replace_file(path, content.text.str(), ReplacementFile::Leftovers::ignored, content.mode);
 }
 
 /// Returns nothing unless `path` is a regular file.

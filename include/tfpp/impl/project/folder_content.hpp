@@ -4,6 +4,7 @@
 #include <tfpp/blocks/output.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/identifiers.hpp>
+#include <tfpp/impl/base/file_text.hpp>
 #include <tfpp/impl/base/mode_change.hpp>
 
 #include <functional>
@@ -20,15 +21,23 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+/// The files that a project writes into its roots by itself.
+inline constexpr std::string_view remote_state_file = "remote_state.tf.json";
+inline constexpr std::string_view shared_outputs_file = "shared_outputs.tf.json";
+inline constexpr std::string_view moved_scopes_file = "moved_scopes.tf.json";
+inline constexpr std::string_view moved_file = "moved.tf.json";
+inline constexpr std::string_view journal_file = ".tfpp-journal";
+
 /// The bytes of a file in a project.
 struct FileContent {
-  std::string text{};
+  FileText text{};
   ModeChange mode{};
   /// For a copy, the real path of the original.
   std::string source{};
   /// Whether it is the text of a document, which nobody would write by hand.
   bool is_rendered = false;
 };
+using FileContents = std::map<std::string, FileContent, std::less<>>;
 
 /// A dependency on another folder of the project.
 struct FolderLink {
@@ -50,7 +59,7 @@ struct FolderContent {
   std::string path{};
   std::source_location where{};
   std::map<std::string, Document, std::less<>> documents{};
-  std::map<std::string, FileContent, std::less<>> files{};
+  FileContents files{};
   std::vector<FolderLink> calls{};
   /// Only roots have these: the roots that it reads, and the outputs that it asks them for.
   std::vector<FolderLink> reads{};
@@ -64,6 +73,8 @@ struct FolderContent {
   std::shared_ptr<const Schemas> schemas{};
   /// The folder that `Project::saved_in` has named, or nothing.
   std::string saved_in{};
+  /// Whether `Project::laid_over` has named it.
+  bool is_laid_over = false;
   /// Only a project's own folder has these.
   std::vector<MovedScope> moved_scopes{};
   /// Whether `Root::partial_backend` was called.

@@ -23,10 +23,10 @@ struct ComparedFolder {
     const LoadedDirectory loaded = staging.load_folder(folder.path);
     if (!loaded)
       throw Error(joined({"cannot compare ", folder.path, ", which has errors:\n",
-                          staging.located(loaded.diagnostics(), folder.path).text()}));
+                          staging.located(loaded.diagnostics()).text()}));
     configuration = *loaded;
     for (const auto& [path, file] : staging.files())
-      others[path.substr(path_in(folder.path, "").size())] = file.text;
+      others[path.substr(path_in(folder.path, "").size())] = file.text.str();
     for (const std::string& name : configuration_names(folder, {})) others.erase(name);
   }
 

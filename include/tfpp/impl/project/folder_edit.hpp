@@ -48,7 +48,7 @@ class FolderEdit : public Watch {
     for (const auto& [name, file] : folder_->files) {
       if (!is_configuration(name)) continue;
       FolderEdit& first = first_to_open(name);
-      if (&first == this) drafts_.emplace(name, loaded(name, file.text));
+      if (&first == this) drafts_.emplace(name, loaded(name, file.text.str()));
       draft_checkpoints_.emplace_back(first.drafts_.at(name));
       files.push_back({name, first.drafts_.at(name), *this, true});
     }
@@ -69,8 +69,8 @@ class FolderEdit : public Watch {
     for (const EditedFile& file : files) {
       if (!file.has_changed || !file.is_text) continue;
       folder_->files.at(file.name).text =
-          rewrite(first_to_open(file.name).before_.files.at(file.name).text, file.document,
-                  {.name = path_in(folder_->path, file.name)});
+          FileText(rewrite(first_to_open(file.name).before_.files.at(file.name).text.str(),
+                           file.document, {.name = path_in(folder_->path, file.name)}));
     }
   }
 

@@ -49,7 +49,7 @@ TFPP_INLINE const Document& FolderBuilder::existing_document(std::string_view na
 }
 
 TFPP_INLINE void FolderBuilder::add_file(std::string_view name, std::string_view text) {
-  content().files.emplace(new_name(name), FileContent{std::string(text)});
+  content().files.emplace(new_name(name), FileContent{FileText(std::string(text))});
 }
 
 TFPP_INLINE Module FolderBuilder::call(std::string_view name, const std::string& module,
@@ -63,7 +63,7 @@ TFPP_INLINE Module FolderBuilder::call(std::string_view name, const std::string&
 TFPP_INLINE void FolderBuilder::copy(std::string_view name, const std::string& source,
                                      unsigned withheld) {
   if (system::type_of(source) != system::FileType::directory) {
-    FileContent file{copied_text(source),
+    FileContent file{FileText(copied_text(source)),
                      {withheld | withheld_permissions(source, 04),
                       (system::access_of(source).mode & 0100U) != 0},
                      PathText(real_path(filesystem_path(source)))};

@@ -21,8 +21,8 @@ class LoneFolder {
   /// @param directory The option of that name.
   LoneFolder(const FolderContent& folder, const WriteOptions& options, const std::string& directory)
       : folder_(folder),
-        assembly_(with_stand_ins(folder)),
-        staging_(assembly_, options, {assembly_, directory}) {}
+        assembly_(with_stand_ins(folder, directory)),
+        staging_(assembly_, options) {}
   LoneFolder(const LoneFolder&) = delete;
   LoneFolder& operator=(const LoneFolder&) = delete;
   ~LoneFolder() = default;
@@ -30,8 +30,9 @@ class LoneFolder {
   [[nodiscard]] Diagnostics checked(const CheckOptions& options) {
     Diagnostics out;
     const LoadedDirectory module = staging_.load_folder(folder_.path);
-    const Diagnostics found = check(module, assembly_.with_own_schemas(options));
-    for (Diagnostic& diagnostic : staging_.located(found, folder_.path).with_notes()) {
+    LoadedFolders called{.saved_root = staging_.saved_root(folder_.path)};
+    const Diagnostics found = check_directory(module, assembly_.with_own_schemas(options), called);
+    for (Diagnostic& diagnostic : staging_.located(found).with_notes()) {
       if (!misses_called_module(diagnostic, *module)) out.add(std::move(diagnostic));
     }
     ProjectRules own;
@@ -49,8 +50,8 @@ class LoneFolder {
 
  private:
   /// Declares the data sources that a project would write, so that references to them are valid.
-  static Assembly with_stand_ins(const FolderContent& folder) {
-    Assembly assembly(folder);
+  static Assembly with_stand_ins(const FolderContent& folder, const std::string& directory) {
+    Assembly assembly(folder, directory);
     Document states;
     std::set<std::string_view> done;
     for (const FolderLink& read : folder.reads) {

@@ -48,9 +48,20 @@ TFPP_INLINE Project& Project::copy(std::string_view path,
 TFPP_INLINE Project& Project::saved_in(const PathText& folder) TFPP_LIFETIMEBOUND {
   if (folder.empty()) throw Error("saved_in needs a folder; write \".\" for the current one");
   own_.own_content().saved_in = folder;
-  for (Root& root : roots_) root.own_content().saved_in = folder;
-  for (LocalModule& module : modules_) module.own_content().saved_in = folder;
+  for (Root& root : roots_) locate(root.own_content());
+  for (LocalModule& module : modules_) locate(module.own_content());
   return *this;
+}
+
+TFPP_INLINE Project& Project::laid_over(const PathText& folder) TFPP_LIFETIMEBOUND {
+  if (folder.empty()) throw Error("laid_over needs a folder; write \".\" for the current one");
+  own_.own_content().is_laid_over = true;
+  return saved_in(folder);
+}
+
+TFPP_INLINE void Project::locate(detail::FolderContent& folder) const {
+  folder.saved_in = own_.content().saved_in;
+  folder.is_laid_over = own_.content().is_laid_over;
 }
 
 TFPP_INLINE Project& Project::move_scope(std::string_view from, std::string_view to,
@@ -65,12 +76,12 @@ TFPP_INLINE Project& Project::move_scope(std::string_view from, std::string_view
 
 TFPP_INLINE void Project::add_folder(const Root& root) {
   claim(root.content());
-  roots_.emplace_back(root).own_content().saved_in = own_.content().saved_in;
+  locate(roots_.emplace_back(root).own_content());
 }
 
 TFPP_INLINE void Project::add_folder(const LocalModule& module) {
   claim(module.content());
-  modules_.emplace_back(module).own_content().saved_in = own_.content().saved_in;
+  locate(modules_.emplace_back(module).own_content());
 }
 
 TFPP_INLINE void Project::claim(const detail::FolderContent& folder) {
@@ -84,8 +95,11 @@ TFPP_INLINE void Project::claim(const detail::FolderContent& folder) {
 
 namespace detail {
 
-TFPP_INLINE Assembly assembly_of(const Project& project, const std::optional<Target>& target) {
-  return {project.roots(), project.modules(), project.own_files(), target};
+TFPP_INLINE Assembly assembly_of(const Project& project, const std::optional<Target>& target,
+                                 const std::string& directory) {
+  const std::string folder = saved_folder_of(project.own_files(), project.in_order(), directory);
+  return {project.roots(), project.modules(), project.own_files(), target,
+          std::make_shared<FolderReader>(folder)};
 }
 
 TFPP_INLINE void edit_folders(const std::vector<FolderContent*>& folders, ModuleEdit edit) {
@@ -114,6 +128,13 @@ inline void present_assembly(Assembly assembled, HeldFiles& files) {
   files.saved_in = assembly.saved_in();
   files.documents = assembly.documents();
   for (const auto& [path, file] : assembly.files()) files.texts.emplace(path, file.text);
+  files.is_laid_over = assembly.hand_written() != nullptr;
+  if (!files.is_laid_over) return;
+  for (const std::string& folder : assembly.with_called(files.folders)) {
+    for (const auto& [name, file] : assembly.hand_written()->in(folder))
+      if (!files.documents.contains(path_in(folder, name)))
+        files.texts.emplace(path_in(folder, name), file.text);
+  }
 }
 
 TFPP_INLINE void present_folder(const FolderContent& folder, HeldFiles& files) {
@@ -127,6 +148,7 @@ TFPP_INLINE void present_folder(const FolderContent& folder, HeldFiles& files) {
 TFPP_INLINE const Memo& stamp_folder(const FolderContent& folder, Stamp& stamp) {
   stamp.add(folder.path);
   stamp.add(folder.saved_in);
+  if (folder.is_laid_over) stamp.add_unknown();
   stamp.add(folder.edits);
   stamp.add(folder.schemas.get(), folder.has_partial_backend ? 1 : 0);
   for (const std::size_t size : {folder.calls.size(), folder.reads.size(), folder.requests.size(),
@@ -138,7 +160,7 @@ TFPP_INLINE const Memo& stamp_folder(const FolderContent& folder, Stamp& stamp) 
   }
   for (const auto& [name, file] : folder.files) {
     stamp.add(name);
-    stamp.add(file.text);
+    stamp.add(file.text.digest());
   }
   return folder.memo;
 }
@@ -205,10 +227,12 @@ TFPP_INLINE void Project::edit_modules(detail::ModuleEdit edit) {
 TFPP_INLINE void Project::present(detail::HeldFiles& files) const {
   files.check = [this](const CheckOptions& options) { return check(*this, options); };
   files.is_project = true;
+  detail::Assembly assembly = detail::assembly_of(*this);
   for (const Root& root : roots_) files.folders.push_back(root.path());
-  if (roots_.empty())
+  for (const std::string& root : detail::Coverage(assembly).roots) files.folders.push_back(root);
+  if (files.folders.empty())
     for (const LocalModule& module : modules_) files.folders.push_back(module.path());
-  detail::present_assembly(detail::assembly_of(*this), files);
+  detail::present_assembly(std::move(assembly), files);
 }
 
 TFPP_INLINE const detail::Memo& Project::stamp(detail::Stamp& state) const {
@@ -230,8 +254,9 @@ TFPP_INLINE Diagnostics check(const Project& project, const CheckOptions& option
   // A custom rule may change the original.
   std::optional<Project> copy;
   const Project& checked = options.rules.empty() ? project : copy.emplace(project);
-  return detail::check_project(detail::assembly_of(checked, options.target), checked.own_files(),
-                               checked.roots(), checked.modules(), options);
+  return detail::check_project(
+      detail::assembly_of(checked, options.target, options.TFPP_RENAMED(directory, folder)),
+      checked.own_files(), checked.roots(), checked.modules(), options);
 }
 
 }  // namespace v1

@@ -3,17 +3,20 @@
 
 #include <tfpp/check.hpp>
 #include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/impl/check/directory_check.hpp>
 #include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/check/rule_selection.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 #include <tfpp/impl/meaning/evaluate/certain_references.hpp>
+#include <tfpp/impl/project/coverage.hpp>
 #include <tfpp/impl/project/null_outputs.hpp>
 #include <tfpp/impl/project/project_lint.hpp>
 #include <tfpp/impl/project/staging.hpp>
 #include <tfpp/impl/project/states/shared_states.hpp>
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <source_location>
@@ -154,7 +157,9 @@ inline Diagnostics check_as_a_whole(const Assembly& assembly, const FolderConten
 }
 
 inline Diagnostics lint_project(ProjectLint lint, const std::vector<Root>& roots,
-                                const std::vector<LocalModule>& modules) {
+                                const std::vector<LocalModule>& modules,
+                                const std::set<std::string>& called) {
+  for (const std::string& path : called) lint.note_called(path);
   for (const Root& root : roots) lint.check_folder(root.content());
   for (const LocalModule& module : modules) lint.check_folder(module.content());
   // A project without roots is a library of modules.
@@ -163,18 +168,38 @@ inline Diagnostics lint_project(ProjectLint lint, const std::vector<Root>& roots
   return lint.found();
 }
 
+/// Returns those `modules` that are not `called`, and that none of the others leads to. Of modules
+/// that call each other, it returns all.
+inline std::vector<const FolderContent*> outermost_of(const Assembly& assembly,
+                                                      const std::vector<LocalModule>& modules,
+                                                      const std::set<std::string>& called) {
+  std::map<std::string, std::set<std::string>> reach;
+  for (const LocalModule& module : modules)
+    if (!called.contains(module.path()))
+      reach[module.path()] = assembly.with_called({module.path()});
+  std::set<std::string> inner = called;
+  for (const auto& [path, others] : reach)
+    for (const std::string& other : others)
+      if (reach.contains(other) && !reach.at(other).contains(path)) inner.insert(other);
+  std::vector<const FolderContent*> out;
+  for (const LocalModule& module : modules)
+    if (!inner.contains(module.path())) out.push_back(&module.content());
+  return out;
+}
+
 /// Checks each root with the modules that it calls, and then the modules that no folder calls.
 inline Diagnostics check_project(const Assembly& assembly, const FolderContent& own_files,
                                  const std::vector<Root>& roots,
                                  const std::vector<LocalModule>& modules,
                                  const CheckOptions& options) {
-  Staging staging(assembly, {.target = options.target},
-                  {assembly, options.TFPP_RENAMED(directory, folder)});
+  Staging staging(assembly, {.target = options.target});
+  const Coverage coverage(assembly);
   std::map<std::string, LoadedDirectory> loaded;
   for (const Root& root : roots) loaded.emplace(root.path(), staging.load_folder(root.path()));
   Diagnostics out = enabled(check_as_a_whole(assembly, own_files, roots, modules), options);
   std::map<std::string, ReadRoot> read_roots;
   std::set<std::string> reported;
+  std::set<std::string> called = assembly.with_called(coverage.all_roots(assembly));
   const CheckOptions described = assembly.with_own_schemas(options);
   const auto check_folder = [&](const LoadedDirectory& directory, const FolderContent& folder) {
     ReadRoots read;
@@ -192,25 +217,21 @@ inline Diagnostics check_project(const Assembly& assembly, const FolderContent& 
         root_output_rule(rules::undeclared_root_output, path, read, check_output_exists));
     own.rules.push_back(
         root_output_rule(rules::null_root_output, path, read, check_output_is_stored));
+    LoadedFolders modules_read{.saved_root = staging.saved_root(folder.path)};
     // Several roots may call one module.
     for (const Diagnostic& diagnostic :
-         staging.located(check(directory, own), folder.path).with_notes()) {
+         staging.located(check_directory(directory, own, modules_read)).with_notes())
       if (reported.insert(diagnostic.text()).second) out.add(diagnostic);
-    }
+    // Only the check knows where a computed source leads.
+    for (const ModuleFolder& module : modules_read.folders)
+      called.insert(staging.path_of(module.directory()));
   };
-  std::set<std::string> called;
-  const auto note_call = [&](const FolderLink& call, bool is_added) {
-    if (is_added) called.insert(call.path);
-  };
-  for (const Root& root : roots) {
-    check_folder(loaded.at(root.path()), root.content());
-    for_each_call(root.content(), note_call);
-  }
-  for (const LocalModule& module : modules) for_each_call(module.content(), note_call);
-  for (const LocalModule& module : modules)
-    if (!called.contains(module.path()))
-      check_folder(staging.load_folder(module.path()), module.content());
-  if (options.lint) out.add(enabled(lint_project({assembly, staging}, roots, modules), options));
+  for (const Root& root : roots) check_folder(loaded.at(root.path()), root.content());
+  for (const std::string& root : coverage.roots) check_folder(staging.load_folder(root), {root});
+  for (const FolderContent* module : outermost_of(assembly, modules, called))
+    check_folder(staging.load_folder(module->path), *module);
+  if (options.lint)
+    out.add(enabled(lint_project({assembly, staging}, roots, modules, called), options));
   return out;
 }
 

@@ -5,7 +5,6 @@
 #include <tfpp/impl/check/built_lint.hpp>
 #include <tfpp/impl/project/staging.hpp>
 
-#include <filesystem>
 #include <map>
 #include <set>
 #include <string>
@@ -42,7 +41,7 @@ void for_each_call(const FolderContent& folder, const F& f) {
 /// Applies the lint rules about how the program built roots and local modules.
 class ProjectLint {
  public:
-  ProjectLint(const Assembly& assembly, const Staging& staging)
+  ProjectLint(const Assembly& assembly, Staging& staging)
       : assembly_(assembly), staging_(staging) {}
 
   void check_folder(const FolderContent& folder) {
@@ -71,6 +70,9 @@ class ProjectLint {
     }
   }
 
+  /// Notes a folder that a root calls, which may be hand-written.
+  void note_called(const std::string& path) { called_.insert(path + '/'); }
+
   /// @pre `check_folder` has seen every folder.
   void check_called(const FolderContent& module) {
     const auto call = called_.lower_bound(module.path + '/');
@@ -85,15 +87,13 @@ class ProjectLint {
 
  private:
   void note_call(const FolderContent& folder, const BlockView& call) {
-    const std::filesystem::path path =
-        joined({folder.path, "/", argument_text_of(call.node(), "source"), "/"});
-    const std::string normal = path.lexically_normal().generic_string();
-    if (argument_text_of(call.node(), "source").starts_with('.'))
-      called_.insert(normal == "." ? "./" : normal);
+    if (const std::string_view source = argument_text_of(call.node(), "source");
+        source.starts_with('.'))
+      note_called(called_folder(folder.path, source));
   }
 
   const Assembly& assembly_;
-  const Staging& staging_;
+  Staging& staging_;
   /// Paths within the project, each with a slash at its end.
   std::set<std::string> called_{};
   Diagnostics found_{};

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
+#include <tfpp/impl/project/report_text.hpp>
 #include <tfpp/project/report.hpp>
 
 #include <string>
@@ -12,16 +13,14 @@ namespace tfpp {
 inline namespace v1 {
 
 TFPP_INLINE std::string SaveReport::text() const {
-  std::string out;
+  std::string out = detail::losses_text(*this);
   const auto add = [&](std::string_view before, std::string_view path, std::string_view after) {
     out += detail::joined({before, detail::text::printable(path), after});
   };
   for (const std::string& path : written) add("write  ", path, "\n");
   for (const std::string& path : removed) add("remove ", path, "\n");
   for (const std::string& path : skipped) add("skip   ", path, " (a state is not copied)\n");
-  for (const std::string& warning : warnings) add("warning: ", warning, "\n");
-  for (const auto& [root, found] : moves)
-    add("moves in ", root, detail::joined({":\n", found.text()}));
+  out += detail::doubts_text(*this);
   return out + detail::joined({std::to_string(written.size()), " written, ",
                                std::to_string(unchanged.size()), " unchanged, ",
                                std::to_string(removed.size()), " removed\n"});

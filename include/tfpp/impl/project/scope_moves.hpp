@@ -20,18 +20,24 @@ namespace detail {
 /// Makes the `moved` blocks that `Project::move_scope` stands for in one module.
 class ScopeMoves {
  public:
-  explicit ScopeMoves(const std::vector<Document>& files) {
-    for (const Document& file : files) {
+  /// @param own The files whose blocks may move.
+  /// @param all Those, and the other files of the module.
+  ScopeMoves(const std::vector<Document>& own, const std::vector<Document>& all) {
+    for (const Document& file : all) {
       for (const BlockView& block : file.blocks()) {
         const std::string from(text_in(block.get("from")));
         if (block.row() == grammar::moved_block) origins_.emplace(text_in(block.get("to")), from);
         if (block.row() == grammar::moved_block || block.row() == grammar::removed_block)
           taken_.insert(from);
-        if ((block.row() == grammar::resource_block || block.row() == grammar::module_block) &&
-            taken_.insert(block.address()).second)
-          declared_.push_back(block.address());
+        if (can_move(block)) taken_.insert(block.address());
       }
     }
+    // An override file repeats a block.
+    std::set<std::string> seen;
+    for (const Document& file : own)
+      for (const BlockView& block : file.blocks())
+        if (can_move(block) && seen.insert(block.address()).second)
+          declared_.push_back(block.address());
   }
 
   [[nodiscard]] Document for_all(const std::vector<MovedScope>& scopes) && {
@@ -40,6 +46,10 @@ class ScopeMoves {
   }
 
  private:
+  static bool can_move(const BlockView& block) {
+    return block.row() == grammar::resource_block || block.row() == grammar::module_block;
+  }
+
   /// Terraform takes only one move to an address, so all earlier addresses form one chain.
   void add_moves_to(const std::string& address, const std::vector<MovedScope>& scopes) {
     std::vector<std::string> chain{address};

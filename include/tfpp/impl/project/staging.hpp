@@ -4,6 +4,7 @@
 #include <tfpp/impl/files/places/built_lines.hpp>
 #include <tfpp/impl/project/assembly.hpp>
 #include <tfpp/impl/project/folder_access.hpp>
+#include <tfpp/impl/project/folder_mirror.hpp>
 #include <tfpp/impl/project/installed_modules.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/temporary_directory.hpp>
@@ -11,6 +12,7 @@
 #include <filesystem>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -22,34 +24,53 @@ namespace detail {
 class Staging {
  public:
   /// @param assembly Must outlive this object.
-  Staging(const Assembly& assembly, const WriteOptions& options, InstalledModules installed = {})
-      : assembly_(assembly),
-        files_(assembly.render(options)),
-        target_(options.target),
-        installed_(std::move(installed)) {
+  Staging(const Assembly& assembly, const WriteOptions& options)
+      : assembly_(assembly), files_(assembly.render(options)), target_(options.target) {
+    if (assembly.hand_written() != nullptr)
+      mirror_.emplace(directory_.path(), *assembly.hand_written(), files_);
+    prefix_ = PathText(((mirror_ ? mirror_->top() : directory_.path()) / "").lexically_normal());
     for (const auto& [path, content] : files_) write_project_file(prefix_ + path, content);
   }
 
   [[nodiscard]] const FileContents& files() const noexcept { return files_; }
+  [[nodiscard]] const TemporaryDirectory& directory() const noexcept { return directory_; }
 
-  [[nodiscard]] LoadedDirectory load_folder(const std::string& path) const {
-    const std::string directory = path == "." ? prefix_ : prefix_ + path;
+  [[nodiscard]] SavedRoot saved_root(const std::string& path) const {
+    return {path, saved_directory_of(assembly_.saved_in(), path), mirror_.has_value()};
+  }
+
+  /// Returns the directory of a folder, which then has the local modules that it calls.
+  [[nodiscard]] std::string prepare(const std::string& path) {
+    if (mirror_)
+      for (const std::string& folder : assembly_.with_called({path}))
+        if (folder == path || system::type_of(prefix_ + folder) == system::FileType::directory)
+          mirror_->open(folder);
+    std::string directory = path == "." ? prefix_ : prefix_ + path;
     make_parent_directories(directory + "/.");
-    installed_.lend(path, prefix_);
+    return directory;
+  }
+
+  [[nodiscard]] LoadedDirectory load_folder(const std::string& path) {
+    const std::string directory = prepare(path);
+    lend_installed_modules(saved_root(path), prefix_);
     return load_directory(directory, {.target = target_});
   }
 
+  /// Returns the path in the project of a directory that was loaded here.
+  [[nodiscard]] std::string path_of(const LoadedDirectory& directory) const {
+    std::string path = directory.path() + '/';
+    shorten(path);
+    return called_folder(".", "./" + path);
+  }
+
   /// Makes paths relative to the project, and adds the C++ lines.
-  /// @param root The folder that was checked or planned.
-  [[nodiscard]] Diagnostics located(const Diagnostics& diagnostics, const std::string& root) {
+  [[nodiscard]] Diagnostics located(const Diagnostics& diagnostics) {
     Diagnostics out;
     for (Diagnostic diagnostic : diagnostics.with_notes()) {
-      installed_.advise(diagnostic, root);
-      if (diagnostic.violates(rules::unreadable_module))
+      if (diagnostic.violates(rules::unreadable_module) && !mirror_)
         diagnostic.detail +=
-            " To use a hand-written module where it is, add LocalModule(PATH).copy(\".\", "
-            "FOLDER/PATH) to the project; saving in FOLDER leaves it alone. For the right source "
-            "in every root, pass a typed call to root.call(typed, module).";
+            " To use a hand-written module where it is, call Project::laid_over. For the right "
+            "source in every root, pass a typed call to root.call(typed, module).";
       for (std::string* text : {&diagnostic.range.file, &diagnostic.detail, &diagnostic.summary})
         shorten(*text);
       if (diagnostic.related) shorten(diagnostic.related->file);
@@ -66,9 +87,15 @@ class Staging {
     BuiltLines lines;
   };
 
+  /// In a mirror, a path may also lead out of the project.
   void shorten(std::string& text) const {
-    for (std::size_t at = 0; (at = text.find(prefix_, at)) != std::string::npos;)
-      text.erase(at, prefix_.size());
+    const std::size_t top = PathText((directory_.path() / "").lexically_normal()).size();
+    std::string way;
+    for (std::string start = prefix_; start.size() >= top; way += "../") {
+      for (std::size_t at = 0; (at = text.find(start, at)) != std::string::npos;)
+        text.replace(at, start.size(), way);
+      start.resize(start.rfind('/', start.size() - 2) + 1);
+    }
   }
 
   const Lines* lines_of(const std::string& path) {
@@ -77,16 +104,17 @@ class Staging {
     std::unique_ptr<Lines>& lines = lines_[path];
     if (lines == nullptr)
       lines = std::make_unique<Lines>(
-          built->second, *load(files_.at(path).text, {.name = path, .target = target_}));
+          built->second, *load(files_.at(path).text.str(), {.name = path, .target = target_}));
     return lines.get();
   }
 
   const Assembly& assembly_;
   FileContents files_;
   std::optional<Target> target_;
-  InstalledModules installed_;
   TemporaryDirectory directory_{};
-  std::string prefix_ = PathText(directory_.path().lexically_normal()) + '/';
+  std::optional<FolderMirror> mirror_{};
+  /// The place of the project's folder, with a final `/`.
+  std::string prefix_{};
   std::map<std::string, std::unique_ptr<Lines>> lines_{};
 };
 

@@ -627,7 +627,7 @@ BOOST_AUTO_TEST_CASE(a_failed_verdict_has_the_report_and_names_what_is_not_recor
     return Project().add(next).is_current(out.path(), {.moves = MoveHistory{}}).message();
   };
   save(root, out);
-  BOOST_TEST(says(verdict(Root("a").add(Variable("n"))), {"change a/", "moves in a:", "a_b.c"}));
+  BOOST_TEST(says(verdict(Root("a").add(Variable("n"))), {"change a/", "losses in a:", "a_b.c"}));
   out.write({{"a/new.tfvars", "n = 2"}});
   BOOST_TEST(says(verdict(root), {"out of date", "a_b.c in a"}));
 }

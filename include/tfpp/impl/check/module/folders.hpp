@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/check/module/install_advice.hpp>
 #include <tfpp/impl/check/module/manifest.hpp>
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/module/providers.hpp>
@@ -105,6 +106,8 @@ struct LoadedFolders {
   std::unordered_map<const CheckedModule*, const ModuleFolder*> modules{};
   /// Where a source leads from a directory, which takes dozens of system calls to find out.
   std::unordered_map<std::string, std::string> sources{};
+  /// Set for a root of a project.
+  std::optional<SavedRoot> saved_root{};
 };
 
 /// Loads and caches the directories of local modules, and of those that `init` has installed.
@@ -122,6 +125,9 @@ class ModuleFolders {
   explicit ModuleFolders(const CheckedModule&& root, LoadedFolders loaded = {}) = delete;
 
   [[nodiscard]] LoadedFolders take() && { return std::move(loaded_); }
+  [[nodiscard]] const std::optional<SavedRoot>& saved_root() const noexcept {
+    return loaded_.saved_root;
+  }
 
   /// Returns whether a module source is a local path.
   static bool is_local(std::string_view source) noexcept {

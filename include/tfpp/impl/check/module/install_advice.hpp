@@ -2,8 +2,10 @@
 #pragma once
 
 #include <tfpp/error.hpp>
+#include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/base/shell_word.hpp>
 
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -12,11 +14,15 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns the sentence for a root module whose directory the user knows.
-inline std::string advice_to_init(bool is_for_opentofu) {
-  return joined({"Run \"", is_for_opentofu ? "tofu" : "terraform",
-                 " init\" in the root module's directory."});
-}
+/// Where a root of a project really is, if its files were loaded from a copy or from memory.
+struct SavedRoot {
+  /// Its path in the project.
+  std::string path{};
+  /// Its directory on the disk, or nothing if that is not known.
+  std::string directory{};
+  /// Whether the copy has all files of that directory.
+  bool is_whole = false;
+};
 
 /// Returns a command for the root module in `directory`. Unlike `init`, it needs no backend.
 inline std::string install_command(bool is_for_opentofu, std::string_view directory) {
@@ -24,18 +30,19 @@ inline std::string install_command(bool is_for_opentofu, std::string_view direct
       {is_for_opentofu ? "tofu" : "terraform", " -chdir=", shell_word(directory), " get"});
 }
 
-/// Returns the sentences for the `root` of a project.
-/// @param directory That of the root on the disk, or nothing if it is not known.
-inline std::string advice_to_install(bool is_for_opentofu, std::string_view root,
-                                     std::string_view directory) {
-  if (directory.empty()) {
+/// Returns the remedy for a module that is not installed.
+/// @param root Nothing if the root module is in no project, so that the user knows its directory.
+inline std::string advice_to_install(bool is_for_opentofu, const std::optional<SavedRoot>& root) {
+  const std::string init = is_for_opentofu ? "\"tofu init\"" : "\"terraform init\"";
+  if (!root) return joined({"Run ", init, " in the root module's directory."});
+  if (root->directory.empty()) {
     return joined(
-        {"Say where the project is saved, with Project::saved_in or the option "
-         "directory, and run \"",
-         is_for_opentofu ? "tofu" : "terraform", " init\" in its root ", root, "."});
+        {"Say where the project is saved, with Project::saved_in or the option directory, and run ",
+         init, " in its root ", text::printable(root->path), "."});
   }
-  return joined({"Save the project, and run init in its root ", root,
-                 ", or only: ", install_command(is_for_opentofu, directory)});
+  return text::printable(
+      joined({"Save the project, and run init in its root ", root->path,
+              ", or only: ", install_command(is_for_opentofu, root->directory)}));
 }
 
 }  // namespace detail

@@ -264,7 +264,10 @@ class ChildModuleCheck : public RuleCheck {
 class UncheckedCallCheck : public RuleCheck {
  public:
   explicit UncheckedCallCheck(const RuleContext& context)
-      : RuleCheck(context), overrides_(context.overrides), children_(context.children) {}
+      : RuleCheck(context),
+        overrides_(context.overrides),
+        children_(context.children),
+        folders_(context.folders) {}
 
   void on_finish() override {
     if (children_.unknown().empty() && children_.uninstalled().empty()) return;
@@ -293,7 +296,7 @@ class UncheckedCallCheck : public RuleCheck {
     const std::string remedy =
         module_.folder().empty()
             ? "Check the directory that it is saved in, or set CheckOptions::directory."
-            : advice_to_init(module_.is_for_opentofu());
+            : advice_to_install(module_.is_for_opentofu(), folders_.saved_root());
     Finding finding(rules::uninstalled_module,
                     joined({"The call \"", one.call.label(0), "\" was not checked, because ",
                             one.reason, ". ", remedy}));
@@ -304,6 +307,7 @@ class UncheckedCallCheck : public RuleCheck {
 
   const Overrides& overrides_;
   const ChildModules& children_;
+  const ModuleFolders& folders_;
 };
 
 /// Finds modules that call themselves, directly or indirectly.

@@ -6,6 +6,7 @@
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/load_directory.hpp>
+#include <tfpp/write.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -86,14 +87,6 @@ class HeldSubject {
     return folders_.contains(folder) && names_.at(folder).contains(path);
   }
 
-  /// Returns the path in the project that a local `source` leads to.
-  static std::string path_of(const std::string& from, std::string_view source) {
-    std::string path = ModuleFolders::written_path_of(from, source);
-    std::replace(path.begin(), path.end(), '\\', '/');
-    if (path.ends_with('/')) path.pop_back();
-    return path;
-  }
-
   /// Returns ` in prod` for that folder, for a message.
   static std::string in_folder(const LoadedDirectory& directory) {
     return directory.path() == "." ? std::string() : joined({" in ", directory.path()});
@@ -104,12 +97,14 @@ class HeldSubject {
     const std::string_view name = std::string_view(path).substr(path.rfind('/') + 1);
     if (!name.starts_with('.') && FileName(name).is_configuration())
       names_[folder_of(path)].insert(path);
+    if (files_.is_laid_over && FileName(name).is_automatic())
+      value_names_[folder_of(path)].insert(path);
   }
 
   void follow_calls(const LoadedDirectory& directory) {
     for (const BlockView& call : directory->blocks(grammar::module_block.name)) {
       const std::string source = call.get("source").try_as<std::string>().value_or("");
-      if (ModuleFolders::is_local(source)) reach(path_of(directory.path(), source));
+      if (ModuleFolders::is_local(source)) reach(called_folder(directory.path(), source));
     }
   }
 
@@ -130,8 +125,24 @@ class HeldSubject {
       tape.append(block_of(module, entry));
       DocumentAccess::tree(blocks_).add(tape, tape.cursor<BlockRef>(at), false, BlockTree::none);
     }
-    Folder folder{{path, std::move(module), {}, {}}, std::move(problem)};
+    Folder folder{{path, std::move(module), values_in(path), {}}, std::move(problem)};
     reached_.push_back(&folders_.emplace(path, std::move(folder)).first->second);
+  }
+
+  /// Returns the variable files of a folder, in the order of their names.
+  [[nodiscard]] std::vector<LoadedFile> values_in(const std::string& folder) const {
+    std::vector<LoadedFile> out;
+    const auto names = value_names_.find(folder);
+    if (names == value_names_.end()) return out;
+    for (const std::string& path : names->second) {
+      const auto built = files_.documents.find(path);
+      const Loaded file =
+          built == files_.documents.end()
+              ? load(files_.texts.at(path).str(), {.name = path})
+              : load(to_json(built->second), {.name = path, .syntax = Syntax::json});
+      out.push_back({.path = path, .document = *file});
+    }
+    return out;
   }
 
   /// Adds the file at `path` to `module`, or returns why it cannot.
@@ -143,7 +154,7 @@ class HeldSubject {
       return joined({"Terraform reads ", rival, ", and OpenTofu reads ", path, " instead"});
     if (const auto built = files_.documents.find(path); built != files_.documents.end())
       return combine(module, path, built->second);
-    const Loaded loaded = load(files_.texts.at(path), {.name = path});
+    const Loaded loaded = load(files_.texts.at(path).str(), {.name = path});
     if (loaded) return combine(module, path, *loaded);
     std::string problem = joined({path, " does not load:\n", loaded.diagnostics().text()});
     problem.pop_back();
@@ -167,6 +178,7 @@ class HeldSubject {
   HeldFiles files_{};
   /// The paths of the configuration files in each directory.
   std::map<std::string, std::set<std::string>> names_{};
+  std::map<std::string, std::set<std::string>> value_names_{};
   std::map<std::string, Folder> folders_{};
   std::vector<const Folder*> reached_{};
   Document blocks_{};

@@ -142,7 +142,7 @@ class ModuleTree {
     const bool is_held = is_local && caller.is_held;
     std::string path;
     if (is_local) {
-      path = is_held ? HeldSubject::path_of(from, source) : ModuleFolders::path_of(from, source);
+      path = is_held ? called_folder(from, source) : ModuleFolders::path_of(from, source);
     } else if (std::string problem = find_installed(key, call, path); !problem.empty()) {
       return problem;
     }
@@ -187,8 +187,9 @@ class ModuleTree {
     }
     const bool is_for_opentofu = root_ && root_->is_for_opentofu();
     return joined({"its source is not a local directory, and ", reason, ". ",
-                   held_ != nullptr ? advice_to_install(is_for_opentofu, root().path(), on_disk_)
-                                    : "Run: " + install_command(is_for_opentofu, on_disk_)});
+                   held_ != nullptr
+                       ? advice_to_install(is_for_opentofu, SavedRoot{root().path(), on_disk_})
+                       : "Run: " + install_command(is_for_opentofu, on_disk_)});
   }
 
   const HeldSubject* held_;

@@ -46,7 +46,7 @@ TFPP_INLINE Verdict round_trips(const Subject& subject, const WriteOptions& opti
     if (Verdict verdict = judge(path, document); !verdict) return verdict;
   for (const auto& [path, text] : files.texts) {
     if (!subject.held()->is_read(path)) continue;
-    const Loaded loaded = load(text, {.name = path});
+    const Loaded loaded = load(text.str(), {.name = path});
     if (!loaded)
       return {false, detail::joined({path, " does not load:\n", loaded.diagnostics().text()})};
     if (Verdict verdict = judge(path, *loaded); !verdict) return verdict;

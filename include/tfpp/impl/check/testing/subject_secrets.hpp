@@ -76,14 +76,22 @@ struct SubjectSecrets {
   /// @param held has the templates that are not on the disk, unless it is null
   explicit SubjectSecrets(const Files& files, const HeldFiles* held = nullptr) {
     SecretTemplates templates;
+    // A template that is kept by hand is only on the disk.
+    const auto on_disk = [&](const std::string& path) {
+      const bool is_in_folder = held != nullptr && held->is_laid_over;
+      return is_in_folder && !filesystem_path(path).has_root_path()
+                 ? saved_directory_of(held->saved_in, path)
+                 : path;
+    };
     if (held != nullptr)
-      for (const auto& [path, text] : held->texts) templates.add_file(path, text);
+      for (const auto& [path, text] : held->texts) templates.add_file(on_disk(path), text.str());
     Secrets secrets(/*keeps_strings=*/true);
     std::vector<Secrets::Candidates> candidates;
     candidates.reserve(files.size());
     for (const auto& [document, path] : files)
-      candidates.push_back(path.empty() ? secrets.add(*document)
-                                        : templates.add_to(secrets, path, *document, nullptr));
+      candidates.push_back(path.empty()
+                               ? secrets.add(*document)
+                               : templates.add_to(secrets, on_disk(path), *document, nullptr));
     if (!files.back().second.empty()) secrets.hide_undeclared_inputs();
     for (const Secrets::Candidates& own : candidates) nodes = secrets.among(own, std::move(nodes));
     // Any local value may be the one that a secret names by mistake.

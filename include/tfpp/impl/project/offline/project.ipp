@@ -10,8 +10,8 @@
 
 #include <map>
 #include <string>
-#include <string_view>
 #include <utility>
+#include <vector>
 
 /// Plans a project, or one of its folders, without Terraform.
 namespace tfpp {
@@ -22,9 +22,10 @@ TFPP_INLINE Plan detail::plan_alone(const FolderContent& folder, const OfflineOp
   const OfflineOptions own = lone.assembly().with_own_schemas(options);
   OfflineSession session(own, /*is_staged=*/true);
   if (!folder.calls.empty()) session.allow_missing_modules();
-  Plan plan = session.plan(lone.staging().load_folder(folder.path));
+  Plan plan = session.plan(lone.staging().load_folder(folder.path), {},
+                           lone.staging().saved_root(folder.path));
   for (Diagnostic& diagnostic :
-       lone.staging().located(std::exchange(plan.diagnostics, {}), folder.path).with_notes()) {
+       lone.staging().located(std::exchange(plan.diagnostics, {})).with_notes()) {
     if (!folder.calls.empty() && diagnostic.cause == Cause::unread_module)
       diagnostic.detail += " For a LocalModule, plan a Project that has it.";
     plan.diagnostics.add(std::move(diagnostic));
@@ -42,18 +43,18 @@ TFPP_INLINE ProjectPlans::operator bool() const noexcept {
 TFPP_INLINE ProjectPlans::operator Plan() const { return detail::combined_plan(*this); }
 
 TFPP_INLINE ProjectPlans plan_offline(const Project& project, const OfflineOptions& options) {
-  const detail::Assembly assembly = detail::assembly_of(project, options.target);
-  detail::Staging staging(assembly, {.target = options.target}, {assembly, options.directory});
-  std::map<std::string_view, const detail::FolderContent*> roots;
-  for (const Root& root : project.roots()) roots.emplace(root.content().path, &root.content());
+  const detail::Assembly assembly = detail::assembly_of(project, options.target, options.directory);
+  detail::Staging staging(assembly, {.target = options.target});
+  std::map<std::string, std::vector<detail::FolderLink>> reads;
+  for (const Root& root : project.roots()) reads.emplace(root.path(), root.content().reads);
   const OfflineOptions own = assembly.with_own_schemas(options);
   detail::OfflineSession session(own, /*is_staged=*/true);
   ProjectPlans plans;
   std::map<std::string, detail::Traced> states;
-  for (const std::string& root : assembly.order()) {
+  for (const std::string& root : detail::Coverage(assembly).all_roots(assembly)) {
     detail::RemoteStates read;
     std::map<std::string, JsonValue> secrets;
-    for (const detail::FolderLink& other : roots.at(root)->reads) {
+    for (const detail::FolderLink& other : reads[root]) {
       if (!read.emplace(detail::remote_state_name(other.path), states.at(other.path)).second)
         continue;
       const Plan& source = plans.at(other.path);
@@ -62,9 +63,10 @@ TFPP_INLINE ProjectPlans plan_offline(const Project& project, const OfflineOptio
         if (output.sensitive) secrets.emplace(other.path + ':' + output.name, output.after);
     }
     session.expect_secrets(!secrets.empty());
-    Plan& plan = plans[root] = session.plan(staging.load_folder(root), read);
+    Plan& plan = plans[root] =
+        session.plan(staging.load_folder(root), read, staging.saved_root(root));
     plan.read_secrets = std::move(secrets);
-    plan.diagnostics = staging.located(plan.diagnostics, root);
+    plan.diagnostics = staging.located(plan.diagnostics);
     states.emplace(root, session.last_state(root));
   }
   for (auto& entry : plans) session.judge_options(entry.second);

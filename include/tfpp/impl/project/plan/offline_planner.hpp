@@ -184,7 +184,7 @@ class OfflinePlanner {
     }
     leave_out(block,
               joined({"Unless you use Mocks::module, it cannot be read, because ", reason, ". ",
-                      advice_to_init(caller.is_for_opentofu())}),
+                      advice_to_install(caller.is_for_opentofu(), plan_.folders().saved_root())}),
               Cause::uninstalled_module);
   }
 

@@ -47,10 +47,11 @@ class OfflineSession {
   void allow_missing_modules() noexcept { allows_missing_modules_ = true; }
 
   /// Checks and plans a root module.
-  Plan plan(const LoadedDirectory& root, const RemoteStates& states = {}) {
+  Plan plan(const LoadedDirectory& root, const RemoteStates& states = {},
+            const std::optional<SavedRoot>& saved = {}) {
     const Schemas* const schemas = schemas_for(*root);
     const LoadedDirectory module = described(root, schemas);
-    LoadedFolders called;
+    LoadedFolders called{.saved_root = saved};
     Diagnostics problems = without_replaced_values(
         check_loaded(module, check_options(schemas), called, /*wants_only_failure=*/true));
     if (!problems.has_errors() && !inputs_.is_staged && lacks_configuration(module)) {

@@ -158,10 +158,12 @@ class PlanScope final : public InstanceScope {
 
   /// Terraform is taken to start in the root module's directory.
   std::string known_working_directory() override {
-    const std::string& folder = plan_.root_module.folder();
+    const std::optional<SavedRoot>& saved = plan_.folders().saved_root();
+    const bool is_saved = saved && saved->is_whole;
+    const std::string& folder = is_saved ? saved->directory : plan_.root_module.folder();
     std::error_code error;
     const auto path = std::filesystem::absolute(filesystem_path(folder), error).lexically_normal();
-    if (error || plan_.inputs.is_staged || folder.empty()) return {};
+    if (error || (plan_.inputs.is_staged && !is_saved) || folder.empty()) return {};
     return PathText(path.has_filename() ? path : path.parent_path());
   }
 

@@ -3,7 +3,8 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/project/paths.hpp>
-#include <tfpp/impl/project/save/accepted_losses.hpp>
+#include <tfpp/impl/project/report_text.hpp>
+#include <tfpp/impl/project/save/save_outcome.hpp>
 #include <tfpp/predicates/projects.hpp>
 
 #include <string>
@@ -15,15 +16,10 @@ inline namespace v1 {
 TFPP_INLINE testing::Verdict Project::is_current(const PathText& folder,
                                                  ProjectOptions options) const {
   options.dry_run = true;
-  const SaveReport report = save(folder, options);
+  const auto [report, refusal] = detail::save_project(*this, folder, options);
   if (!report.unaccepted.empty())
-    return {false,
-            detail::joined({folder, " cannot be saved: ", detail::refusal_of(report.unaccepted)})};
-  std::string doubts;
-  for (const std::string& warning : report.warnings)
-    doubts += detail::joined({"warning: ", warning, "\n"});
-  for (const auto& [root, found] : report.moves)
-    doubts += detail::joined({"moves in ", root, ":\n", found.text()});
+    return {false, detail::joined({folder, " cannot be saved: ", refusal})};
+  std::string doubts = detail::losses_text(report) + detail::doubts_text(report);
   if (!report.has_changes()) {
     if (doubts.empty()) return {true, detail::joined({folder, " is current"})};
     doubts.pop_back();

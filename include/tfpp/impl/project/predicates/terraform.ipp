@@ -4,8 +4,11 @@
 #include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/held_files.hpp>
+#include <tfpp/impl/project/coverage.hpp>
 #include <tfpp/impl/project/folder_content.hpp>
 #include <tfpp/impl/project/refactor/root_version.hpp>
+#include <tfpp/impl/project/staging.hpp>
+#include <tfpp/impl/project/states/shared_states.hpp>
 #include <tfpp/predicates/terraform.hpp>
 
 #include <filesystem>
@@ -74,7 +77,7 @@ class TerraformTrial {
     for (const fs::directory_entry& entry : fs::directory_iterator(fs::absolute(folder), error)) {
       const std::string name = entry.path().filename().native();
       if (FileName(name).suffixes == nullptr && !belongs_to_tool(name) &&
-          !fs::exists(directory_.path() / name) && !error)
+          !fs::exists(fs::symlink_status(directory_.path() / name)) && !error)
         fs::create_symlink(entry.path(), directory_.path() / name, error);
       // `init` rewrites the lock file, so it gets a copy.
       if (name == grammar::dependency_lock_file && !error)
@@ -144,21 +147,24 @@ TFPP_INLINE testing::TerraformVerdict validate_roots(const Project& project,
   const std::optional<TerraformProgram> program =
       options.program ? options.program : find_terraform();
   if (!program) return without_terraform();
-  if (project.roots().empty()) return {false, "cannot tell, because the project has no roots"};
-  const TemporaryDirectory scratch;
-  project.save(scratch.path(), {.write = options.save.write});
+  const Assembly assembly = assembly_of(project, options.save.write.target, options.directory);
+  const std::vector<std::string> roots = Coverage(assembly).all_roots(assembly);
+  if (roots.empty()) return {false, "cannot tell, because the project has no roots"};
+  require_own_states(assembly.backends(), assembly.saved_in());
+  Staging staging(assembly, options.save.write);
   bool has_passed = true;
   std::string message;
   std::vector<std::string> invalid_roots;
-  for (const std::string& root : project.in_order()) {
-    std::filesystem::create_directories(scratch.path() / root);
+  for (const std::string& root : roots) {
+    const std::filesystem::path copy = staging.prepare(root);
     // A new root has no folder until the first save.
-    const std::string original = saved_directory_of(
-        options.directory.empty() ? project.own_files().saved_in : options.directory, root);
+    const std::string original = staging.saved_root(root).directory;
     const bool is_saved = !original.empty() && std::filesystem::exists(original);
-    TerraformTrial trial(
-        with_documents(WorkingDirectory::in_scratch(*program, scratch, root), project, root),
-        is_saved ? original : "", options.run);
+    TerraformTrial trial(with_documents(WorkingDirectory::in_scratch(
+                                            *program, staging.directory(),
+                                            copy.lexically_relative(staging.directory().path())),
+                                        project, root),
+                         is_saved ? original : "", options.run);
     const testing::TerraformVerdict own = trial.verdict(
         "validate", false, [&] { return trial.directory().validate({.run = options.run}); });
     has_passed = has_passed && own;

@@ -12,11 +12,13 @@
 #include <filesystem>
 #include <functional>
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <string_view>
 #include <system_error>
 #include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -52,9 +54,7 @@ class DataFiles {
   /// The patterns that a search has yet to read. A template adds those of the files that it reads.
   using Pending = std::set<std::string>;
 
-  static std::string normal(const std::string& path) {
-    return PathText(filesystem_path(path).lexically_normal());
-  }
+  static std::string normal(const std::string& path) { return FileIndex::normal(path); }
 
   std::string search(const std::string& pattern) {
     std::set<std::string> done;
@@ -102,8 +102,11 @@ class DataFiles {
           FileName(other).suffixes != nullptr || name == "README.md")
         return;
       if (version_.fetch) version_.fetch(other);
+      const auto has_it = [path = normal(in_root(other))](const FileIndex::Digest& one) {
+        return one->paths.contains(path);
+      };
       if (system::type_of(in_root(other)) == system::FileType::regular &&
-          !read_.contains(normal(in_root(other))))
+          std::ranges::none_of(read_, has_it))
         pending.insert(other);
     });
   }
@@ -126,9 +129,10 @@ class DataFiles {
   }
 
   /// Adds a pattern for each file that `text` reads if it is a template.
-  static void add_reads(std::string_view text, std::set<std::string>& patterns) {
+  /// @param end Calls that start there or later are left out.
+  static void add_reads(std::string_view text, std::size_t end, std::set<std::string>& patterns) {
     for (const std::string_view call : {"file(", "fileset(", "fileexists("}) {
-      for (std::size_t at = 0; (at = text.find(call, at)) != std::string_view::npos;) {
+      for (std::size_t at = 0; (at = text.find(call, at)) < end;) {
         at += call.size();
         const std::string_view rest = text.substr(at).starts_with('"') ? text.substr(at + 1) : "";
         patterns.insert(pattern_in(rest));
@@ -136,18 +140,54 @@ class DataFiles {
     }
   }
 
-  /// Returns nothing for a missing file.
-  std::string digest_of_file(const std::string& path, Pending& pending) {
-    if (system::type_of(path) != system::FileType::regular) return {};
-    read_.insert(normal(path));
-    int error = 0;
-    std::string text = read_file(path, error);
-    if (error != 0) return {ValueSymbol::unseen};
+  /// Reads a file in pieces, because a wide pattern may match an archive of any size.
+  static FilesDigest digested(const std::string& path) {
+    constexpr std::size_t piece_size = 1U << 16U;
+    constexpr std::size_t longest_call = 1U << 12U;
     // Decoding these formats gives the same value with any line ends.
-    if (grammar::has_word("csv json yaml yml", path.substr(path.rfind('.') + 1)))
-      std::erase(text, '\r');
-    add_reads(text, pending);
-    return fingerprint(text);
+    const bool is_decoded =
+        grammar::has_word("csv json yaml yml", path.substr(path.rfind('.') + 1));
+    const system::File file(system::open_for_reading(path));
+    FilesDigest out;
+    Fingerprint hash;
+    std::string text;
+    for (bool is_last = false; !is_last;) {
+      int error = 0;
+      std::string piece = read_piece(file, piece_size, error);
+      if (error != 0) return {{ValueSymbol::unseen}};
+      is_last = piece.size() < piece_size;
+      if (is_decoded) std::erase(piece, '\r');
+      hash.add(piece);
+      text += piece;
+      const std::size_t end =
+          is_last ? text.size() : text.size() - (std::min)(text.size(), longest_call);
+      add_reads(text, end, out.reads);
+      text.erase(0, end);
+    }
+    out.text = hash.text();
+    return out;
+  }
+
+  /// Adds the file at `path` to `all`, unless it is missing.
+  void add_file(const std::string& path, FilesDigest& all) const {
+    // A save's copies of a large file are links to it.
+    std::error_code is_no_link;
+    const std::filesystem::path target =
+        std::filesystem::read_symlink(filesystem_path(path), is_no_link);
+    FileIndex::Digest& known =
+        version_.index->file(target.is_absolute() ? PathText(target) : PathText(normal(path)));
+    if (known == nullptr && system::type_of(path) != system::FileType::regular) return;
+    if (known == nullptr) known = std::make_shared<const FilesDigest>(digested(path));
+    all.text += known->text;
+    all.reads.insert(known->reads.begin(), known->reads.end());
+    all.paths.insert(normal(path));
+  }
+
+  /// Counts some files as read by the current search, and returns their digest.
+  std::string taken(const FileIndex::Digest& files, Pending& pending) {
+    read_.push_back(files);
+    pending.insert(files->reads.begin(), files->reads.end());
+    return files->text;
   }
 
   std::string digest_of_matches(const std::string& pattern, Pending& pending) {
@@ -159,7 +199,9 @@ class DataFiles {
     if (filesystem_path(path).has_root_path()) return {};
     if (path.find('*') != std::string::npos) return digest_of_many(path, pending);
     if (version_.fetch) version_.fetch(path);
-    std::string digest = digest_of_file(in_root(path), pending);
+    const auto file = std::make_shared<FilesDigest>();
+    add_file(in_root(path), *file);
+    std::string digest = taken(file, pending);
     if (!digest.empty() || !path.starts_with("../")) return digest;
     // An outside file that is missing here is another file once the root has moved.
     return normal(PathText(filesystem_path(version_.path_in_project) / filesystem_path(path)));
@@ -185,7 +227,11 @@ class DataFiles {
     // A wide pattern also matches the configuration, which changes with each save.
     const bool seeks_configuration = path.find(".tf", fixed) != std::string::npos;
     const bool is_elsewhere = path.find_first_not_of("./") < fixed;
-    std::string out;
+    // The unknown start of a path may lead out of the root.
+    const bool reads_shared = path.starts_with('*') && !is_anywhere && version_.shared_files;
+    FileIndex::Digest& known = version_.index->matches(start, path);
+    if (known != nullptr && !reads_shared) return taken(known, pending);
+    FilesDigest out;
     const auto add = [&](const std::string& folder, const std::set<std::string>& files) {
       for (const std::string& file : files) {
         const bool is_data = FileName(file).suffixes == nullptr || seeks_configuration;
@@ -193,21 +239,22 @@ class DataFiles {
             (path == "*" && file.ends_with("README.md")) ||
             !matches_glob(path.substr(fixed), is_anywhere ? "./" + file : file))
           continue;
-        out.append(file).append(is_data ? digest_of_file(folder + file, pending) : "");
+        out.text += file;
+        if (is_data) add_file(folder + file, out);
       }
     };
-    add(start, files_below(start));
-    // The unknown start of a path may lead out of the root.
-    if (path.starts_with('*') && !is_anywhere && version_.shared_files)
-      add(version_.top + '/', version_.shared_files());
-    return ValueSymbol::digest_of(out);
+    add(start, version_.index->files_in(start));
+    if (reads_shared) add(version_.top + '/', version_.shared_files());
+    out.text = ValueSymbol::digest_of(out.text);
+    known = std::make_shared<const FilesDigest>(std::move(out));
+    return taken(known, pending);
   }
 
   const RootVersion& version_;
   OfferedPaths offered_;
   bool has_computed_path_ = false;
   /// The files that the current search has digested.
-  std::set<std::string> read_{};
+  std::vector<FileIndex::Digest> read_{};
   std::map<std::string, std::string> digests_{};
 };
 

@@ -3,6 +3,7 @@
 
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/filesystem_path.hpp>
+#include <tfpp/impl/base/function_ref.hpp>
 
 #include <cstddef>
 #include <filesystem>
@@ -19,7 +20,8 @@ namespace detail {
 inline constexpr std::string_view manifest_file = ".tfpp-manifest.json";
 
 /// Returns whether a path is below one of some folders.
-inline bool is_in_any(const std::string& path, const std::set<std::string>& folders) {
+template <class Folders>
+bool is_in_any(const std::string& path, const Folders& folders) {
   for (std::size_t end = 0; (end = path.find('/', end + 1)) != std::string::npos;)
     if (folders.contains(path.substr(0, end))) return true;
   return false;
@@ -41,11 +43,11 @@ inline bool belongs_to_tool(const std::string& name) noexcept {
          name.find(".tfstate") != std::string::npos;
 }
 
-/// Returns the relative paths of the files below `directory`, except those that belong to a tool.
-/// Follows one link to each other directory that is not above the link.
-inline std::set<std::string> files_below(const std::string& directory) {
+/// Calls `found` with the relative path of each file below `directory`, except those that belong to
+/// a tool. Follows one link to each other directory that is not above the link.
+inline void for_each_file_below(const std::string& directory,
+                                FunctionRef<void(const std::string&)> found) {
   namespace fs = std::filesystem;
-  std::set<std::string> paths;
   std::error_code error;
   const fs::path start = filesystem_path(directory);
   std::set<fs::path> linked;
@@ -63,9 +65,15 @@ inline std::set<std::string> files_below(const std::string& directory) {
         (at->is_symlink(error) && at->is_directory(error) && !is_new(at->path()))) {
       at.disable_recursion_pending();
     } else if (at->is_regular_file(error)) {
-      paths.insert(PathText(at->path().lexically_relative(start)));
+      found(PathText(at->path().lexically_relative(start)));
     }
   }
+}
+
+/// Returns the paths of those files.
+inline std::set<std::string> files_below(const std::string& directory) {
+  std::set<std::string> paths;
+  for_each_file_below(directory, [&](const std::string& path) { paths.insert(path); });
   return paths;
 }
 

@@ -67,10 +67,13 @@ class PossibleLosses {
     }
   };
 
+  /// A `merged` version has the objects of two states, so none of them is in another's way.
+  enum class State : bool { single, merged };
+
   /// @param added The `moved` blocks that `after` does not have yet.
   PossibleLosses(const RootVersion& before, const RootVersion& after,
-                 std::vector<MoveStatement> added = {})
-      : before_(before), after_(after), added_(std::move(added)) {
+                 std::vector<MoveStatement> added = {}, State state = State::single)
+      : before_(before), after_(after), added_(std::move(added)), state_(state) {
     deciding_ = compare({});
     if ((*before.directory)->variables().empty()) return;
     const OfferedValues old_values(before);
@@ -239,7 +242,10 @@ class PossibleLosses {
   std::set<std::string> compare(const Deployments& deployments) {
     const Inventory before(before_, &deployments.first);
     const Inventory after(after_, &deployments.second);
-    const std::vector<InstanceAddress> places = moves_in(after).apply(before.state());
+    const MoveGraph graph = moves_in(after);
+    std::vector<InstanceAddress> places = graph.apply(before.state());
+    for (std::size_t i = 0; state_ == State::merged && i < places.size(); ++i)
+      places[i] = graph.destination_of(before.items()[i].place);
     std::map<InstanceAddress, const InventoryItem*> declared;
     std::set<InstanceAddress> blocks;
     AddressTree remote_calls;
@@ -335,6 +341,7 @@ class PossibleLosses {
   const RootVersion& before_;
   const RootVersion& after_;
   std::vector<MoveStatement> added_;
+  State state_;
   /// The new address of each block, without keys.
   std::map<std::string, std::string> renamed_{};
   std::map<std::string, Entry> entries_{};

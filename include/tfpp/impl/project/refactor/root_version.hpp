@@ -7,6 +7,7 @@
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/check/module/binding.hpp>
+#include <tfpp/impl/project/refactor/file_index.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
 #include <tfpp/load/loaded_directory.hpp>
 #include <tfpp/source_map.hpp>
@@ -24,8 +25,6 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-using VariableSources = std::map<std::string, ValueReader, std::less<>>;
 
 /// The full path of each variable file, by its path in the project.
 using SharedValues = std::map<std::string, std::string>;
@@ -70,6 +69,8 @@ struct RootVersion {
   /// demand, and the copies of this object share them.
   std::shared_ptr<std::optional<std::set<std::string>>> offered_paths =
       std::make_shared<std::optional<std::set<std::string>>>();
+  /// Versions that read the same directories may share it.
+  std::shared_ptr<FileIndex> index = std::make_shared<FileIndex>();
 
   /// Takes the values of `other` for the variables that have none here.
   /// @param over_defaults Whether that includes the variables that have a default.

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -77,16 +78,17 @@ class OfferedValues {
     if (version.fetch_below && !(*version.directory)->variables().empty())
       version.path_in_project == "." ? version.fetch("*") : version.fetch_below("./", "*.json");
     const std::string& folder = version.directory->path();
-    for (const std::string& path : files_below(folder)) {
+    FileIndex& index = *version.index;
+    for (const std::string& path : index.files_in(folder)) {
       const FileName name(path);
       if (file_kind(path) == FileKind::variables && !name.is_automatic())
-        add(path, joined({folder, "/", path}));
+        add(path, joined({folder, "/", path}), index);
       if (name.suffixes == nullptr && path.ends_with(".json") && !usual.empty())
-        add_if_values(path, joined({folder, "/", path}), **version.directory);
+        add_if_values(path, members_of(joined({folder, "/", path}), index), **version.directory);
     }
     if (!version.shared_values) return;
     for (const auto& [name, path] : version.shared_values())
-      add(path_from_root(version.path_in_project, name), path);
+      add(path_from_root(version.path_in_project, name), path, index);
   }
 
   [[nodiscard]] const std::map<std::string, VariableSources>& by_file() const noexcept {
@@ -132,17 +134,25 @@ class OfferedValues {
   }
 
  private:
-  void add(const std::string& name, const std::string& path) {
-    by_file_[name] = values_in(*load_file(path));
+  void add(const std::string& name, const std::string& path, FileIndex& index) {
+    std::optional<VariableSources>& known = index.values(path);
+    if (!known) known = values_in(*load_file(path));
+    by_file_[name] = *known;
+  }
+
+  /// Returns the members of a JSON file, or nothing if it is no object.
+  static const VariableSources& members_of(const std::string& path, FileIndex& index) {
+    std::optional<VariableSources>& known = index.values(path);
+    if (known) return *known;
+    int error = 0;
+    std::string text = read_file(path, error);
+    if (text.find('{') >= text.find_first_of("[\"")) return known.emplace();
+    return known.emplace(values_in(*load(std::move(text), {.name = "values.tfvars.json"})));
   }
 
   /// `-var-file` takes JSON under any name, and ignores other keys. So a file counts if at least
   /// half of its keys are variables.
-  void add_if_values(const std::string& name, const std::string& path, const Document& module) {
-    int error = 0;
-    std::string text = read_file(path, error);
-    if (text.find('{') >= text.find_first_of("[\"")) return;
-    VariableSources values = values_in(*load(std::move(text), {.name = "values.tfvars.json"}));
+  void add_if_values(const std::string& name, VariableSources values, const Document& module) {
     const std::size_t count = values.size();
     std::erase_if(values, [&](const auto& entry) {
       return !text::is_identifier(entry.first) || !module.find("var." + entry.first);

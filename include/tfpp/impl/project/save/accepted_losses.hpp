@@ -35,44 +35,56 @@ inline bool accepts_loss(const ProjectOptions& options, const std::string& root,
   });
 }
 
-/// Returns `SaveReport::unaccepted`.
-inline std::vector<std::string> unaccepted_losses(const ByRoot<std::vector<MoveWarning>>& losses,
-                                                  const ProjectOptions& options) {
-  std::vector<std::string> lines;
-  for (const auto& [root, objects] : losses) {
-    for (const MoveWarning& object : objects)
-      if (!accepts_loss(options, root, object.address))
-        lines.push_back(text::printable(
-            without_passwords(joined({root, ":", object.address, ": ", object.reason}))));
-  }
-  return lines;
-}
+/// Continues the reason for a loss that a merge has brought.
+inline constexpr std::string_view accept_again =
+    "; a loss that the other branch accepted must be accepted for this save too";
 
-/// Starts the advice that is the same for all objects of a renamed scope.
-inline constexpr std::string_view scope_advice = "; if its scope was renamed, add ";
-
-/// Returns the part of a message that lists such lines, with the remedy. The objects of a scope
-/// share one line.
-inline std::string refusal_of(const std::vector<std::string>& unaccepted) {
-  const auto advice_in = [](std::string_view line) {
-    return line.substr((std::min)(line.rfind(scope_advice), line.size()));
-  };
-  std::map<std::string_view, std::size_t> counts;
-  for (const std::string& line : unaccepted) ++counts[advice_in(line)];
-  std::string out = "Terraform would destroy\n";
-  for (const std::string_view line : unaccepted) {
-    const std::string_view advice = advice_in(line);
-    const std::size_t count = advice.empty() ? 1 : std::exchange(counts[advice], 0);
-    if (count == 0) continue;
-    out +=
-        joined({"  ", line.substr(0, line.size() - advice.size()),
-                count == 1 ? "" : joined({" (and ", std::to_string(count - 1), " more objects)"}),
-                advice, "\n"});
+/// The losses that stop a save.
+class Refusal {
+ public:
+  Refusal(const ByRoot<std::vector<Loss>>& losses, const ProjectOptions& options) {
+    for (const auto& [root, objects] : losses) {
+      for (const Loss& object : objects)
+        if (options.refuse_losses && !accepts_loss(options, root, object.address))
+          losses_.push_back(
+              {joined({root, ":", object.address}), object.reason, object.scope_advice});
+    }
   }
-  return out +
-         "Add a move for each object that you want to keep, and put the other addresses into "
-         "ProjectOptions::accepted_losses.";
-}
+
+  /// Returns `SaveReport::unaccepted`.
+  [[nodiscard]] std::vector<std::string> lines() const {
+    std::vector<std::string> out;
+    out.reserve(losses_.size());
+    for (const Loss& object : losses_) out.push_back(line_of(object, ""));
+    return out;
+  }
+
+  /// Returns the part of a message that lists them, with the remedy. The objects of a scope share
+  /// one line.
+  [[nodiscard]] std::string text() const {
+    std::map<std::string_view, std::size_t> counts;
+    for (const Loss& object : losses_) ++counts[object.scope_advice];
+    std::string out = "Terraform would destroy\n";
+    for (const Loss& object : losses_) {
+      const std::size_t count =
+          object.scope_advice.empty() ? 1 : std::exchange(counts[object.scope_advice], 0);
+      if (count == 0) continue;
+      const std::string more = joined({" (and ", std::to_string(count - 1), " more objects)"});
+      out += joined({"  ", line_of(object, count == 1 ? "" : more), "\n"});
+    }
+    return out +
+           "Add a move for each object that you want to keep, and put the other addresses into "
+           "ProjectOptions::accepted_losses.";
+  }
+
+ private:
+  static std::string line_of(const Loss& object, std::string_view more) {
+    return text::printable(without_passwords(
+        joined({object.address, ": ", object.reason, more, object.scope_advice})));
+  }
+
+  std::vector<Loss> losses_{};
+};
 
 }  // namespace detail
 }  // namespace v1

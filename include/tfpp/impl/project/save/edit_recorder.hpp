@@ -2,9 +2,13 @@
 #pragma once
 
 #include <tfpp/impl/project/save/project_change.hpp>
+#include <tfpp/impl/project/save/rename_advice.hpp>
 #include <tfpp/impl/project/save/state_succession.hpp>
 
+#include <algorithm>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -30,7 +34,8 @@ class EditRecorder {
   /// Returns the next `History::blocks`.
   Recorded<ByRoot<BlockDigests>> run(const StateSuccession& succession) && {
     ByRoot<BlockDigests> unclaimed = history_.blocks;
-    for (const std::string& root : change_.after().hand_written()) follow(root, root);
+    for (const std::string& root : change_.after().hand_written())
+      if (!saved_.is_laid_over()) follow(root, root);
     for (const auto& [root, state] : change_.after().roots()) {
       const std::string& former = has_moves_ ? succession.former_path_of(root) : root;
       follow(root, former);
@@ -52,29 +57,87 @@ class EditRecorder {
     BlockDigests& next = out_.record[root] = recorded;
     if (!change_.after().files().load(root)) return;
     const RootDigests now = change_.after().digests_of(root);
-    warn_of_secrets(root, now);
+    if (!saved_.is_laid_over()) warn_of_secrets(root, now);
     if (is_generated(root) && !has_moves_) return record_save_without_moves(root, now, next);
     next.clear();
     for (const auto& [block, parts] : now.blocks) {
-      next[block] = parts.combined();
-      if (history_.follows_edits && !recorded.contains(block)) require_save(root, block);
+      if (is_statement(block))
+        moved_[root].insert(block_address_of(block.substr(block.find('.') + 1)));
+      if (is_recorded(root, block)) next[block] = parts.combined();
+      if (history_.follows_edits && !saved_.is_laid_over() && !recorded.contains(block))
+        require_save(root, block);
     }
-    // A change that this save makes is reported by comparing its two versions.
-    std::optional<RootDigests> found;
+    // A change that this save makes is reported by comparing its versions.
+    std::vector<RootDigests> compared;
+    std::vector<MoveWarning> gone;
     for (const auto& [block, digest] : recorded) {
+      // Whoever edits a hand-written file sees the effect in their own plan.
+      if (saved_.is_laid_over() && !digest.digest.empty() && !saved_.has_foreign_files()) continue;
       if (now.has(block, digest) || is_accounted_for(root, block, now)) continue;
-      if (!found) found = change_.before().digests_of(former);
-      if (!found->has(block, digest)) report(root, block, digest, now);
+      if (compared.empty()) compared = earlier_digests(former);
+      const auto has_it = [&, &name = block, &own = digest](const RootDigests& one) {
+        return one.has(name, own);
+      };
+      if (std::ranges::none_of(compared, has_it)) report(root, block, digest, now, gone);
     }
+    if (gone.empty()) return;
+    const RenameAdvice renames(renames_by_name(gone, recorded, next));
+    for (const MoveWarning& object : gone)
+      out_.findings.losses[root].push_back(renames.loss_of(object));
+  }
+
+  std::vector<RootDigests> earlier_digests(const std::string& root) {
+    std::vector<RootDigests> out{change_.before().digests_of(root)};
+    for (ProjectVersion& side : change_.sides()) out.push_back(side.digests_of(root));
+    return out;
+  }
+
+  /// A project that is laid over its folder answers only for the objects that it generates.
+  bool is_recorded(const std::string& root, const std::string& block) {
+    if (!saved_.is_laid_over()) return true;
+    const std::optional<InstanceAddress> address = InstanceAddress::parse(block);
+    return address && !is_statement(block) &&
+           change_.after().generated_steps(root, *address) == address->steps.size();
+  }
+
+  static bool is_statement(const std::string& block) {
+    return block.starts_with("moved.") || block.starts_with("removed.");
+  }
+
+  /// Pairs the blocks that are `gone` with new ones of their type. Only their names are known.
+  static std::map<std::string, LikelyRename> renames_by_name(const std::vector<MoveWarning>& gone,
+                                                             const BlockDigests& recorded,
+                                                             const BlockDigests& now) {
+    const auto traits_of = [](const std::string& block) {
+      const std::string start = block.substr(0, block.rfind('.') + 1);
+      Traits out{{start, 1}};
+      for (std::size_t at = start.size(); (at = block.find('_', at + 1)) != std::string::npos;)
+        out.emplace(start + block.substr(at), 1);
+      return out;
+    };
+    std::vector<Traits> before;
+    std::vector<Traits> after;
+    std::vector<std::string> added;
+    for (const MoveWarning& object : gone) before.push_back(traits_of(object.address));
+    for (const auto& [block, digest] : now)
+      if (!recorded.contains(block)) after.push_back(traits_of(added.emplace_back(block)));
+    std::map<std::string, LikelyRename> out;
+    for (const auto& [from, to] : BestPairs(before, after).run())
+      out[gone[from].address] = {gone[from].address, added[to]};
+    return out;
   }
 
   /// Adds the new blocks, and marks the changed ones for the next save with moves to report. A
   /// state may keep this version even if a later save undoes it.
   void record_save_without_moves(const std::string& root, const RootDigests& now,
-                                 BlockDigests& blocks) const {
-    for (const auto& [block, parts] : now.blocks) {
-      BlockDigest& entry = blocks.try_emplace(block, parts.combined()).first->second;
-      if (!now.has(block, entry) && missing_file(root, entry).empty()) entry.digest.clear();
+                                 BlockDigests& blocks) {
+    if (saved_.is_laid_over() && !change_.changes_files()) return;
+    for (const auto& [block, parts] : now.blocks)
+      if (is_recorded(root, block)) blocks.try_emplace(block, parts.combined());
+    for (auto& [block, entry] : blocks) {
+      const bool is_followed = now.blocks.contains(block) || saved_.is_laid_over();
+      if (is_followed && !now.has(block, entry) && missing_file(root, entry).empty())
+        entry.digest.clear();
     }
   }
 
@@ -86,10 +149,14 @@ class EditRecorder {
 
   /// Returns whether a block is gone, and a `moved` or `removed` block says what becomes of it.
   bool is_accounted_for(const std::string& root, const std::string& block, const RootDigests& now) {
-    const std::string first = outermost(block);
-    return !now.blocks.contains(block) &&
-           (now.blocks.contains("moved." + first) || now.blocks.contains("removed." + first) ||
-            moved_[root].contains(first) || moved_[root].contains(block));
+    const std::set<std::string>& starts = moved_[root];
+    return !now.blocks.contains(block) && (starts.contains(block) || has_module_of(starts, block));
+  }
+
+  static bool has_module_of(const std::set<std::string>& modules, const std::string& block) {
+    for (std::size_t end = 0; (end = block.find('.', end + 1)) != std::string::npos;)
+      if (modules.contains(block.substr(0, end))) return true;
+    return false;
   }
 
   /// Makes `is_current` fail. Whoever works in a hand-written root need not save after deleting a
@@ -112,7 +179,7 @@ class EditRecorder {
   }
 
   void report(const std::string& root, const std::string& block, const BlockDigest& recorded,
-              const RootDigests& now) {
+              const RootDigests& now, std::vector<MoveWarning>& gone) {
     const std::optional<InstanceAddress> address = InstanceAddress::parse(block);
     std::string reason = joined(
         {address && address->is_module()
@@ -132,29 +199,15 @@ class EditRecorder {
     } else {
       require_save(root, block);
     }
-    const bool is_statement = block.starts_with("moved.") || block.starts_with("removed.");
-    if (is_generated(root) && !is_statement && !now.blocks.contains(block))
-      out_.findings.losses[root].push_back(
-          {block,
-           has_foreign_files(root)
-               ? "another branch has deleted it, or someone has edited the generated files; a "
-                 "loss that the other branch accepted must be accepted for this save too"
-               : "it was deleted outside a save with moves"});
+    if (is_generated(root) && !is_statement(block) && !now.blocks.contains(block))
+      gone.push_back({block, saved_.has_foreign_files()
+                                 ? joined({"another branch has deleted it or renamed it, or "
+                                           "someone has edited the generated files",
+                                           accept_again})
+                                 : "it was deleted outside a save with moves"});
     if (is_generated(root)) return out_.findings.moves[root].unknown.push_back({block, reason});
     out_.findings.warnings.push_back(
         joined({"the hand-written root ", root, " may lose ", block, ": ", reason}));
-  }
-
-  /// Returns whether a generated file of `root` is not as the last save here left it.
-  bool has_foreign_files(const std::string& root) {
-    const auto [known, is_new] = foreign_.try_emplace(root);
-    for (const auto& entry : saved_.manifest().files) {
-      if (!is_new || known->second) break;
-      if (folder_of(entry.first) != root) continue;
-      std::optional<std::string> text = read_existing(saved_.path_of(entry.first));
-      known->second = !text || !saved_.manifest().restore_generated(entry.first, *text);
-    }
-    return known->second;
   }
 
   void warn_of_secrets(const std::string& root, const RootDigests& now) {
@@ -170,6 +223,7 @@ class EditRecorder {
   /// Reports a recorded root that is gone without this save's doing, or keeps its record for later.
   void follow_missing_root(const std::string& root, const BlockDigests& blocks) {
     const bool was_hand_written = history_.hand_written.contains(root);
+    if (was_hand_written && saved_.is_laid_over()) return;
     if (was_hand_written ? change_.damaged().contains(root) : !has_moves_) {
       out_.record[root] = blocks;
     } else if (was_hand_written && !saved_.has_generated_in(root)) {
@@ -189,9 +243,9 @@ class EditRecorder {
   const SavedFolder& saved_;
   const History& history_;
   bool has_moves_;
-  /// The blocks from which a recorded move starts. A merge brings those of another branch.
+  /// The blocks at which a `moved` or `removed` block starts. A merge brings those of another
+  /// branch.
   ByRoot<std::set<std::string>> moved_{};
-  ByRoot<bool> foreign_{};
   Recorded<ByRoot<BlockDigests>> out_{};
 };
 

@@ -25,11 +25,13 @@ class FileDifferences {
   FileDifferences(std::string prefix, const FileContents& files, const Schemas* schemas)
       : prefix_(std::move(prefix)), secrets_(schemas) {
     for (const auto& [path, content] : files)
-      if (!may_declare(path)) secrets_.add_data(prefix_ + path, content.text);
+      if (!may_declare(path)) secrets_.add_data(prefix_ + path, content.text.str());
     for (const auto& [path, content] : files)
-      if (may_declare(path)) secrets_.add_file(prefix_ + path, *load(content.text, {.name = path}));
-    for (const std::string& path : files_below(prefix_))
+      if (may_declare(path))
+        secrets_.add_file(prefix_ + path, *load(content.text.str(), {.name = path}));
+    for_each_file_below(prefix_, [&](const std::string& path) {
       if (may_declare(path)) secrets_.add_file(prefix_ + path, *load_file(prefix_ + path));
+    });
   }
 
   /// Compares by meaning if Terraform reads the file, and otherwise by line.

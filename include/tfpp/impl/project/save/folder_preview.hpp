@@ -10,10 +10,12 @@
 
 #include <cerrno>
 #include <cstddef>
+#include <cstdint>
 #include <filesystem>
 #include <fstream>
 #include <ios>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -25,21 +27,37 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// One version of the project's folder, in a temporary directory. Unlike `Staging`, it also gets
-/// the files that users keep next to the generated ones, as they are needed.
+/// What all versions of a folder have in common during one save.
+struct PreviewContext {
+  const SavedFolder& saved;
+  std::optional<Target> target{};
+  /// The folders in which a search from the top of the project finds nothing.
+  std::set<std::string> hidden{};
+  /// The folders whose files no other root shares, even in a version that generates nothing there.
+  std::set<std::string> joined{};
+  /// For each file that is kept by hand: its first copy, or an empty path if it gets none.
+  std::map<std::filesystem::path, std::filesystem::path> copies{};
+  std::shared_ptr<FileIndex> index = std::make_shared<FileIndex>();
+};
+
+/// One version of the project's folder, in a temporary directory. It gets the files that users keep
+/// next to the generated ones only as they are needed, so that nothing else decides a digest.
 class FolderPreview {
  public:
-  /// @param saved Says which files are generated. Must outlive this object.
-  FolderPreview(const SavedFolder& saved, const FileContents& generated,
-                const std::optional<Target>& target)
-      : saved_(saved),
-        folder_(std::filesystem::absolute(filesystem_path(saved.path_of(""))).lexically_normal()),
-        target_(target) {
+  /// @param context Must outlive this object.
+  /// @param amendments Files that stand in for hand-written ones.
+  FolderPreview(PreviewContext& context, const FileContents& generated,
+                const FileContents& amendments)
+      : context_(context),
+        saved_(context.saved),
+        folder_(std::filesystem::absolute(filesystem_path(saved_.path_of(""))).lexically_normal()) {
     for (const auto& [path, content] : generated) {
-      write(folder_ / filesystem_path(path), content.text);
+      write(folder_ / filesystem_path(path), content.text.str());
       if (FileName(path).is_configuration()) folders_.insert(folder_of(path));
     }
     for (const auto& file : generated) note_if_shared(file.first);
+    for (const auto& [path, content] : amendments)
+      write(folder_ / filesystem_path(path), content.text.str());
   }
 
   /// Returns the path of the copy.
@@ -76,8 +94,10 @@ class FolderPreview {
   void fetch_below(const std::string& folder, const std::string& names) {
     const std::filesystem::path real = below(folder_, folder);
     if (!searched_.emplace(real, names).second) return;
-    for (const std::string& file : files_below(PathText(real)))
-      if (matches_glob(names, file)) copy(real / filesystem_path(file));
+    for_each_file_below(PathText(real), [&](const std::string& file) {
+      if (matches_glob(names, file) && (real != folder_ || !is_in_any(file, context_.hidden)))
+        copy(real / filesystem_path(file));
+    });
   }
 
   /// Returns the fetched files that are in no folder with generated configuration files.
@@ -121,7 +141,8 @@ class FolderPreview {
         copy(real / filesystem_path(name));
     });
     const LoadedDirectory& loaded =
-        loaded_.emplace(real, load_directory(copy_of(real), {.target = target_})).first->second;
+        loaded_.emplace(real, load_directory(copy_of(real), {.target = context_.target}))
+            .first->second;
     for (const BlockView& call : loaded->blocks(grammar::module_block.name)) {
       const std::string_view source = text_in(call.get("source"));
       if (ModuleFolders::is_local(source) && loaded_.size() < most_folders)
@@ -131,7 +152,7 @@ class FolderPreview {
   }
 
   void note_if_shared(const std::string& path) {
-    if (!is_in_any(path, folders_)) shared_.insert(path);
+    if (!is_in_any(path, folders_) && !is_in_any(path, context_.joined)) shared_.insert(path);
   }
 
   /// Recognizes the output of `plan -out` and of `show -json`.
@@ -151,31 +172,72 @@ class FolderPreview {
     if (!std::filesystem::is_regular_file(real, error)) return;
     // A link to a generated file shows this version of it.
     const std::filesystem::path target = real_path(real).lexically_relative(real_folder_);
-    const bool is_generated = saved_.manifest().files.contains(PathText(target));
-    int failure = 0;
-    const std::string text =
-        read_file(PathText(is_generated ? copy_of(folder_ / target) : real), failure);
-    if (is_generated && failure != 0) return;
-    // Someone else's private file, such as a state, is no reason to stop.
-    if (failure != 0 && (failure != EACCES || FileName(PathText(real)).is_configuration()))
-      fail_file("read", PathText(real), failure);
-    if (failure != 0 || is_saved_plan(text)) return;
-    write(real, text);
+    if (saved_.manifest().files.contains(PathText(target))) {
+      if (!std::filesystem::exists(copy_of(folder_ / target), error)) return;
+      share(copy_of(folder_ / target), real);
+    } else if (const auto [first, is_new] = context_.copies.try_emplace(real); is_new) {
+      if (!copy_original(real)) return;
+      first->second = copy_of(real);
+    } else {
+      if (first->second.empty()) return;
+      share(first->second, real);
+    }
     note_if_shared(PathText(real.lexically_relative(folder_)));
     has_own_files_ = has_own_files_ || !belongs_to_tool(PathText(real.filename()));
+  }
+
+  /// Returns false for a file that no configuration reads.
+  bool copy_original(const std::filesystem::path& real) {
+    constexpr std::uintmax_t largest_copy = 1U << 20U;
+    const std::string path = PathText(real.lexically_relative(folder_));
+    if (FileName(path).is_configuration()) {
+      write(real, saved_.text(path).value_or(FileText()).str());
+      return true;
+    }
+    std::error_code error;
+    const bool is_large = std::filesystem::file_size(real, error) > largest_copy;
+    int failure = 0;
+    const std::string text = saved_.reader().has_read(path)
+                                 ? saved_.text(path).value_or(FileText()).str()
+                             : is_large ? read_start(PathText(real), failure)
+                                        : read_file(PathText(real), failure);
+    // Someone else's private file, such as a state, is no reason to stop.
+    if (failure != 0 && failure != EACCES) fail_file("read", PathText(real), failure);
+    if (failure != 0 || is_saved_plan(text)) return false;
+    is_large ? share(real, real) : write(real, text);
+    return true;
+  }
+
+  /// Gives the copy of `real` the bytes of the file `source`, if possible without copying them.
+  void share(const std::filesystem::path& source, const std::filesystem::path& real) const {
+    namespace fs = std::filesystem;
+    std::error_code error;
+    fs::create_directories(copy_of(real).parent_path(), error);
+    // A hard link to the original would change its time stamp.
+    source == real ? fs::create_symlink(source, copy_of(real), error)
+                   : fs::create_hard_link(source, copy_of(real), error);
+    if (error) fs::copy_file(source, copy_of(real), error);
+    note_copy(real, error.value());
   }
 
   void write(const std::filesystem::path& real, const std::string& text) const {
     std::error_code error;
     std::filesystem::create_directories(copy_of(real).parent_path(), error);
-    if (!(std::ofstream(copy_of(real), std::ios::binary) << text << std::flush))
-      fail_file("make a temporary copy of", PathText(real), errno, "; make room, or set TMPDIR");
+    const bool is_written =
+        static_cast<bool>(std::ofstream(copy_of(real), std::ios::binary) << text << std::flush);
+    note_copy(real, is_written ? 0 : errno == 0 ? EIO : errno);
   }
 
+  void note_copy(const std::filesystem::path& real, int error) const {
+    if (error != 0)
+      fail_file("make a temporary copy of", PathText(real), error, "; make room, or set TMPDIR");
+    context_.index->add(PathText(copy_of(real)));
+  }
+
+  PreviewContext& context_;
   const SavedFolder& saved_;
   std::filesystem::path folder_;
   std::filesystem::path real_folder_ = real_path(folder_);
-  std::optional<Target> target_;
   TemporaryDirectory directory_{};
   std::set<std::string> folders_{};
   std::map<std::filesystem::path, LoadedDirectory> loaded_{};

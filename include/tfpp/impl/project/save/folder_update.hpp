@@ -48,12 +48,30 @@ class FolderUpdate {
     for (const auto& [path, fingerprints] : manifest_.files)
       if (!files_.contains(path)) compare(path, nullptr);
     std::sort(report_.edited.begin(), report_.edited.end());
-    if (!with_diff || !manifest_.is_pending || report_.has_changes()) return;
+    const bool lacks_manifest = !saved.has_manifest() && !files_.empty();
+    if (!with_diff || !(manifest_.is_pending || lacks_manifest) || report_.has_changes()) return;
     report_.written.emplace_back(manifest_file);
-    report_.diff = "finish a save that was interrupted\n";
+    report_.diff = lacks_manifest ? joined({"create ", manifest_file,
+                                            ", which is missing; if Git ignores it, commit it\n"})
+                                  : "finish a save that was interrupted\n";
   }
 
   [[nodiscard]] const SaveReport& report() const noexcept { return report_; }
+
+  /// Describes how each edited file differs from the one that the project has.
+  [[nodiscard]] std::string edits() {
+    std::string out;
+    for (const std::string& path : report_.edited) {
+      const auto wanted = files_.find(path);
+      const std::optional<FileText>& found = saved_.text(path);
+      if (wanted == files_.end() || !found || has_conflict(found->str()) ||
+          wanted->second.mode.withheld != 0)
+        continue;
+      out += joined({"from the program's ", path, " to the one in the folder:\n"});
+      append_lines(out, differences().of(path, wanted->second.text.str(), found->str()));
+    }
+    return out;
+  }
 
   /// Writes the files, and a manifest with `history`.
   /// @param report That of the whole save, for the message if its last step fails.
@@ -105,17 +123,17 @@ class FolderUpdate {
 
  private:
   /// Stands among the fingerprints of a file that was already there, so that no save wrote it.
-  static std::string found_mark(const std::string& text) { return "found " + fingerprint(text); }
+  static std::string found_mark(const FileText& text) { return "found " + text.digest(); }
 
   [[nodiscard]] Manifest finished_manifest(const History& history) const {
     Manifest finished{.history = history};
-    for (const auto& [path, content] : files_) finished.files[path] = {fingerprint(content.text)};
+    for (const auto& [path, content] : files_) finished.files[path] = {content.text.digest()};
     for (const std::string& path : report_.unchanged) {
       if (files_.at(path).is_rendered) continue;
       // A checkout may have given both a copy and its source other line ends. The entry stays then.
-      std::string text = files_.at(path).text;
+      FileText text = files_.at(path).text;
       if (!manifest_.is_pending) manifest_.restore_generated(path, text);
-      finished.files[path] = {fingerprint(text)};
+      finished.files[path] = {text.digest()};
       if (!manifest_.files.contains(path) || manifest_.accepts(path, found_mark(text)))
         finished.files[path].insert(finished.files[path].begin(), found_mark(text));
     }
@@ -124,17 +142,18 @@ class FolderUpdate {
 
   /// @param content The new content, or null for a file that the project no longer has.
   void compare(const std::string& path, const FileContent* content) {
-    std::optional<std::string> existing = read_existing(prefix_ + path);
+    std::optional<FileText> existing = saved_.text(path);
     if (content == nullptr && !existing) return;
-    if (content == nullptr && is_state_text(*existing)) {
+    if (content == nullptr && is_state_text(existing->str())) {
       report_.warnings.push_back(
           path +
           " is no longer in the project, but stays, because it is a state and may be in use");
       return;
     }
     const auto is_wanted = [&] { return content != nullptr && existing == content->text; };
-    const bool is_edited =
-        existing && !is_wanted() && !manifest_.restore_generated(path, *existing);
+    const bool is_edited = existing && !is_wanted() &&
+                           !manifest_.restore_generated(path, *existing) &&
+                           !is_followed(path, *existing, content);
     if (is_wanted()) {
       const system::Access access = system::access_of(prefix_ + path);
       const bool has_mode = content->mode.applied_to(access.mode) == access.mode;
@@ -158,8 +177,23 @@ class FolderUpdate {
                             path, "\n"});
     // The difference would show the contents of a private file.
     if (!existing || content == nullptr || content->mode.withheld != 0) return;
-    if (!differences_) differences_.emplace(prefix_, files_, schemas_);
-    append_lines(report_.diff, differences_->of(path, *existing, content->text));
+    append_lines(report_.diff, differences().of(path, existing->str(), content->text.str()));
+  }
+
+  /// Returns whether the program now generates what someone has made of a generated file, so that
+  /// overwriting it loses only a layout.
+  [[nodiscard]] bool is_followed(const std::string& path, const FileText& edited,
+                                 const FileContent* content) const {
+    if (!saved_.is_laid_over() || content == nullptr || !content->is_rendered ||
+        !manifest_.files.contains(path))
+      return false;
+    const Loaded found = load(edited.str(), {.name = path, .schemas = schemas_});
+    const Loaded wanted = load(content->text.str(), {.name = path, .schemas = schemas_});
+    return found && wanted && changes_between(*found, *wanted, /*with_comments=*/true).empty();
+  }
+
+  FileDifferences& differences() {
+    return differences_ ? *differences_ : differences_.emplace(prefix_, files_, schemas_);
   }
 
   /// Returns someone else's file where `path` needs a directory, or their entry at or below it.
@@ -199,7 +233,7 @@ class FolderUpdate {
   void save(const Manifest& manifest) const {
     const std::string path = joined({prefix_, manifest_file});
     const std::string text = manifest.text();
-    if (with_line_ends(read_existing(path).value_or(""), "\n") == text)
+    if (!report_.has_changes() && with_line_ends(saved_.manifest_text(), "\n") == text)
       return remove_leftovers_of(prefix_, manifest_file);
     replace_file(path, text);
   }

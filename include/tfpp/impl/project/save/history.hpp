@@ -93,8 +93,21 @@ struct History {
   /// The states of the hand-written roots. One that is gone stays until a generated root takes
   /// over.
   ByRoot<StateDigests> hand_written{};
+  /// The folders that are no roots any more, but still have variable files. No other root uses
+  /// these.
+  std::set<std::string> former_roots{};
   /// Whether the digests were read from a manifest of version 1.
   bool is_migrated = false;
+};
+
+/// An object that `refuse_losses` protects.
+struct Loss {
+  std::string address{};
+  std::string reason{};
+  /// Continues `reason`, with the advice that all objects of a renamed scope share.
+  std::string scope_advice{};
+
+  [[nodiscard]] MoveWarning warning() const { return {address, reason + scope_advice}; }
 };
 
 /// What a step of a save has to say.
@@ -104,7 +117,7 @@ struct SaveFindings {
   /// The changes by hand that keep the folder from being current until a save records them.
   std::set<std::string> unrecorded{};
   /// The objects that `refuse_losses` protects, whether or not the program accepts their loss.
-  ByRoot<std::vector<MoveWarning>> losses{};
+  ByRoot<std::vector<Loss>> losses{};
 
   /// @param later Has only `unknown` objects among its `moves`.
   void add(SaveFindings later) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/file_text.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/project/paths.hpp>
@@ -14,6 +15,7 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -34,6 +36,12 @@ inline std::string with_line_ends(std::string_view text, std::string_view line_e
   out += text;
   return out;
 }
+
+/// An error whose remedy includes a save with `ProjectOptions::overwrite_edits`.
+class TFPP_VISIBLE NeedsOverwrite : public Error {
+ public:
+  using Error::Error;
+};
 
 /// What earlier saves wrote into a folder.
 struct Manifest {
@@ -56,7 +64,7 @@ struct Manifest {
     };
     if (!json && has_conflict(*text)) {
       const std::string shown = text::printable(path);
-      throw Error(
+      throw NeedsOverwrite(
           joined({"cannot read the manifest ", shown,
                   ": it has a merge conflict. These steps keep the moves of both branches:\n",
                   "  git checkout --ours -- ", shell_quoted(shown), "\n",
@@ -78,6 +86,8 @@ struct Manifest {
     try {
       manifest.history = version == 1 ? digests_of_version_1(json) : digests_in(json);
       manifest.history.deleted = table_in<Deletions>(json, "deleted");
+      for (const ValueReader root : json["former_roots"])
+        manifest.history.former_roots.insert(root.as<std::string>());
     } catch (const Error& error) {
       reject(joined({"An entry is not valid: ", error.what(), "."}));
     }
@@ -94,13 +104,13 @@ struct Manifest {
   }
 
   /// Returns whether a save wrote `text`, apart from its line ends, and if so restores those.
-  bool restore_generated(std::string_view path, std::string& text) const {
-    if (accepts(path, fingerprint(text))) return true;
-    if (text.find('\0') != std::string::npos) return false;
+  bool restore_generated(std::string_view path, FileText& text) const {
+    if (accepts(path, text.digest())) return true;
+    if (text.str().find('\0') != std::string::npos) return false;
     for (const std::string_view line_end : {"\n", "\r\n"}) {
-      std::string generated = with_line_ends(text, line_end);
-      if (!accepts(path, fingerprint(generated))) continue;
-      text = std::move(generated);
+      const FileText generated(with_line_ends(text.str(), line_end));
+      if (!accepts(path, generated.digest())) continue;
+      text = generated;
       return true;
     }
     return false;
@@ -118,6 +128,7 @@ struct Manifest {
     if (history.follows_edits) add_blocks_to(json);
     if (!history.states.empty()) json.set("states", json_of(history.states));
     if (!history.hand_written.empty()) json.set("hand_written", json_of(history.hand_written));
+    if (!history.former_roots.empty()) json.set("former_roots", history.former_roots);
     return JsonValue(json).json(Layout::pretty) + '\n';
   }
 

@@ -62,6 +62,11 @@ class AddressFates {
     return addresses_.contains(destination_of(address));
   }
 
+  /// Returns whether the moves take the object to another address that is declared.
+  [[nodiscard]] bool is_moved(const std::string& address) const {
+    return destination_of(address) != address && is_kept(address);
+  }
+
   /// Returns whether a `removed` block says what becomes of the object.
   [[nodiscard]] bool is_removed(const std::string& address) const {
     const std::optional<InstanceAddress> last =
@@ -88,7 +93,7 @@ struct LossRecord {
   /// See `History::missing_moves`.
   std::vector<RecordedMove> missing_moves{};
   /// See `SaveFindings::losses`.
-  ByRoot<std::vector<MoveWarning>> by_root{};
+  ByRoot<std::vector<Loss>> by_root{};
 
   /// Adds the `Moved` line to each loss that looks like a rename, and repeats those of earlier
   /// saves.
@@ -97,7 +102,7 @@ struct LossRecord {
   void update(const std::string& root, const std::string& former, const Inventory& after,
               std::vector<MoveStatement> moves, const RenameAdvice& renames,
               MoveSuggestions& news) {
-    std::vector<MoveWarning>& losses = by_root[root];
+    std::vector<Loss>& losses = by_root[root];
     if (news.lost.empty() && missing_moves.empty() && losses.empty()) return;
     const AddressFates fates(after, std::move(moves));
     std::erase_if(missing_moves, [&](const RecordedMove& move) {
@@ -116,20 +121,18 @@ struct LossRecord {
            joined({"an earlier save dropped its address", advice_to_move(move.from, move.to),
                    ", and otherwise list it in accepted_losses or raise the version"})});
     }
-    for (MoveWarning& object : losses)
-      if (const LikelyRename* const rename = renames.find(object.address))
-        object.reason += renames.for_rename(*rename);
+    for (Loss& object : losses) object = renames.loss_of(object.warning());
     for (MoveWarning& object : news.lost) {
-      const LikelyRename* const rename = renames.find(object.address);
-      if (rename == nullptr) continue;
-      object.reason += renames.for_rename(*rename);
-      missing_moves.push_back(
-          {{rename->from, rename->to, "same type"}, root, version_of_new_moves(options)});
+      object = losses.emplace_back(renames.loss_of(object)).warning();
+      if (const LikelyRename* const rename = renames.find(object.address))
+        missing_moves.push_back(
+            {{rename->from, rename->to, "same type"}, root, version_of_new_moves(options)});
     }
-    news.lost.insert(news.lost.end(), earlier.begin(), earlier.end());
-    losses.insert(losses.end(), news.lost.begin(), news.lost.end());
-    std::erase_if(losses,
-                  [&](const MoveWarning& object) { return fates.is_removed(object.address); });
+    for (const MoveWarning& object : earlier) {
+      news.lost.push_back(object);
+      losses.push_back({object.address, object.reason});
+    }
+    std::erase_if(losses, [&](const Loss& object) { return fates.is_removed(object.address); });
   }
 };
 

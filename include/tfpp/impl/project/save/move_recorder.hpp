@@ -5,6 +5,8 @@
 #include <tfpp/impl/project/refactor/move_finder.hpp>
 #include <tfpp/impl/project/refactor/skipped_versions.hpp>
 #include <tfpp/impl/project/save/accepted_losses.hpp>
+#include <tfpp/impl/project/save/branch_links.hpp>
+#include <tfpp/impl/project/save/lost_objects.hpp>
 #include <tfpp/impl/project/save/merged_moves.hpp>
 #include <tfpp/impl/project/save/missing_moves.hpp>
 #include <tfpp/impl/project/save/state_succession.hpp>
@@ -111,9 +113,9 @@ class MoveRecorder {
   void keep_hand_written(const std::string& root, std::vector<RecordedMove>& moves) {
     const std::string path = path_in(root, moved_file);
     if (manifest_.is_pending || (moves.empty() && !manifest_.files.contains(path))) return;
-    std::optional<std::string> text = read_existing(saved_.path_of(path));
+    std::optional<FileText> text = saved_.text(path);
     if (!text || manifest_.restore_generated(path, *text)) return;
-    const MovedFile file(root, *text, new_version());
+    const MovedFile file(root, text->str(), new_version());
     if (file.has_errors)
       found_[root].unknown.push_back(
           {path, "it has errors, so a move that only it has cannot be kept; read the plan"});
@@ -168,6 +170,7 @@ class MoveRecorder {
                          std::vector<RecordedMove>& moves) {
     const std::vector<MoveStatement> known = statements_of(moves);
     drop_expired(moves);
+    const std::vector<MoveStatement> expired = without(known, statements_of(moves));
     const RootVersion next = after_.root(root);
     RootVersion last = before_.root(former);
     // The variable files of a renamed root may have been moved to its new folder already.
@@ -180,7 +183,8 @@ class MoveRecorder {
             {"the root " + root,
              "it has errors, so this save records no moves; if blocks have moved, restore the "
              "folder, repair the errors and save again, or add moved blocks"});
-      lost_.by_root[root] = failed.unknown;
+      for (const MoveWarning& one : failed.unknown)
+        lost_.by_root[root].push_back({one.address, one.reason});
       return failed;
     }
     const LoadedDirectory& previous = *last.directory;
@@ -198,9 +202,19 @@ class MoveRecorder {
       news.diagnostics = before_.files().located(errors_of(previous));
 
     const Statements past = carry_over(root, known, before, after, finder, moves, news);
+    const bool is_merge = options_.moves && saved_.has_foreign_files();
+    if (is_merge) link_branches(root, former, expired, before, after, moves, news);
+    if (is_merge || past.has_merged) {
+      const AddressFates fates(after, all_statements(after, moves));
+      std::erase_if(news.lost, [&](const MoveWarning& one) { return fates.is_moved(one.address); });
+      std::erase_if(news.refused,
+                    [&](const RefusedMove& one) { return is_merge && fates.is_moved(one.from); });
+    }
     RenameAdvice renames;
     if (options_.moves && old) {
-      const PossibleLosses losses(last, next, statements_of(moves));
+      const PossibleLosses losses(
+          last, next, statements_of(moves),
+          is_merge ? PossibleLosses::State::merged : PossibleLosses::State::single);
       losses.add_to(news);
       report_skipped_versions(last, next, before, after, past, deleted_in(root, former), moves,
                               news);
@@ -210,7 +224,64 @@ class MoveRecorder {
       }));
     }
     lost_.update(root, former, after, all_statements(after, moves), renames, news);
+    if (options_.moves)
+      for (ProjectVersion& side : change_.sides())
+        report_side(root, side.root(former), next, moves, news);
+    if (saved_.is_laid_over())
+      std::erase_if(lost_.by_root[root],
+                    [&](const Loss& object) { return is_hand_written(former, object.address); });
     return news;
+  }
+
+  /// Returns whether hand-written files alone declare an object. The program has at most changed
+  /// a value that they read, so the save only reports its loss.
+  bool is_hand_written(const std::string& root, const std::string& address) {
+    const std::optional<InstanceAddress> block = InstanceAddress::parse(block_address_of(address));
+    const auto generates = [&](ProjectVersion& version) {
+      return version.generated_steps(root, *block) != 0;
+    };
+    return block && after_.files().load(root)->find(block->steps.front().name) &&
+           !generates(before_) && std::ranges::none_of(change_.sides(), generates);
+  }
+
+  /// Keeps the moves that only the files of a merged branch have.
+  void link_branches(const std::string& root, const std::string& former,
+                     const std::vector<MoveStatement>& expired, const Inventory& before,
+                     const Inventory& after, std::vector<RecordedMove>& moves,
+                     MoveSuggestions& news) {
+    const std::set<MoveStatement> unwanted(expired.begin(), expired.end());
+    BranchLinks links(after);
+    links.add(before, unwanted);
+    for (ProjectVersion& side : change_.sides())
+      if (const RootVersion version = side.root(former); *version.directory)
+        links.add(Inventory(version), unwanted);
+    links.connect(moves, {{}, root, new_version()}, news);
+  }
+
+  /// Reports what a state loses that has one side of a merge.
+  void report_side(const std::string& root, const RootVersion& side, const RootVersion& next,
+                   const std::vector<RecordedMove>& moves, MoveSuggestions& news) {
+    if (!*side.directory) {
+      return news.unknown.push_back({"a side of the merge",
+                                     "its generated files have errors, so moves may be missing; "
+                                     "read the plan of each branch's state"});
+    }
+    const LostObjects objects(side, next, statements_of(moves), PossibleLosses::State::merged);
+    const RenameAdvice renames(objects.renames);
+    std::set<std::string> said;
+    for (const auto* list : {&news.lost, &news.unknown})
+      for (const MoveWarning& object : *list) said.insert(object.address);
+    const Deletions accepted = entry_of(manifest_.history.deleted, root);
+    for (MoveWarning object : objects.found.lost) {
+      if (accepted.contains(object.address) ||
+          accepted.contains(block_address_of(object.address)) || said.contains(object.address))
+        continue;
+      object.reason = joined({"a merged branch has it, but ", object.reason, accept_again});
+      news.lost.push_back(lost_.by_root[root].emplace_back(renames.loss_of(object)).warning());
+      if (InstanceAddress::parse(object.address)) deleted_[root][object.address] = new_version();
+    }
+    for (const MoveWarning& object : objects.found.unknown)
+      if (!said.contains(object.address)) news.unknown.push_back(object);
   }
 
   /// The statements of the saved version of a root.
@@ -221,6 +292,8 @@ class MoveRecorder {
     std::vector<MoveStatement> earlier{};
     /// Those that the program wrote itself.
     std::vector<MoveStatement> written{};
+    /// Whether any recorded one comes from another branch.
+    bool has_merged = false;
   };
 
   /// Fits the recorded `moves` to the new version, and adds the new ones.
@@ -230,7 +303,8 @@ class MoveRecorder {
     std::vector<RecordedMove> merged = moves;
     std::erase_if(merged, [](const RecordedMove& move) { return !move.is_merged; });
     std::erase_if(moves, [](const RecordedMove& move) { return move.is_merged; });
-    Statements past{known, statements_of(moves), without(before.declarations().moves, known)};
+    Statements past{known, statements_of(moves), without(before.declarations().moves, known),
+                    !merged.empty()};
     const auto fit = [&](const EarlierMoves& carried, const std::vector<SuggestedMove>& added) {
       news.refused.insert(news.refused.end(), carried.refused().begin(), carried.refused().end());
       moves = records_of(root, moves, carried, added);
@@ -242,10 +316,6 @@ class MoveRecorder {
     fit({statements_of(moves), after.declarations().moves, after, after,
          MoveFinder(after, after, {false, MoveGraph::Implied::ignored})},
         {});
-    const AddressFates fates(after, all_statements(after, moves));
-    std::erase_if(news.lost, [&](const MoveWarning& one) {
-      return fates.destination_of(one.address) != one.address && fates.is_kept(one.address);
-    });
     return past;
   }
 

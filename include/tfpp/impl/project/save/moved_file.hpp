@@ -72,6 +72,9 @@ struct MovedFile {
     }
   }
 
+  /// Returns whether saves wrote all of it, on this branch or on another.
+  [[nodiscard]] bool is_generated() const noexcept { return !has_errors && !has_own_blocks; }
+
   std::vector<RecordedMove> moves{};
   bool has_errors = false;
   /// Whether the file has a block that no save wrote.

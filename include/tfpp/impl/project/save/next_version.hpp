@@ -8,6 +8,7 @@
 #include <tfpp/impl/project/save/unmanaged_roots.hpp>
 
 #include <algorithm>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -30,13 +31,26 @@ struct NextVersion {
 inline FileContents rendered_with_moves(Assembly& assembly, const std::vector<RecordedMove>& moves,
                                         const ProjectOptions& options) {
   ByRoot<Document> documents;
-  for (const RecordedMove& move : moves) {
-    if (std::ranges::count(assembly.order(), move.root) == 0) continue;
-    documents[move.root].add(block_of(move));
-  }
+  const std::set<std::string> roots(assembly.order().begin(), assembly.order().end());
+  for (const RecordedMove& move : moves)
+    if (roots.contains(move.root)) documents[move.root].add(block_of(move));
   for (auto& [root, document] : documents)
     assembly.add_document(path_in(root, moved_file), std::move(document));
   return assembly.render(options.write, options.source_map);
+}
+
+/// Warns of the variable files that the project still writes for a root that this save removes.
+inline void warn_of_leftovers(NextVersion& next, const History& last) {
+  for (const std::string& root : next.history.former_roots) {
+    std::vector<std::string> paths;
+    for (auto at = next.files.lower_bound(root + '/');
+         at != next.files.end() && at->first.starts_with(root + '/'); ++at)
+      if (file_kind(at->first) == FileKind::variables) paths.push_back(at->first);
+    if (paths.empty() || last.former_roots.contains(root)) continue;
+    next.findings.warnings.push_back(joined(
+        {"the root ", root, " is gone, but the project still writes ", listed(paths),
+         "; remove what it no longer needs from the program, or from the source of its copy"}));
+  }
 }
 
 /// Returns `next` with the moves, states and digests that follow from comparing it with the folder.
@@ -47,14 +61,17 @@ inline NextVersion with_history(NextVersion next, Assembly& assembly, ProjectCha
       MoveRecorder(assembly, next.files, saved, change, succession, options).run();
   next.history.moves = std::move(moves.record.moves);
   next.history.missing_moves = std::move(moves.record.missing_moves);
-  next.findings.losses = std::move(moves.findings.losses);
+  next.findings.add({.losses = std::move(moves.findings.losses)});
   next.history.deleted = std::move(moves.record.deleted);
   next.findings.moves = std::move(moves.findings.moves);
+  // Whoever edits only hand-written files need not save, so they alone change no record.
+  const bool is_idle = saved.is_laid_over() && saved.history().follows_edits &&
+                       !change.changes_files() && !saved.has_foreign_files();
   if (options.moves) {
-    Recorded states = record_states(change, succession, saved.history());
+    Recorded states = record_states(change, succession, saved);
     next.history.states = std::move(states.record);
     next.history.follows_edits = true;
-    next.findings.add(std::move(states.findings));
+    if (!is_idle) next.findings.add(std::move(states.findings));
     for (const std::string& root : succession.taken_over()) next.history.hand_written.erase(root);
   } else {
     next.history.states = record_states_without_moves(change.after(), saved.history().states);
@@ -64,6 +81,14 @@ inline NextVersion with_history(NextVersion next, Assembly& assembly, ProjectCha
         EditRecorder(change, saved, next.history.moves, options.moves.has_value()).run(succession);
     next.history.blocks = std::move(blocks.record);
     next.findings.add(std::move(blocks.findings));
+    next.history.former_roots = change.after().former_roots();
+    warn_of_leftovers(next, saved.history());
+  }
+  if (is_idle && next.findings.unrecorded.empty()) {
+    for (const auto member : {&History::states, &History::hand_written})
+      next.history.*member = saved.history().*member;
+    next.history.blocks = saved.history().blocks;
+    next.history.former_roots = saved.history().former_roots;
   }
   next.has_hand_written_inputs = change.after().files().has_own_files();
   if (!next.history.moves.empty())
@@ -84,6 +109,14 @@ inline NextVersion next_version(Assembly& assembly, FileContents rendered, const
     next.findings.warnings.push_back("the project copies its own output, such as " +
                                      saved.copied_output() +
                                      "; save it outside the source of the copy");
+  const auto exists = [&](const auto& file) {
+    return file.second.is_rendered && saved.has(file.first);
+  };
+  if (options.refuse_losses && !saved.has_manifest() && std::ranges::any_of(files, exists))
+    next.findings.warnings.push_back(
+        joined({"there is no earlier version to compare with, because ", manifest_file,
+                " is missing, and the recorded moves may be missing too; restore both, or read the "
+                "plan"}));
   UnmanagedRoots unmanaged(assembly, roots, files, saved, options);
   next.history.hand_written = unmanaged.result().record;
   next.findings.add(unmanaged.result().findings);
@@ -123,7 +156,8 @@ inline History history_to_commit(const NextVersion& next, const SavedFolder& sav
                         history.moves.size() == last.moves.size() && report.moves.empty() &&
                         report.warnings.empty() && next.findings.unrecorded.empty();
   if (report.has_changes() || saved.manifest().is_pending || last.follows_edits ||
-      !last.hand_written.empty() || next.has_hand_written_inputs)
+      !last.hand_written.empty() || next.has_hand_written_inputs || !saved.has_manifest() ||
+      saved.is_laid_over())
     return history;
   return {.moves = history.moves, .deleted = history.deleted};
 }

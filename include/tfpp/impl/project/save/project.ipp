@@ -6,12 +6,18 @@
 #include <tfpp/impl/project/save/accepted_losses.hpp>
 #include <tfpp/impl/project/save/folder_update.hpp>
 #include <tfpp/impl/project/save/next_version.hpp>
+#include <tfpp/impl/project/save/save_outcome.hpp>
 #include <tfpp/impl/project/states/apply_check.hpp>
 #include <tfpp/impl/project/states/apply_setup.hpp>
 #include <tfpp/project/project.hpp>
 
+#include <cstdio>
+#include <exception>
+#include <memory>
+#include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -39,42 +45,79 @@ inline std::vector<std::string> skipped_states_of(const Project& project) {
   return {paths.begin(), paths.end()};
 }
 
-}  // namespace detail
-
-TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOptions& options) const {
-  using namespace detail;
+TFPP_INLINE SaveOutcome save_project(const Project& project, const std::string& folder,
+                                     const ProjectOptions& options) {
   if (folder.empty())
     throw Error("cannot save a project without a folder; write \".\" for the current one");
   if (options.refuse_losses && !options.moves)
     throw Error(
         "refuse_losses needs the comparison of a save with moves; set ProjectOptions::moves too");
-  Assembly assembly = assembly_of(*this, options.write.target);
-  // The lock creates the folder. One that exists may have hand-written backends.
-  if (system::type_of(folder) == system::FileType::missing)
-    require_own_states(assembly.backends(), folder);
+  // The lock creates the folder, which must not happen for a project that cannot be saved.
+  std::optional<FolderLock> lock;
+  if (system::type_of(folder) != system::FileType::missing) lock.emplace(folder, options.dry_run);
+  auto reader = std::make_shared<FolderReader>(folder);
+  Assembly assembly(project.roots(), project.modules(), project.own_files(), options.write.target,
+                    reader);
+  if (!lock) require_own_states(assembly.backends(), folder);
   FileContents files = assembly.render(options.write, options.source_map);
-  const FolderLock lock(folder, options.dry_run);
-  const SavedFolder saved(folder, files, assembly.order(), version_of_new_moves(options));
+  if (!lock) {
+    lock.emplace(folder, options.dry_run);
+    reader = std::make_shared<FolderReader>(folder);
+  }
+  const SavedFolder saved(reader, files, assembly, version_of_new_moves(options));
 
   const NextVersion next = next_version(assembly, std::move(files), saved, options);
-  const FolderUpdate update(saved, next.files, options.dry_run,
-                            assembly.schemas_for(options.write.schemas.get()));
+  FolderUpdate update(saved, next.files, options.dry_run,
+                      assembly.schemas_for(options.write.schemas.get()));
+  const Refusal refusal(next.findings.losses, options);
   SaveReport report = report_of(update, next.findings, saved, options.dry_run);
-  report.skipped = skipped_states_of(*this);
-  if (options.refuse_losses) report.unaccepted = unaccepted_losses(next.findings.losses, options);
-  if (options.dry_run) return report;
+  report.skipped = skipped_states_of(project);
+  report.unaccepted = refusal.lines();
+  if (options.dry_run) return {std::move(report), refusal.text()};
 
+  const std::string start = joined({"cannot save the project in ", text::printable(folder), ": "});
   if (!report.edited.empty() && !options.overwrite_edits) {
-    fail({"cannot save the project in ", folder, ": someone else wrote or changed ",
-          listed(report.edited),
-          "; move any changes into the program and save with ProjectOptions::overwrite_edits, "
-          "which keeps all moves"});
+    std::string message = joined(
+        {start, "someone else wrote or changed ", text::printable(listed(report.edited)),
+         "; move any changes into the program and save with ProjectOptions::overwrite_edits, "
+         "which keeps all moves\n",
+         update.edits()});
+    message.pop_back();
+    throw NeedsOverwrite(message);
   }
-  if (!report.unaccepted.empty())
-    throw Error(
-        joined({"cannot save the project in ", folder, ": ", refusal_of(report.unaccepted)}));
+  if (!report.unaccepted.empty()) throw Error(start + refusal.text());
   update.commit(history_to_commit(next, saved, report), report);
-  return report;
+  return {std::move(report)};
+}
+
+}  // namespace detail
+
+TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOptions& options) const {
+  return detail::save_project(*this, folder, options).report;
+}
+
+TFPP_INLINE int save_as_command(const Project& project, ProjectOptions options, int argc,
+                                const char* const* argv) {
+  const auto print = [](std::FILE* stream, const std::string& text, int status) {
+    return std::fputs(text.c_str(), stream) < 0 || std::fflush(stream) != 0 ? 1 : status;
+  };
+  const std::string command = detail::shell_word(argc > 0 ? argv[0] : "generate");
+  constexpr std::string_view flag = "--overwrite-edits";
+  if (argc > 2 || (argc == 2 && argv[1] != flag))
+    return print(stderr, detail::joined({"usage: ", command, " [", flag, "]\n"}), 2);
+  options.overwrite_edits = options.overwrite_edits || argc == 2;
+  try {
+    const std::string& folder = project.own_files().saved_in;
+    if (folder.empty()) throw Error("the project has no folder; name it with Project::laid_over");
+    return print(stdout, project.save(folder, options).text(), 0);
+  } catch (const detail::NeedsOverwrite& error) {
+    return print(stderr,
+                 detail::joined({error.what(), "\nTo save with overwrite_edits, run ", command, " ",
+                                 flag, "\n"}),
+                 1);
+  } catch (const std::exception& error) {
+    return print(stderr, detail::joined({error.what(), "\n"}), 1);
+  }
 }
 
 }  // namespace v1

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/project/save/exchanged_blocks.hpp>
 #include <tfpp/impl/project/save/project_version.hpp>
 
 #include <algorithm>
+#include <list>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -18,13 +21,14 @@ class ProjectChange {
  public:
   /// @param others The other folders with configuration files that may be roots.
   /// @param next What the assembly renders, without moves.
-  /// @param saved Must outlive this object.
+  /// @param context Its folder must outlive this object.
   ProjectChange(const Assembly& assembly, const std::set<std::string>& others,
-                const FileContents& next, const SavedFolder& saved,
-                const std::optional<Target>& target)
-      : earlier_(saved.is_mixed() ? next : saved.files(next)),
-        before_(saved, earlier_, target),
-        after_(saved, saved.with_kept_line_ends(next), target) {
+                const FileContents& next, PreviewContext context)
+      : context_(std::move(context)),
+        earlier_(context_.saved.is_mixed() ? next : context_.saved.files(next)),
+        before_(context_, earlier_, amendments(earlier_, next, assembly)),
+        after_(context_, context_.saved.with_kept_line_ends(next)) {
+    const SavedFolder& saved = context_.saved;
     for (const std::string& root : assembly.order()) after_.files().create(root);
     for (const std::string& root : assembly.order()) after_.files().load(root);
     const std::set<std::string> hand_written = roots_among(others, assembly, saved.manifest());
@@ -35,16 +39,33 @@ class ProjectChange {
     }
     for (const std::string& root : assembly.order()) after_.add_root(root);
     before_.add_roots_before(after_);
+    for (const char side : {'<', '='}) {
+      FileContents files = saved.side_of_merge(side);
+      if (files.empty()) break;
+      files.insert(earlier_.begin(), earlier_.end());
+      sides_.emplace_back(context_, files, amendments(files, next, assembly)).add_roots_of(before_);
+    }
+    changes_files_ = !sides_.empty() || std::ranges::any_of(next, [&](const auto& file) {
+      const auto same = earlier_.find(file.first);
+      return same == earlier_.end() || same->second.text != file.second.text;
+    }) || std::ranges::any_of(earlier_, [&](const auto& file) {
+      return !next.contains(file.first) && !file.first.ends_with(moved_file);
+    });
     rewrites_configuration_ = std::ranges::any_of(earlier_, [&](const auto& file) {
       const auto same = next.find(file.first);
       return FileName(file.first).is_configuration() && !file.first.ends_with(moved_file) &&
-             (same == next.end() ||
-              with_line_ends(same->second.text, "\n") != with_line_ends(file.second.text, "\n"));
+             (same == next.end() || with_line_ends(same->second.text.str(), "\n") !=
+                                        with_line_ends(file.second.text.str(), "\n"));
     });
   }
 
   [[nodiscard]] ProjectVersion& before() noexcept { return before_; }
   [[nodiscard]] ProjectVersion& after() noexcept { return after_; }
+  /// Returns our side and their side of a merge, or nothing if no generated file has a conflict.
+  /// Each also has the other's changes that Git could merge.
+  [[nodiscard]] std::list<ProjectVersion>& sides() noexcept { return sides_; }
+  /// Returns whether the save changes any file but a `moved.tf.json`.
+  [[nodiscard]] bool changes_files() const noexcept { return changes_files_; }
   /// Returns the generated files of the earlier version.
   [[nodiscard]] const FileContents& earlier_files() const noexcept { return earlier_; }
   /// Returns whether the save changes or removes a configuration file.
@@ -56,6 +77,12 @@ class ProjectChange {
   }
 
  private:
+  [[nodiscard]] FileContents amendments(const FileContents& earlier, const FileContents& next,
+                                        const Assembly& assembly) const {
+    if (!context_.saved.is_laid_over()) return {};
+    return ExchangedBlocks::amendments(earlier, next, context_.saved, assembly.modules());
+  }
+
   std::set<std::string> roots_among(std::set<std::string> folders, const Assembly& assembly,
                                     const Manifest& manifest) {
     std::set<std::string> unread;
@@ -92,9 +119,12 @@ class ProjectChange {
     });
   }
 
+  PreviewContext context_;
   FileContents earlier_;
   ProjectVersion before_;
   ProjectVersion after_;
+  std::list<ProjectVersion> sides_{};
+  bool changes_files_ = false;
   std::map<std::string, std::string> damaged_{};
   bool rewrites_configuration_ = false;
 };

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -47,10 +48,13 @@ class ProjectVersion {
     [[nodiscard]] bool is_evident() const noexcept { return has_backend || has_local_state(); }
   };
 
-  /// @param saved Must outlive this object.
-  ProjectVersion(const SavedFolder& saved, const FileContents& generated,
-                 const std::optional<Target>& target)
-      : saved_(saved), files_(saved, generated, target), target_(target) {}
+  /// @param context Must outlive this object.
+  ProjectVersion(PreviewContext& context, const FileContents& generated,
+                 const FileContents& amendments = {})
+      : saved_(context.saved),
+        files_(context, generated, amendments),
+        target_(context.target),
+        index_(context.index) {}
 
   ProjectVersion(const ProjectVersion&) = delete;
   ProjectVersion& operator=(const ProjectVersion&) = delete;
@@ -62,9 +66,7 @@ class ProjectVersion {
 
   /// Returns whether a path of the project is inside any of its roots.
   [[nodiscard]] bool is_in_root(const std::string& path) const {
-    return is_in_any(path, hand_written_) || std::ranges::any_of(roots_, [&](const auto& root) {
-             return path.starts_with(root.first + '/');
-           });
+    return is_in_any(path, hand_written_) || is_in_any(path, roots_);
   }
 
   /// Names the roots that are not the project's. Call this before `add_root`.
@@ -102,14 +104,56 @@ class ProjectVersion {
     next.exclude_roots_of(*this);
   }
 
+  /// Gives a side of a merge the roots of the version `before`.
+  void add_roots_of(const ProjectVersion& before) {
+    set_hand_written(before.hand_written_);
+    for (const auto& [path, state] : before.roots_) outputs_.add_root(path, /*is_generated=*/true);
+    others_ = before.others_;
+  }
+
   /// Returns whether a folder without generated files may have been used as a root.
   [[nodiscard]] bool was_used_by_hand(const std::string& path) {
-    if (files_.folders().contains(path)) return false;
-    if (saved_.has(path_in(path, grammar::dependency_lock_file))) return true;
+    return !files_.folders().contains(path) &&
+           (saved_.has(path_in(path, grammar::dependency_lock_file)) || has_configuration(path));
+  }
+
+  /// Returns whether a project that is laid over its folder joins the hand-written files of a root.
+  [[nodiscard]] bool is_joined(const std::string& path) {
+    return saved_.is_laid_over() && has_configuration(path);
+  }
+
+  [[nodiscard]] bool has_configuration(const std::string& path) {
     return std::ranges::any_of(files_.load(path).files(), [](const LoadedFile& file) {
       const FileName name(file.path);
       return name.is_configuration() && !name.is_override();
     });
+  }
+
+  /// Returns how many steps of an address in `root` a generated file declares.
+  [[nodiscard]] std::size_t generated_steps(std::string root, const InstanceAddress& address) {
+    std::size_t count = 0;
+    for (const InstanceAddress::Step& step : address.steps) {
+      const LoadedDirectory& module = files_.load(root);
+      count += std::ranges::any_of(module.files(), [&](const LoadedFile& file) {
+        return !file.is_override && file.document.find(step.name) &&
+               saved_.is_generated(path_in(root, file.path.substr(file.path.rfind('/') + 1)));
+      });
+      if (step.is_module())
+        root = called_folder(root, text_in(module->find(step.name).get("source")));
+    }
+    return count;
+  }
+
+  /// Returns the folders that are no roots of this version, but have variable files and were roots.
+  [[nodiscard]] std::set<std::string> former_roots() {
+    std::set<std::string> out = others_;
+    std::erase_if(out, [&](const std::string& path) {
+      files_.fetch_below(path, "*.tfvars*");
+      return std::ranges::none_of(
+          index_->files_in(files_.top() + path),
+          [](const std::string& name) { return file_kind(name) == FileKind::variables; });
+    });
+    return out;
   }
 
   [[nodiscard]] RootVersion root(const std::string& path) {
@@ -129,7 +173,8 @@ class ProjectVersion {
         .remote_output =
             [this, path](std::string_view state, std::string_view name) {
               return outputs_.described(path, state, name);
-            }};
+            },
+        .index = index_};
   }
 
   [[nodiscard]] RootDigests digests_of(const std::string& path) {
@@ -182,6 +227,8 @@ class ProjectVersion {
   void exclude_roots_of(const ProjectVersion& other) {
     for (const auto& [path, state] : other.roots_)
       if (!roots_.contains(path)) others_.insert(path);
+    for (const std::string& path : saved_.history().former_roots)
+      if (!roots_.contains(path)) others_.insert(path);
     shared_values_.reset();
   }
 
@@ -199,11 +246,12 @@ class ProjectVersion {
   const SavedFolder& saved_;
   FolderPreview files_;
   std::optional<Target> target_;
+  std::shared_ptr<FileIndex> index_;
   std::optional<SharedValues> shared_values_{};
   std::map<std::string, State> roots_{};
   std::set<std::string> hand_written_{};
   std::set<std::string> partial_backends_{};
-  /// The roots that only the other version has.
+  /// The roots that only the other version has, or that an earlier one had.
   std::set<std::string> others_{};
   RootOutputs outputs_{[this](const std::string& path) { return root(path); }};
 };

@@ -57,16 +57,23 @@ class RenameAdvice {
     return found == renames_.end() ? nullptr : &found->second;
   }
 
-  /// Returns the text to append to the reason for a loss.
-  [[nodiscard]] std::string for_rename(const LikelyRename& rename) const {
-    if (const auto own = scopes_of(rename); own && scopes_.contains(own->first))
-      return joined(
-          {scope_advice, "project.move_scope(\"", own->first, "\", \"", own->second, "\")"});
-    if (!rename.to.empty()) return advice_to_move(rename.from, rename.to);
-    std::string out = "; it may have become";
-    for (const std::string& one : rename.candidates)
-      out.append(&one == &rename.candidates.front() ? " " : " or ").append(one);
-    return out + ", but the arguments do not show that";
+  /// Returns the loss of `object`, with advice if it seems to have been renamed.
+  [[nodiscard]] Loss loss_of(const MoveWarning& object) const {
+    Loss out{object.address, object.reason};
+    const LikelyRename* const rename = find(object.address);
+    if (rename == nullptr) return out;
+    if (const auto own = scopes_of(*rename); own && scopes_.contains(own->first)) {
+      out.scope_advice = joined({"; if its scope was renamed, add project.move_scope(\"",
+                                 own->first, "\", \"", own->second, "\")"});
+    } else if (!rename->to.empty()) {
+      out.reason += advice_to_move(rename->from, rename->to);
+    } else {
+      out.reason += "; it may have become";
+      for (const std::string& one : rename->candidates)
+        out.reason.append(&one == &rename->candidates.front() ? " " : " or ").append(one);
+      out.reason += ", but the arguments do not show that";
+    }
+    return out;
   }
 
  private:

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/edit.hpp>
 #include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/leftovers.hpp>
 #include <tfpp/impl/project/assembly.hpp>
 #include <tfpp/impl/project/folder_access.hpp>
+#include <tfpp/impl/project/folder_reader.hpp>
 #include <tfpp/impl/project/save/folder_boundary.hpp>
 #include <tfpp/impl/project/save/manifest.hpp>
 
@@ -14,6 +16,7 @@
 #include <charconv>
 #include <cstddef>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -32,39 +35,64 @@ namespace detail {
 /// for a file that did not exist.
 class SavedFolder {
  public:
+  /// @param reader Must not have read anything before the folder was locked.
   /// @param next What the save would write. It says which files are the source of a `copy`.
-  /// @throws Error if the manifest or the journal is damaged, or `next` would change such a source.
-  /// @param roots The paths of the generated roots.
   /// @param version For the moves that someone has added to a `moved.tf.json` by hand.
-  SavedFolder(std::string folder, const FileContents& next, const std::vector<std::string>& roots,
+  /// @throws Error if the manifest or the journal is damaged, or `next` would change such a source.
+  SavedFolder(std::shared_ptr<FolderReader> reader, FileContents next, const Assembly& assembly,
               unsigned version)
-      : folder_(std::move(folder)) {
-    FolderBoundary boundary(folder_);
+      : reader_(std::move(reader)),
+        next_(std::move(next)),
+        is_laid_over_(assembly.hand_written() != nullptr) {
+    FolderBoundary boundary(folder());
     for (const std::string_view name : {manifest_file, journal_file})
       boundary.claim(std::string(name));
-    const std::string file = path_of(manifest_file);
-    manifest_ = Manifest::parse(read_existing(file), file);
+    if (has_manifest()) manifest_ = Manifest::parse(manifest_text(), path_of(manifest_file));
     if (manifest_.is_pending) {
       undo_interrupted_save();
     } else {
       committed_.files = manifest_.files;
     }
-    for (const std::string& root : roots)
-      if (!is_mixed() && !next.contains(path_in(root, moved_file))) adopt_moves(root, version);
-    spare_sources(next);
+    for (const std::string& root : assembly.order())
+      if (!is_mixed() && !next_.contains(path_in(root, moved_file))) adopt_moves(root, version);
+    spare_sources(next_);
+    if (has_foreign_files()) adopt_scope_moves();
   }
 
-  [[nodiscard]] const std::string& folder() const noexcept { return folder_; }
-  [[nodiscard]] std::string path_of(std::string_view name) const {
-    return joined({folder_, "/", name});
-  }
+  [[nodiscard]] const std::string& folder() const noexcept { return reader_->folder(); }
+  [[nodiscard]] FolderReader& reader() const noexcept { return *reader_; }
+  [[nodiscard]] bool is_laid_over() const noexcept { return is_laid_over_; }
+  [[nodiscard]] std::string path_of(std::string_view name) const { return reader_->path_of(name); }
   [[nodiscard]] bool has(std::string_view name) const {
     return system::type_of(path_of(name)) != system::FileType::missing;
   }
-  /// Returns whether a folder has a state at a usual path of the local backend.
-  [[nodiscard]] bool has_local_state_in(const std::string& folder) const {
-    return has(path_in(folder, grammar::default_state_file)) ||
-           has(path_in(folder, grammar::local_workspaces.fallback));
+  /// Returns a file as this save has found it, or nothing unless it is a regular one.
+  [[nodiscard]] const std::optional<FileText>& text(const std::string& path) const {
+    const auto wanted = next_.find(path);
+    return reader_->text(path, wanted == next_.end() ? nullptr : &wanted->second.text);
+  }
+  [[nodiscard]] bool has_manifest() const { return text(std::string(manifest_file)).has_value(); }
+  [[nodiscard]] std::string manifest_text() const {
+    return text(std::string(manifest_file)).value_or(FileText()).str();
+  }
+  /// Returns whether this save or the last one writes a file.
+  [[nodiscard]] bool is_generated(const std::string& path) const {
+    return (manifest_.files.contains(path) || next_.contains(path)) && !spared_.contains(path);
+  }
+  /// Returns whether a generated configuration file is not as the last save here left it, as after
+  /// a merge or an edit.
+  [[nodiscard]] bool has_foreign_files() const {
+    if (!has_foreign_files_) {
+      has_foreign_files_ = std::ranges::any_of(committed_.files, [&](const auto& file) {
+        if (!FileName(file.first).is_configuration()) return false;
+        std::optional<FileText> found = committed_text(file.first);
+        return !found || !committed_.restore_generated(file.first, *found);
+      });
+    }
+    return *has_foreign_files_;
+  }
+  [[nodiscard]] bool has_local_state_in(const std::string& path) const {
+    return has_local_state(path_of(path));
   }
   /// Returns whether a save has written a file directly into a folder.
   [[nodiscard]] bool has_generated_in(const std::string& folder) const {
@@ -88,9 +116,8 @@ class SavedFolder {
   /// any change has the current manifest.
   [[nodiscard]] bool has_lost_report() const {
     if (manifest_.is_pending) return false;
-    const std::optional<std::string> journal = read_existing(path_of(journal_file));
-    const std::optional<std::string> manifest = read_existing(path_of(manifest_file));
-    return journal && manifest && journal->find(*manifest) == std::string::npos;
+    const std::optional<FileText>& journal = text(std::string(journal_file));
+    return journal && has_manifest() && journal->str().find(manifest_text()) == std::string::npos;
   }
 
   /// Returns the generated files.
@@ -99,17 +126,31 @@ class SavedFolder {
   [[nodiscard]] FileContents files(const FileContents& next = {}) const {
     FileContents out;
     for (const auto& [path, fingerprints] : manifest_.files) {
-      if (std::optional<std::string> text = committed_text(path)) {
-        // A conflict is no version that anyone has applied. Each branch has recorded its own moves.
-        if (!has_conflict(*text) || !FileName(path).is_configuration()) {
-          out[path].text = *std::move(text);
+      if (const std::optional<FileText>& found = committed_text(path)) {
+        // A conflict is no version that anyone has applied; see `side_of_merge`.
+        if (!FileName(path).is_configuration() || committed_.accepts(path, found->digest())) {
+          out[path].text = *found;
+        } else if (!has_conflict(found->str())) {
+          out[path].text = without_repeated_blocks(path, found->str());
         } else if (next.contains(path)) {
           out[path].text = next.at(path).text;
         }
       } else if (const auto same = next.find(path);
-                 same != next.end() && committed_.accepts(path, fingerprint(same->second.text))) {
+                 same != next.end() && committed_.accepts(path, same->second.text.digest())) {
         out[path].text = same->second.text;
       }
+    }
+    return out;
+  }
+
+  /// Returns one side of each generated file that has a merge conflict.
+  /// @param side See `side_of_conflict`.
+  [[nodiscard]] FileContents side_of_merge(char side) const {
+    FileContents out;
+    for (const auto& [path, fingerprints] : manifest_.files) {
+      const std::optional<FileText>& found = committed_text(path);
+      if (found && FileName(path).suffixes != nullptr && has_conflict(found->str()))
+        out[path].text = without_repeated_blocks(path, side_of_conflict(found->str(), side));
     }
     return out;
   }
@@ -117,11 +158,10 @@ class SavedFolder {
   /// Returns `next` as a save leaves it: a file that differs only in its line ends stays.
   [[nodiscard]] FileContents with_kept_line_ends(FileContents next) const {
     for (auto& [path, content] : next) {
-      if (!manifest_.accepts(path, fingerprint(content.text))) continue;
-      const std::optional<std::string> found = read_existing(path_of(path));
-      if (std::string restored = found.value_or("");
-          found && manifest_.restore_generated(path, restored) && restored == content.text)
-        content.text = *found;
+      if (!manifest_.accepts(path, content.text.digest())) continue;
+      std::optional<FileText> restored = text(path);
+      if (restored && manifest_.restore_generated(path, *restored) && *restored == content.text)
+        content.text = text(path).value_or(FileText());
     }
     return next;
   }
@@ -133,8 +173,8 @@ class SavedFolder {
       if (!FileName(name).is_configuration() || manifest_.files.contains(path) ||
           root.documents.contains(name))
         return;
-      if (auto text = read_existing(path_of(path)))
-        root.files.emplace(name, FileContent{*std::move(text)});
+      if (const std::optional<FileText>& found = text(path))
+        root.files.emplace(name, FileContent{*found});
     });
     return root;
   }
@@ -142,7 +182,7 @@ class SavedFolder {
   /// Returns whether an interrupted save may have written something that `next` does not have.
   [[nodiscard]] bool has_other_draft(const FileContents& next) const {
     const auto is_unknown = [&](const auto& file) {
-      return !manifest_.accepts(file.first, fingerprint(file.second.text));
+      return !manifest_.accepts(file.first, file.second.text.digest());
     };
     const auto is_other = [&](const auto& entry) {
       const std::string& path = entry.first;
@@ -150,8 +190,8 @@ class SavedFolder {
       const auto wanted = next.find(path);
       if (is_mixed())
         return wanted != next.end() && !entry.second.empty() &&
-               entry.second.back() != fingerprint(wanted->second.text);
-      const std::optional<std::string> now = read_existing(path_of(path));
+               entry.second.back() != wanted->second.text.digest();
+      const std::optional<FileText>& now = text(path);
       return former_.contains(path) && now != former_.at(path) &&
              (wanted == next.end() ? now.has_value() : now != wanted->second.text);
     };
@@ -175,11 +215,12 @@ class SavedFolder {
     if (is_mixed()) return;
     paths.emplace_back(manifest_file);
     auto former = former_;
-    for (const std::string& path : paths) former.try_emplace(path, read_existing(path_of(path)));
+    for (const std::string& path : paths) former.try_emplace(path, text(path));
     std::string out;
-    for (const auto& [path, text] : former)
-      out +=
-          joined({path, "\n", text ? std::to_string(text->size()) : "", "\n", text.value_or("")});
+    for (const auto& [path, found] : former) {
+      out += joined({path, "\n", found ? std::to_string(found->str().size()) : "", "\n"});
+      if (found) out += found->str();
+    }
     replace_file(path_of(journal_file), out, ReplacementFile::Leftovers::removed,
                  {.withheld = 077});
   }
@@ -192,34 +233,59 @@ class SavedFolder {
   }
 
  private:
+  /// If both branches have added a block at different places, Git keeps it twice.
+  static FileText without_repeated_blocks(const std::string& path, const std::string& text) {
+    const Loaded file = load(text, {.name = path});
+    const auto is_repetition = [](const Diagnostic& one) {
+      return one.severity != Severity::error || one.violates(rules::duplicate_declaration);
+    };
+    if (file || !std::ranges::all_of(file.diagnostics(), is_repetition)) return FileText(text);
+    Document once = *file;
+    std::set<std::string> seen;
+    erase_where(once, [&](const BlockView& block) {
+      return block.label_count() != 0 && !seen.insert(block.address()).second;
+    });
+    return FileText(text_in_syntax(once, {.override_file = true}, file_syntax(path)));
+  }
+
   /// Returns a file as it was before any interrupted save.
-  [[nodiscard]] std::optional<std::string> committed_text(const std::string& path) const {
+  [[nodiscard]] const std::optional<FileText>& committed_text(const std::string& path) const {
     const auto former = former_.find(path);
-    return former != former_.end() ? former->second : read_existing(path_of(path));
+    return former != former_.end() ? former->second : text(path);
+  }
+
+  /// A merge may bring a `moved_scopes.tf.json` that only the other branch's manifest lists.
+  void adopt_scope_moves() {
+    std::set<std::string> folders;
+    for (const auto& file : manifest_.files) folders.insert(folder_of(file.first));
+    for (const std::string& each : folders)
+      if (has(path_in(each, moved_scopes_file)))
+        manifest_.files.try_emplace(path_in(each, moved_scopes_file));
   }
 
   /// Takes the moves that only a root's `moved.tf.json` has into the history. If a save on another
   /// branch wrote them, the file does not count as edited.
   void adopt_moves(const std::string& root, unsigned version) {
     const std::string path = path_in(root, moved_file);
-    std::optional<std::string> text = committed_text(path);
-    if (!text || committed_.restore_generated(path, *text)) return;
-    MovedFile file(root, *text, version);
-    const bool is_generated = !file.has_errors && !file.has_own_blocks;
-    if (!is_generated && !manifest_.files.contains(path)) return;
+    std::optional<FileText> found = committed_text(path);
+    if (!found || committed_.restore_generated(path, *found)) return;
+    MovedFile file(root, found->str(), version);
+    if (!file.is_generated() && !manifest_.files.contains(path)) return;
     std::vector<RecordedMove>& moves = manifest_.history.moves;
     std::set<std::string> known;
     for (const RecordedMove& move : moves) known.insert(move.key());
     std::erase_if(file.moves, [&](const RecordedMove& move) { return known.contains(move.key()); });
     moves.insert(moves.end(), file.moves.begin(), file.moves.end());
-    if (is_generated && !file.moves.empty()) manifest_.files[path].push_back(fingerprint(*text));
+    if (file.is_generated() && !file.moves.empty())
+      manifest_.files[path].push_back(found->digest());
   }
 
   /// Goes back to the history in the journal, if there is one.
   void undo_interrupted_save() {
-    if (const auto journal = read_existing(path_of(journal_file))) read_journal(*journal);
+    if (const auto& journal = text(std::string(journal_file))) read_journal(journal->str());
     if (is_mixed()) return;
-    committed_ = Manifest::parse(former_[std::string(manifest_file)], path_of(journal_file));
+    if (const std::optional<FileText>& last = former_[std::string(manifest_file)])
+      committed_ = Manifest::parse(last->str(), path_of(journal_file));
     for (const RecordedMove& move : manifest_.history.moves) draft_moves_.insert(move.key());
     for (const RecordedMove& move : committed_.history.moves) draft_moves_.erase(move.key());
     manifest_.history = committed_.history;
@@ -235,15 +301,15 @@ class SavedFolder {
       return PathText(real_path(filesystem_path(path_of(path))));
     };
     for (const auto& [path, content] : next) {
-      const auto text = sources.contains(real(path)) ? read_existing(path_of(path)) : std::nullopt;
-      if (text && text != content.text) {
-        fail({"cannot save the project in ", folder_, ": it would change ", path,
+      const auto found = sources.contains(real(path)) ? text(path) : std::nullopt;
+      if (found && found != content.text) {
+        fail({"cannot save the project in ", folder(), ": it would change ", path,
               ", which is the source of a copy; edit that file by hand, or copy it from outside "
               "the folder"});
       }
-      if (text && (content.source == real(path) || !manifest_.files.contains(path))) {
+      if (found && (content.source == real(path) || !manifest_.files.contains(path))) {
         spared_.insert(path);
-      } else if (text) {
+      } else if (found) {
         copied_output_ = path;
       }
     }
@@ -253,34 +319,37 @@ class SavedFolder {
     });
   }
 
-  void read_journal(std::string_view text) {
+  void read_journal(std::string_view rest) {
     const auto require = [&](bool holds) {
       if (!holds)
         fail({"cannot read ", path_of(journal_file),
               ", which an interrupted save left; restore the folder from version control"});
     };
     const auto take = [&](std::size_t size, std::size_t skipped) {
-      require(size <= text.size());
-      std::string part(text.substr(0, size));
-      text.remove_prefix(size + skipped);
+      require(size <= rest.size());
+      std::string part(rest.substr(0, size));
+      rest.remove_prefix(size + skipped);
       return part;
     };
-    while (!text.empty()) {
-      const std::string path = take(text.find('\n'), 1);
-      const std::string digits = take(text.find('\n'), 1);
+    while (!rest.empty()) {
+      const std::string path = take(rest.find('\n'), 1);
+      const std::string digits = take(rest.find('\n'), 1);
       const char* const end = digits.data() + digits.size();
       std::size_t size = std::string::npos;
       require(is_project_path(path) && std::from_chars(digits.data(), end, size).ptr == end);
-      former_[path] = digits.empty() ? std::nullopt : std::optional(take(size, 0));
+      former_[path] = digits.empty() ? std::nullopt : std::optional(FileText(take(size, 0)));
     }
     require(former_.contains(std::string(manifest_file)));
   }
 
-  std::string folder_;
+  std::shared_ptr<FolderReader> reader_;
+  FileContents next_;
+  bool is_laid_over_;
+  mutable std::optional<bool> has_foreign_files_{};
   Manifest manifest_{};
   /// Has the files of the last complete save.
   Manifest committed_{};
-  std::map<std::string, std::optional<std::string>> former_{};
+  std::map<std::string, std::optional<FileText>> former_{};
   std::set<std::string> draft_moves_{};
   std::set<std::string> spared_{};
   std::string copied_output_{};

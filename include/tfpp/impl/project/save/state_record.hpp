@@ -34,14 +34,16 @@ inline bool has_recorded_states(StateDigests recorded, const ProjectVersion::Sta
 /// Returns `History::states` after a save with moves, and the states that may be left behind.
 inline Recorded<ByRoot<StateDigests>> record_states(ProjectChange& change,
                                                     const StateSuccession& succession,
-                                                    const History& history) {
+                                                    const SavedFolder& saved) {
+  const History& history = saved.history();
   Recorded<ByRoot<StateDigests>> out{.findings = {.moves = succession.doubts()}};
   for (const auto& [root, now] : change.after().roots()) {
     const std::string& former = succession.former_path_of(root);
     StateDigests earlier = entry_of(history.states, former);
     const bool is_readable = change.after().files().load(root) || earlier.empty();
     out.record[root] = is_readable ? now.digests : earlier;
-    if (is_readable && !history.states.empty() && !has_recorded_states(earlier, now))
+    if (is_readable && !saved.is_laid_over() && !history.states.empty() &&
+        !has_recorded_states(earlier, now))
       out.findings.unrecorded.insert("the states of " + root);
     earlier.merge(entry_of(change.before().roots(), former).digests);
     // A file that awaited a new root in its folder was never meant for this one.

@@ -47,7 +47,8 @@ class StateSuccession {
       for (const StateDigest& digest : state.digests)
         if (const auto same = gone.find(digest.location); same != gone.end())
           taken_over_.push_back(same->second);
-      if (taken_over_.size() != count || (!record.contains(root) && before.was_used_by_hand(root)))
+      if (!before.is_joined(root) && (taken_over_.size() != count ||
+                                      (!record.contains(root) && before.was_used_by_hand(root))))
         adopted_.insert(root);
       for (const auto& [file, place] : state.places)
         if (adopted_.contains(former_[root]) || !had(former_[root], place))

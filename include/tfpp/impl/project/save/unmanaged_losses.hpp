@@ -3,10 +3,12 @@
 
 #include <tfpp/impl/project/refactor/move_finder.hpp>
 #include <tfpp/impl/project/refactor/possible_losses.hpp>
+#include <tfpp/impl/project/save/lost_objects.hpp>
 #include <tfpp/impl/project/save/project_change.hpp>
 #include <tfpp/impl/project/save/state_record.hpp>
 
 #include <algorithm>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -21,21 +23,42 @@ class UnmanagedLosses {
  public:
   /// @param change Must outlive this object, as must `saved`.
   UnmanagedLosses(ProjectChange& change, const FileContents& next, const SavedFolder& saved)
-      : before_(change.before()), after_(change.after()), saved_(saved) {
-    const FileContents& earlier = change.earlier_files();
-    changes_files_ = std::ranges::any_of(earlier, [&](const auto& file) {
-      return !next.contains(file.first) && !file.first.ends_with(moved_file);
-    });
-    for (const auto& [path, content] : next) {
-      const auto same = earlier.find(path);
-      changes_files_ = changes_files_ || same == earlier.end() || same->second.text != content.text;
-      lacks_earlier_ = lacks_earlier_ || (same == earlier.end() && may_be_deleted(path));
+      : change_(change), before_(change.before()), after_(change.after()), saved_(saved) {
+    for (const auto& [path, content] : next)
+      lacks_earlier_ =
+          lacks_earlier_ || (!change.earlier_files().contains(path) && may_be_deleted(path));
+  }
+
+  /// Returns the objects that a root loses, and that the program generated.
+  std::vector<Loss> losses_of(const std::string& root) {
+    std::vector<Loss> out;
+    if (!change_.changes_files() || is_new(root) || !after_.files().load(root)) return out;
+    std::vector<ProjectVersion*> versions{&before_};
+    for (ProjectVersion& side : change_.sides()) versions.push_back(&side);
+    std::set<std::string> said;
+    for (ProjectVersion* version : versions) {
+      if (!version->files().load(root)) continue;
+      const LostObjects objects(
+          version->root(root), after_.root(root), {},
+          version == &before_ ? PossibleLosses::State::single : PossibleLosses::State::merged);
+      for (const MoveWarning& object : objects.found.lost) {
+        const std::optional<InstanceAddress> block =
+            InstanceAddress::parse(block_address_of(object.address));
+        if (!block || version->generated_steps(root, *block) == 0 ||
+            !said.insert(object.address).second)
+          continue;
+        const auto rename = objects.renames.find(object.address);
+        out.push_back({object.address, object.reason + (rename == objects.renames.end()
+                                                            ? ""
+                                                            : advice_for(root, rename->second))});
+      }
     }
+    return out;
   }
 
   /// Says what the save may cost a root, or returns nothing.
   std::string harm_to(const std::string& root) {
-    if (!changes_files_ || is_new(root)) return {};
+    if (!change_.changes_files() || is_new(root)) return {};
     const ProjectVersion::State earlier = before_.state_of(root);
     const ProjectVersion::State now = after_.state_of(root);
     if (!changed_outside_file(earlier.digests, now).empty()) return "its state";
@@ -55,6 +78,20 @@ class UnmanagedLosses {
   }
 
  private:
+  /// A move belongs in the innermost module that has both addresses, where it serves every caller.
+  std::string advice_for(std::string folder, const LikelyRename& rename) {
+    std::optional<InstanceAddress> from = InstanceAddress::parse(rename.from);
+    std::optional<InstanceAddress> to = InstanceAddress::parse(rename.to);
+    if (!from || !to) return advice_to_move(rename.from, "");
+    while (from->steps.size() > 1 && to->steps.size() > 1 &&
+           from->steps.front() == to->steps.front()) {
+      folder = called_folder(
+          folder, text_in(after_.files().load(folder)->find(to->steps.front().name).get("source")));
+      for (InstanceAddress* end : {&*from, &*to}) end->steps.erase(end->steps.begin());
+    }
+    return joined({advice_to_move(from->text(), to->text()), " to ", folder});
+  }
+
   /// Returns whether a file that the save creates may replace one that someone has deleted.
   [[nodiscard]] bool may_be_deleted(const std::string& path) const {
     const std::string folder = folder_of(path);
@@ -97,12 +134,12 @@ class UnmanagedLosses {
            lacks_one(before.declarations().forgets, after.declarations().forgets);
   }
 
+  ProjectChange& change_;
   ProjectVersion& before_;
   ProjectVersion& after_;
   const SavedFolder& saved_;
   /// Whether the save writes a module whose earlier files may have been deleted.
   bool lacks_earlier_ = false;
-  bool changes_files_ = false;
 };
 
 }  // namespace detail

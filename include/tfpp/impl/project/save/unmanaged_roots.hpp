@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/project/coverage.hpp>
 #include <tfpp/impl/project/save/saved_folder.hpp>
 #include <tfpp/impl/project/save/unmanaged_losses.hpp>
 #include <tfpp/impl/project/states/folder_states.hpp>
 #include <tfpp/impl/project/states/root_state.hpp>
 #include <tfpp/impl/project/states/shared_states.hpp>
 
+#include <algorithm>
+#include <initializer_list>
 #include <list>
 #include <map>
 #include <optional>
@@ -51,12 +54,13 @@ class UnmanagedRoots {
         saved_(saved),
         target_(options.write.target),
         follows_edits_(options.moves || saved.history().follows_edits),
+        refuses_losses_(options.refuse_losses),
         generated_(assembly.order().begin(), assembly.order().end()) {
     for (const RootBackend& backend : roots.backends())
       all_states_.add_root(backend, /*is_own=*/true);
     for (const auto& [path, content] : next)
-      if (is_backend_file(path)) all_states_.add_file(path, content.text);
-    find_other_folders(read_own_files());
+      if (is_backend_file(path)) all_states_.add_file(path, content.text.str());
+    find_other_folders(saved.is_laid_over() ? covered_roots() : read_own_files());
     try {
       if (!others_.empty()) compare();
     } catch (const Error& error) {
@@ -65,7 +69,8 @@ class UnmanagedRoots {
     warn_of_departures();
     if (!options.moves) warn_of_local_states();
     const std::vector<std::string> shared = all_states_.warnings();
-    for (const std::string& path : all_states_.unread()) warn_of_unread(path);
+    for (const std::string& path : all_states_.unread())
+      if (!is_in_any(path, hidden_)) warn_of_unread(path);
     for (const std::string& warning : shared) warn(warning);
   }
   UnmanagedRoots(const UnmanagedRoots&) = delete;
@@ -76,7 +81,12 @@ class UnmanagedRoots {
 
   /// Returns both versions of the folder. Most saves need neither, so they are made on demand.
   ProjectChange& change() {
-    return change_ ? *change_ : change_.emplace(assembly_, others_, next_, saved_, target_);
+    if (change_) return *change_;
+    PreviewContext context{saved_, target_, hidden_};
+    for (const auto& [path, content] : next_)
+      if (saved_.is_laid_over() && FileName(path).is_configuration())
+        context.joined.insert(folder_of(path));
+    return change_.emplace(assembly_, others_, next_, std::move(context));
   }
 
  private:
@@ -96,20 +106,61 @@ class UnmanagedRoots {
     std::set<std::string> sources;
     for (const auto& [path, content] : next_) sources.insert(content.source);
     std::set<std::string> found;
-    for (const std::string& path : files_below(saved_.folder())) {
-      const bool is_configuration = FileName(path).is_configuration();
-      if ((!is_configuration && !is_backend_file(path)) || saved_.manifest().files.contains(path))
+    for (const std::string& path : saved_.reader().terraform_files()) {
+      if (saved_.manifest().files.contains(path) ||
+          sources.contains(PathText(real_path(filesystem_path(saved_.path_of(path))))))
         continue;
-      const std::string file = saved_.path_of(path);
-      if (sources.contains(PathText(real_path(filesystem_path(file))))) continue;
-      int error = 0;
-      const std::string text = read_file(file, error);
-      if (error != 0) warn_of_unread(path);
-      if (is_configuration) (error == 0 ? found : unread_).insert(folder_of(path));
-      if (!is_configuration) all_states_.add_file(path, text);
+      const std::optional<std::string> text = text_of(path);
+      if (!text) warn_of_unread(path);
+      if (FileName(path).is_configuration()) {
+        (text ? found : unread_).insert(folder_of(path));
+      } else {
+        all_states_.add_file(path, text.value_or(""));
+      }
     }
     std::erase_if(found, [&](const std::string& folder) { return unread_.contains(folder); });
     return found;
+  }
+
+  /// Returns nothing if the file cannot be read.
+  [[nodiscard]] std::optional<std::string> text_of(const std::string& path) const try {
+    return saved_.text(path).value_or(FileText()).str();
+  } catch (const Error&) {
+    return std::nullopt;
+  }
+
+  /// Returns the hand-written roots of a project that is laid over its folder. Of the other
+  /// folders, it notes only the backends.
+  std::set<std::string> covered_roots() {
+    const Coverage coverage(assembly_);
+    for (const std::string& path : saved_.reader().terraform_files())
+      if (!FileName(path).is_configuration() && !saved_.is_generated(path))
+        all_states_.add_file(path, text_of(path).value_or(""));
+    const std::set<std::string> covered = assembly_.with_called(coverage.all_roots(assembly_));
+    for (const std::string& path : coverage.others) {
+      FolderContent& folder = uncovered_.emplace_back(assembly_.with_all_files({path}));
+      // Words decide here, because errors in such a folder must change nothing.
+      const auto mentions = [](std::initializer_list<std::string_view> words, const auto& file) {
+        return std::ranges::any_of(words, [&](std::string_view word) {
+          return file.second.text.str().find(word) != std::string::npos;
+        });
+      };
+      const auto inner = covered.lower_bound(path + '/');
+      if ((inner == covered.end() || !inner->starts_with(path + '/')) &&
+          std::ranges::any_of(folder.files, [&](const auto& file) {
+            return mentions({"resource", "module"}, file);
+          }))
+        hidden_.insert(path);
+      std::erase_if(folder.files, [&](const auto& file) {
+        return !mentions({"backend", "cloud", "state_store"}, file);
+      });
+      const RootBackend& backend = uncovered_backends_.emplace_back(folder, target_);
+      if (backend.block() || saved_.has_local_state_in(path))
+        all_states_.add_uncovered_root(backend);
+    }
+    std::erase_if(out_.record,
+                  [&](const auto& root) { return !saved_.has_generated_in(root.first); });
+    return {coverage.roots.begin(), coverage.roots.end()};
   }
 
   /// The project can bring a root too: as loose files, or as a module with a backend or a state.
@@ -150,20 +201,23 @@ class UnmanagedRoots {
     for (const std::string& root : after.hand_written()) change().before().files().load(root);
     UnmanagedLosses roots(change(), next_, saved_);
     for (const std::string& root : after.hand_written()) {
-      if (const std::string harm = roots.harm_to(root); !harm.empty()) {
-        warn(joined({"the hand-written root ", root, " may lose ", harm,
+      const std::string_view kind =
+          assembly_.has_module(root) ? "the deployed root " : "the hand-written root ";
+      if (const std::string harm = roots.harm_to(root); !harm.empty())
+        warn(joined({kind, root, " may lose ", harm,
                      ", because generated files change; it gets no moves, so read its plan"}));
-      }
+      if (refuses_losses_ && (assembly_.has_module(root) || saved_.is_laid_over()))
+        out_.findings.losses[root] = roots.losses_of(root);
       if (after.files().is_called(root) && !change().before().files().is_called(root) &&
           !saved_.manifest().files.empty() && change().before().state_of(root).is_evident())
         warn(joined({"the root ", root,
                      " is now called as a module, so its caller creates its objects "
                      "again; move them out of its state, or destroy them there"}));
-      if (was_taken_for_module(root))
+      if (!saved_.is_laid_over() && was_taken_for_module(root))
         warn(joined({"the module ", root,
                      " now has a state or a backend, so it counts as a root; tfpp cannot tell "
                      "what was edited by hand since the last save, so read its plan"}));
-      record_states(root);
+      if (!saved_.is_laid_over() || after.files().folders().contains(root)) record_states(root);
     }
   }
 
@@ -174,7 +228,7 @@ class UnmanagedRoots {
       // A checkout may lack a file of settings.
       if (std::ranges::count(now.digests, one.file, &StateDigest::file) == 0)
         out_.record[root].insert(one);
-      if (out_.record[root].contains(one) || !follows_edits_ ||
+      if (out_.record[root].contains(one) || !follows_edits_ || saved_.is_laid_over() ||
           !change().after().files().load(root) ||
           change().before().state_of(root).digests.contains(one))
         continue;
@@ -230,11 +284,16 @@ class UnmanagedRoots {
   const SavedFolder& saved_;
   std::optional<Target> target_;
   bool follows_edits_;
+  bool refuses_losses_;
   std::set<std::string> generated_;
   /// The other folders that may be roots.
   std::set<std::string> others_{};
   /// The folders with a configuration file that cannot be read.
   std::set<std::string> unread_{};
+  /// The folders that the project does not cover, and those of them whose files no root searches.
+  std::list<FolderContent> uncovered_{};
+  std::list<RootBackend> uncovered_backends_{};
+  std::set<std::string> hidden_{};
   std::optional<ProjectChange> change_{};
   std::list<RootState> states_{};
   FolderStates all_states_{saved_.folder()};

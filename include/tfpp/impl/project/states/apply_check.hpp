@@ -49,7 +49,7 @@ class ApplyCheck {
       const std::string path = path_of(root, name);
       if (!name.starts_with('.') && FileName(name).is_configuration() &&
           system::type_of(path) == system::FileType::regular)
-        saved.files.emplace(name, FileContent{contents_of(path)});
+        saved.files.emplace(name, FileContent{FileText(contents_of(path))});
     });
     return saved;
   }

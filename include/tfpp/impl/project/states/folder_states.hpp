@@ -29,6 +29,11 @@ class FolderStates {
     roots_.push_back(&backend);
     if (is_own) generated_.insert(&backend);
   }
+  /// Adds a root that is compared only with those that `add_root` gets.
+  void add_uncovered_root(const RootBackend& backend) {
+    add_root(backend, /*is_own=*/false);
+    uncovered_.insert(&backend);
+  }
   void add_file(const std::string& path, const std::string& text) { settings_.emplace(path, text); }
 
   [[nodiscard]] bool has_root(const std::string& path) const { return by_path_.contains(path); }
@@ -43,6 +48,7 @@ class FolderStates {
       all.insert(all.end(), selected[root].begin(), selected[root].end());
     }
     const auto matters = [&](const StateLocation& a, const StateLocation& b) {
+      if (uncovered_.contains(&a.backend()) && uncovered_.contains(&b.backend())) return false;
       if (!is_generated(a.backend())) return a.is_comparable() && a.key() == b.key();
       // The files of one root may be meant to complete each other.
       if (&a.backend() == &b.backend()) return a.key() == b.key();
@@ -98,6 +104,7 @@ class FolderStates {
   std::string folder_;
   std::vector<const RootBackend*> roots_{};
   std::set<const RootBackend*> generated_{};
+  std::set<const RootBackend*> uncovered_{};
   std::map<std::string, const RootBackend*> by_path_{};
   /// The text of each file, by its path.
   std::map<std::string, std::string> settings_{};

@@ -51,7 +51,7 @@ inline std::vector<Document> configuration_of(const FolderContent& folder,
   for (const std::string& name : configuration_names(folder, target)) {
     const Document* const built = find_document(folder, name);
     documents.push_back(built != nullptr ? *built
-                                         : *load(folder.files.at(name).text, {.name = name}));
+                                         : *load(folder.files.at(name).text.str(), {.name = name}));
   }
   return documents;
 }
@@ -73,7 +73,7 @@ class RootBackend {
         continue;
       }
       const auto loaded =
-          std::make_shared<const Document>(*load(root.files.at(name).text, {.name = name}));
+          std::make_shared<const Document>(*load(root.files.at(name).text.str(), {.name = name}));
       if (search(name, *loaded)) loaded_ = loaded;
     }
   }

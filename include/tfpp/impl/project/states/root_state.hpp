@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/glob.hpp>
+#include <tfpp/impl/project/folder_reader.hpp>
 #include <tfpp/impl/project/refactor/possible_losses.hpp>
 #include <tfpp/impl/project/states/state_location.hpp>
 
@@ -97,12 +98,6 @@ class RootState {
 /// for none.
 using StatePlaces = std::map<std::string, StatePlace>;
 
-inline bool is_backend_file(std::string_view path) {
-  for (std::string_view rest = grammar::backend_file_names; !rest.empty();)
-    if (matches_glob(grammar::take_word(rest), path)) return true;
-  return false;
-}
-
 /// The full paths of the files for `-backend-config` that a root may be given.
 struct BackendFiles {
   /// The files that the root contains, by their paths in it.
@@ -119,7 +114,7 @@ inline BackendFiles backend_files_of(const RootState& state, const RootVersion& 
     version.fetch_below({}, pattern.substr(pattern.rfind('*')));
   }
   const std::string& folder = version.directory->path();
-  for (const std::string& path : files_below(folder))
+  for (const std::string& path : version.index->files_in(folder))
     if (is_backend_file(path)) out.own.emplace(path, joined({folder, "/", path}));
   if (!version.shared_files || version.path_in_project == "." || !is_partial(state.backend()))
     return out;

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/check/held_files.hpp>
+#include <tfpp/impl/project/folder_reader.hpp>
+#include <tfpp/impl/project/save/manifest.hpp>
+
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The files of a project's folder that a save leaves alone; see `Project::laid_over`.
+class HandWrittenFiles {
+ public:
+  /// @throws Error if the manifest is damaged.
+  explicit HandWrittenFiles(std::shared_ptr<FolderReader> reader) : reader_(std::move(reader)) {
+    const std::optional<FileText>& text = reader_->text(std::string(manifest_file));
+    if (!text) return;
+    // The save says what to do about a conflict, and then starts from our side.
+    const Manifest manifest =
+        Manifest::parse(side_of_conflict(text->str(), '<'), reader_->path_of(manifest_file));
+    for (const auto& file : manifest.files) generated_.insert(file.first);
+  }
+
+  [[nodiscard]] FolderReader& reader() const noexcept { return *reader_; }
+  /// Returns the files that the last save wrote.
+  [[nodiscard]] const std::set<std::string>& generated() const noexcept { return generated_; }
+
+  /// Returns whether a save wrote a file. A merge may bring moves that the manifest does not list.
+  [[nodiscard]] bool is_generated(const std::string& path) const {
+    if (generated_.contains(path)) return true;
+    const std::string_view name = std::string_view(path).substr(path.rfind('/') + 1);
+    if (name != moved_file) return name == moved_scopes_file;
+    const std::optional<FileText>& text = reader_->text(path);
+    return text && MovedFile(".", text->str(), 0).is_generated();
+  }
+
+  /// Returns the configuration files and the automatic variable files of a folder, by name. One
+  /// that cannot be read has a text that does not load.
+  [[nodiscard]] FileContents in(const std::string& folder) const {
+    FileContents out;
+    system::for_each_entry(reader_->path_of(folder), [&](std::string_view name) {
+      const FileName file(name);
+      const std::string path = path_in(folder, name);
+      if (name.starts_with('.') || !(file.is_configuration() || file.is_automatic())) return;
+      try {
+        if (!is_generated(path) && reader_->text(path))
+          out[std::string(name)].text = *reader_->text(path);
+      } catch (const Error&) {
+        out[std::string(name)].text = FileText("(this file cannot be read)");
+      }
+    });
+    return out;
+  }
+
+ private:
+  std::shared_ptr<FolderReader> reader_;
+  std::set<std::string> generated_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

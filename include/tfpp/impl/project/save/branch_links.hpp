@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/project/save/missing_moves.hpp>
+
+#include <algorithm>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Connects the addresses that merged branches have given to one object.
+///
+/// The generated files of a branch hold its `moved` blocks, whoever wrote them. Each says that two
+/// addresses are one object. If only one of the two leads to a declared address in the merged
+/// version, the other gets a move:
+///
+///     their branch   web -> shop
+///     merged         web -> site
+///     added          shop -> web     Terraform takes only one move to `site`
+class BranchLinks {
+ public:
+  /// @param after The merged version, which must outlive this object.
+  explicit BranchLinks(const Inventory& after) : after_(after) {}
+
+  /// Adds the moves of a branch, and those that its contents suggest.
+  /// @param expired The moves that the program has dropped on purpose.
+  void add(const Inventory& branch, const std::set<MoveStatement>& expired) {
+    const MoveFinder finder(branch, after_, {.implied = MoveGraph::Implied::ignored});
+    for (const MoveStatement& move : finder.added_after(branch.declarations().moves)) {
+      if (expired.contains(move)) continue;
+      if (move.depth == 0) pairs_.insert(move);
+      // The root's own move must name one instance of the module.
+      for (std::size_t i = 0; move.depth != 0 && i < branch.items().size(); ++i) {
+        const InstanceAddress& place = branch.items()[i].place;
+        if (place.steps.size() <= move.depth) continue;
+        const InstanceAddress module = prefix_of(place, move.depth);
+        if (!covers(prefix_of(move.from, move.depth), module) || has_key(module, unknown_key))
+          continue;
+        MoveStatement own{move.from, move.to};
+        for (InstanceAddress* end : {&own.from, &own.to})
+          std::ranges::copy(module.steps, end->steps.begin());
+        pairs_.insert(own);
+      }
+    }
+  }
+
+  /// Adds the missing links to the recorded `moves` of a root, and to the report.
+  /// @param blank Has the root and the version for a new move.
+  void connect(std::vector<RecordedMove>& moves, const RecordedMove& blank,
+               MoveSuggestions& news) const {
+    std::set<std::string> linked;
+    // Each round adds one link to a chain.
+    while (true) {
+      const MoveGraph graph(after_.declarations(), all_statements(after_, moves));
+      // Terraform rejects such a version, and the report says so.
+      for (std::size_t i = 0; i < graph.statements().size(); ++i)
+        if (graph.is_in_cycle(i)) return;
+      std::vector<RecordedMove> links;
+      std::set<std::string> ends;
+      std::set<std::string> blocks;
+      std::set<std::string> on_the_way;
+      for (const MoveStatement& pair : pairs_) {
+        const std::optional<MoveStatement> link = link_for(pair, graph);
+        if (!link) continue;
+        RecordedMove record = blank;
+        record.from = MoveStatement::text_of_end(link->from);
+        record.to = MoveStatement::text_of_end(link->to);
+        record.reason = "its address on a merged branch";
+        // A move of a whole block and one of its instances must not come in one round.
+        const std::string from = MoveStatement::text_of_end(with_last_key(link->from, ""));
+        const std::string to = MoveStatement::text_of_end(with_last_key(link->to, ""));
+        const std::string kind = link->is_whole() ? "" : "[]";
+        const auto clashes = [&](const std::string& block) {
+          return blocks.contains(block + (link->is_whole() ? "[]" : ""));
+        };
+        if (ends.contains(record.from) || ends.contains(record.to) || clashes(from) ||
+            clashes(to) || !linked.insert(record.from).second)
+          continue;
+        ends.insert({record.from, record.to});
+        blocks.insert({from + kind, to + kind});
+        for (const InstanceAddress& origin : graph.origins_of(link->from))
+          on_the_way.insert(MoveStatement::text_of_end(origin));
+        news.moves.push_back(links.emplace_back(std::move(record)));
+      }
+      if (links.empty()) return;
+      // Recorded moves are in the order in which they apply.
+      std::vector<RecordedMove> first;
+      for (const RecordedMove& move : moves)
+        (on_the_way.contains(move.to) ? first : links).push_back(move);
+      first.insert(first.end(), links.begin(), links.end());
+      moves = std::move(first);
+    }
+  }
+
+ private:
+  [[nodiscard]] bool is_settled(const InstanceAddress& address) const {
+    const DeclaredAddresses& declared = after_.declarations();
+    return declared.may_declare(address) || declared.may_hold(address) ||
+           declared.removed.has_around(address) || declared.forgotten.has_around(address);
+  }
+
+  [[nodiscard]] std::optional<MoveStatement> link_for(const MoveStatement& pair,
+                                                      const MoveGraph& graph) const {
+    const InstanceAddress from = graph.destination_of(pair.from);
+    const InstanceAddress to = graph.destination_of(pair.to);
+    if (is_settled(from) == is_settled(to)) return std::nullopt;
+    const InstanceAddress& stray = is_settled(from) ? to : from;
+    const std::vector<InstanceAddress> behind = graph.origins_of(stray);
+    for (const InstanceAddress& target : graph.origins_of(is_settled(from) ? pair.from : pair.to)) {
+      if (has_key(target, any_key) != has_key(stray, any_key) ||
+          std::ranges::count(behind, target) != 0)
+        continue;
+      const MoveStatement link = has_key(stray, any_key) ? MoveStatement{stray, target}
+                                                         : MoveStatement::written(stray, target);
+      if (graph.fault_of(link, graph.statements().size()) == MoveGraph::Fault::none) return link;
+    }
+    return std::nullopt;
+  }
+
+  const Inventory& after_;
+  std::set<MoveStatement> pairs_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

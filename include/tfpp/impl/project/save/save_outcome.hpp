@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/project/project.hpp>
+
+#include <string>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// What a save did or would do.
+struct SaveOutcome {
+  SaveReport report{};
+  /// Words `report.unaccepted`, with the remedy.
+  std::string refusal{};
+};
+
+/// Does what `Project::save` does.
+SaveOutcome save_project(const Project& project, const std::string& folder,
+                         const ProjectOptions& options);
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
