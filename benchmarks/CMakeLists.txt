@@ -68,6 +68,11 @@ target_link_libraries(growth PRIVATE tfpp::compiled)
 tfpp_add_benchmark(project_save project_save.cpp)
 target_link_libraries(project_save PRIVATE tfpp::compiled)
 
+if(UNIX)
+  tfpp_add_benchmark(project_folder project_folder.cpp)
+  target_link_libraries(project_folder PRIVATE tfpp::compiled)
+endif()
+
 tfpp_add_benchmark(project_modules project_modules.cpp)
 target_link_libraries(project_modules PRIVATE tfpp::compiled $<TARGET_NAME_IF_EXISTS:tfpp_functions>)
 

@@ -104,6 +104,41 @@ inline Seconds save_changed_renames(int count) {
   });
 }
 
+/// Times a save of many roots. Each has a variable file and data files, which a shared module lists
+/// by a computed path.
+inline Seconds save_roots(int count) {
+  const tfpp::TemporaryDirectory directory;
+  const auto save = [&](int input) {
+    tfpp::Project project;
+    project.add(tfpp::LocalModule("modules/rules")
+                    .file("main.tf", numbered(R"(
+      variable "folder" { type = string }
+      variable "size" { type = number }
+      resource "terraform_data" "rule" {
+        for_each = var.size > 0 ? try(fileset(var.folder, "*.yaml"), []) : []
+        input    = #
+      })",
+                                              input)));
+    for (int i = 0; i < count; ++i) {
+      tfpp::Root root(numbered("r#", i));
+      root.file("prod.tfvars", numbered("size = #", i)).file("main.tf", R"(
+        variable "folder" { default = "data" }
+        variable "size" { default = 1 }
+        module "rules" {
+          source = "../modules/rules"
+          folder = var.folder
+          size   = var.size
+        })");
+      for (int file = 0; file < 8; ++file) root.file(numbered("data/#.yaml", file), "a: 1");
+      project.add(root);
+    }
+    require(project.save(directory.path(), {.moves = tfpp::MoveHistory{}, .refuse_losses = true})
+                .moves.empty());
+  };
+  save(1);
+  return timed([&] { save(2); });
+}
+
 inline Comparisons project_comparisons() {
   return {
       linear("project/plan_linked_instances", plan_linked_instances, 1'000),
@@ -111,6 +146,10 @@ inline Comparisons project_comparisons() {
       linear("project/plan_mocked_instances", plan_mocked_instances, 2'000),
       linear("project/save_moves", save_moves, 400),
       linear("project/save_changed_renames", save_changed_renames, 2'000),
+      {.name = "project/save_200_roots_against_20",
+       .subject = [] { return save_roots(200); },
+       .baseline = [] { return save_roots(20); },
+       .bar = 15},
   };
 }
 
