@@ -11,14 +11,34 @@ if(NOT TARGET tfpp_functions)
   message(WARNING "${tfpp_functions_MISSING} Without it, `tfpp check` cannot run functions such as regex.")
 endif()
 
+# The templates of `init` become string literals.
+file(GLOB_RECURSE templates CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/init/templates init/templates/*.in)
+set(cases "")
+foreach(template IN LISTS templates)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS init/templates/${template})
+  file(READ init/templates/${template} text)
+  string(REGEX REPLACE "[.]in$" "" name ${template})
+  string(APPEND cases "  if (name == \"${name}\") return R\"template(${text})template\";\n")
+endforeach()
+file(CONFIGURE OUTPUT embedded_templates.cpp @ONLY CONTENT [[
+#include <string_view>
+namespace tfpp_command {
+std::string_view embedded_template(std::string_view name);
+std::string_view embedded_template(std::string_view name) {
+@cases@  return {};
+}
+}
+]])
+
 tfpp_add_generator_library()
 add_executable(tfpp_command
   annotations.cpp check_command.cpp convert_command.cpp diff_command.cpp directories.cpp
   documentation.cpp explain_command.cpp files.cpp format_command.cpp generate_command.cpp
-  graph_command.cpp init_command.cpp main.cpp module_tree.cpp moved_comments.cpp
+  graph_command.cpp main.cpp module_tree.cpp moved_comments.cpp
   needed_files.cpp sarif.cpp schema_command.cpp
-  converted_tree.cpp source_tree.cpp tree_folders.cpp
-  target.cpp terminal.cpp)
+  target.cpp terminal.cpp
+  init/command.cpp init/converted_tree.cpp init/source_tree.cpp init/templates.cpp init/tree_folders.cpp
+  ${CMAKE_CURRENT_BINARY_DIR}/embedded_templates.cpp)
 set_target_properties(tfpp_command PROPERTIES OUTPUT_NAME tfpp)
 target_link_libraries(tfpp_command
   PRIVATE tfpp::compiled tfpp_found_functions tfpp_generator_code tfpp_developer_warnings

@@ -3,7 +3,6 @@
 #include "commands.hpp"
 #include "lock_files.hpp"
 #include "module_tree.hpp"
-#include "project_template.hpp"
 #include "sarif.hpp"
 #include <tfpp/check.hpp>
 #include <tfpp/impl/check/load_errors.hpp>

@@ -31,6 +31,9 @@ struct SchemaSources {
   [[nodiscard]] tfpp::Schemas read() const;
 };
 
+/// The packed schemas of a project from `tfpp init`.
+inline constexpr const char* project_schemas_file = "providers.tfpp-schemas";
+
 struct InitArguments {
   std::string directory{};
   SchemaSources sources{};

@@ -2,7 +2,6 @@
 #include "commands.hpp"
 #include "generate/inputs.hpp"
 #include "lock_files.hpp"
-#include "project_template.hpp"
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/base/text/encoding.hpp>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "tree_folders.hpp"
 
+#include "../lock_files.hpp"
+#include "../module_tree.hpp"
+#include "../needed_files.hpp"
 #include "generate/inputs.hpp"
-#include "lock_files.hpp"
-#include "module_tree.hpp"
-#include "needed_files.hpp"
 #include <tfpp/blocks/terraform.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/check/held_files.hpp>

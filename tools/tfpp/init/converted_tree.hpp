@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include "commands.hpp"
+#include "../commands.hpp"
 #include <tfpp/schema.hpp>
 
 #include <filesystem>
@@ -15,7 +15,7 @@ namespace tfpp_command {
 /// What a new project has besides its templates.
 struct ProjectContents {
   /// The values of the `@name@` in the templates.
-  std::map<std::string_view, std::string> parts{};
+  std::map<std::string, std::string, std::less<>> parts{};
   tfpp::Schemas schemas{};
   /// The program that the project runs.
   std::string program{};

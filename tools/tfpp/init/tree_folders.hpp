@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include "commands.hpp"
+#include "../commands.hpp"
 #include "source_tree.hpp"
 #include <tfpp/load_directory.hpp>
 #include <tfpp/schema.hpp>

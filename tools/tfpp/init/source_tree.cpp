@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "source_tree.hpp"
 
-#include "outcome.hpp"
+#include "../outcome.hpp"
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/project/copied_files.hpp>
 #include <tfpp/impl/project/paths.hpp>

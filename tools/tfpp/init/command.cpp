@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 // `tfpp init`: creates a project that generates and tests a configuration.
-#include "commands.hpp"
+#include "../commands.hpp"
 #include "converted_tree.hpp"
-#include "environments_template.hpp"
 #include "generate/providers.hpp"
-#include "project_template.hpp"
+#include "templates.hpp"
 #include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/base/text/ascii_case.hpp>
 #include <tfpp/impl/files/convert/cpp_names.hpp>
@@ -16,7 +15,6 @@
 #include <iostream>
 #include <map>
 #include <set>
-#include <span>
 #include <string>
 #include <string_view>
 #include <system_error>
@@ -27,7 +25,7 @@ namespace tfpp_command {
 namespace {
 
 using tfpp::detail::joined;
-using Parts = decltype(ProjectContents::parts);
+using Parts = decltype(TemplateValues::parts);
 
 /// A resource that its provider accepts with these arguments. No schema says which values it
 /// allows.
@@ -127,8 +125,10 @@ void add_environments(Parts& parts, const std::vector<std::string>& names) {
 /// Adds the parts that depend on the program, and on whether the project has roots.
 void add_layout(Parts& parts, const std::string& program, bool has_roots) {
   parts["version"] = tfpp::version.substr(0, tfpp::version.rfind('.'));
-  parts["installation"] = installation_steps;
-  parts["cmake_installation"] = cmake_message(installation_steps);
+  // CMake's error repeats the README, because `init` keeps a README that exists.
+  parts["installation"] = filled_template("installation", {});
+  parts["installation"].pop_back();
+  parts["cmake_installation"] = cmake_message(parts["installation"]);
   parts["schemas"] = project_schemas_file;
   parts["command"] = tfpp::detail::shell_word(program);
   parts["holder"] = has_roots ? "root" : "doc";
@@ -139,26 +139,6 @@ void add_layout(Parts& parts, const std::string& program, bool has_roots) {
   parts["program"] = " --program " + cmake_argument(program);
   parts["cmake_program"] = " PROGRAM " + cmake_argument(program);
   parts["program_literal"] = tfpp_generate::string_literal(program);
-}
-
-/// Returns the lines of a template that apply, with the parts filled in.
-/// @param marks Those of the lines to keep; see project_template.hpp.
-std::string filled(std::string_view text, Parts& parts, std::string_view marks) {
-  std::string out;
-  while (!text.empty()) {
-    std::string_view line = text.substr(0, std::min(text.find('\n'), text.size()) + 1);
-    text.remove_prefix(line.size());
-    const std::size_t count = line.find_first_not_of("?^+!%~");
-    if (line.find_first_not_of(marks) < count) continue;
-    line.remove_prefix(count);
-    for (std::size_t at = 0; (at = line.find('@')) != std::string_view::npos;) {
-      const std::size_t end = line.find('@', at + 1);
-      out.append(line.substr(0, at)).append(parts[line.substr(at + 1, end - at - 1)]);
-      line.remove_prefix(end + 1);
-    }
-    out += line;
-  }
-  return out;
 }
 
 /// Writes all files of a project, or none.
@@ -198,20 +178,32 @@ void claim(const std::filesystem::path& path) {
     throw CommandError(tfpp::PathText(path) + " already exists; choose another directory");
 }
 
-/// Adds the files of the templates that have lines for these `marks`.
+/// Adds the files of the templates that the project has.
 void add_templates(ProjectContents& contents, const std::filesystem::path& folder,
-                   std::span<const TemplateFile> templates, std::string_view marks) {
-  for (const TemplateFile& file : templates) {
-    if (file.is_optional && exists(symlink_status(folder / file.name))) {
-      print_lines(std::cerr, joined({"note: ", file.name, " exists and stays as it is",
-                                     file.name[0] == '.'
-                                         ? "; make it ignore build/, .terraform/ and *.tfstate*\n" +
-                                               contents.parts["ignored"]
-                                         : ""}));
-    } else if (std::string text = filled(file.text, contents.parts, marks); !text.empty()) {
-      claim(folder / file.name);
-      contents.texts[file.name] = std::move(text);
+                   const TemplateValues& values) {
+  const auto holds = [&](const char* condition) { return values.conditions.at(condition); };
+  const auto add = [&](const std::string& name, const std::string& source) {
+    claim(folder / name);
+    contents.texts[name] = filled_template(source, values);
+  };
+  add("CMakeLists.txt", "CMakeLists.txt");
+  if (holds("validates")) add("validate.cpp", "validate.cpp");
+  for (const std::string name :
+       {"configuration.hpp", "configuration.cpp", "main.cpp", "configuration.test.cpp"})
+    add(name, (holds("document") ? "document/" : "roots/") + name);
+  for (const std::string name : {"settings.json", "service.hpp", "service.cpp"})
+    if (holds("environments")) add(name, "roots/" + name);
+  if (holds("converted")) add("findings.cpp", "roots/findings.cpp");
+  for (const std::string name : {".gitignore", "README.md"}) {
+    if (!exists(symlink_status(folder / name))) {
+      add(name, name.substr(name.find_first_not_of('.')));
+      continue;
     }
+    print_lines(std::cerr,
+                joined({"note: ", name, " exists and stays as it is",
+                        name[0] == '.' ? "; make it ignore build/, .terraform/ and *.tfstate*\n" +
+                                             values.parts.at("ignored")
+                                       : ""}));
   }
 }
 
@@ -235,16 +227,24 @@ Exit init(const InitArguments& arguments) {
     if (!sources.empty()) contents.schemas = sources.read();
   }
   add_layout(contents.parts, contents.program, has_roots);
-  std::string marks = is_converted ? "%!" : has_roots ? "+~!" : "^~";
-  if (is_converted ? !contents.schemas.providers().empty() : !sources.empty()) {
+  const bool has_providers =
+      is_converted ? !contents.schemas.providers().empty() : !sources.empty();
+  if (has_providers) {
     claim(folder / project_schemas_file);
     add_providers(contents.parts, contents.schemas, sources);
-    marks += "?!";
   }
-  using Templates = std::span<const TemplateFile>;
-  add_templates(contents, folder, common_files, marks);
+  for (const char* optional :
+       {"cmake_program", "copy", "declarations", "disabled", "examples", "first", "folders",
+        "given", "ignored", "includes", "invalid_roots", "plan_options", "program",
+        "program_literal", "providers", "settings", "sources", "target", "with_schemas"})
+    contents.parts.try_emplace(optional);
   add_templates(contents, folder,
-                has_roots ? Templates(environment_files) : Templates(document_files), marks);
+                {contents.parts,
+                 {{"converted", is_converted},
+                  {"document", !has_roots},
+                  {"environments", has_roots && !is_converted},
+                  {"providers", has_providers},
+                  {"validates", has_roots || has_providers}}});
   write_project(folder, contents);
   std::cout << contents.report << (is_converted ? "\n" : "") << "Created a project in "
             << tfpp::detail::text::printable(arguments.directory) << ". In that directory, run:\n\n"
