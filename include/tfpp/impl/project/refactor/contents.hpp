@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
+#include <tfpp/impl/language/syntax/printer.hpp>
 #include <tfpp/impl/project/refactor/root_version.hpp>
 #include <tfpp/impl/project/refactor/symbols.hpp>
 
@@ -229,8 +230,25 @@ class BlockContents : private RootFolders, protected InstanceTree {
     }
   }
 
+  /// Returns whether a manifest records the descriptions. Those have always had the commas and
+  /// comments of an expression, and a type as it is written.
+  [[nodiscard]] virtual bool is_recorded() const noexcept = 0;
+
   /// Returns the source of an expression with values in place of its references.
-  static EvaluatedValue described(const ValueReader& value, SymbolScope& scope) {
+  EvaluatedValue described(const ValueReader& value, SymbolScope& scope) const {
+    std::optional<Value> printed;
+    if (!is_recorded()) {
+      with_syntax_of(value, false, [&](const SyntaxTree& tree) {
+        if (tree.root().kind() == SyntaxKind::text) return;
+        text::ShortText out;
+        SyntaxPrinter<text::ShortText>(out, tree).print(tree.root());
+        printed.emplace(Expr::from_native(std::move(out), precedence_of(tree.root())));
+      });
+    }
+    return described_as_written(printed ? ValueReader(printed->node(), {}) : value, scope);
+  }
+
+  static EvaluatedValue described_as_written(const ValueReader& value, SymbolScope& scope) {
     std::string source(value.node().text());
     bool is_native = !value.node().is_template() && !value.node().is_text();
     // JSON has to wrap an expression in a template.

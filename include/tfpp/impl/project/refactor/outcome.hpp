@@ -154,8 +154,13 @@ class MoveOutcome {
     }
     if (old_item.trigger && new_item.trigger && old_item.trigger != new_item.trigger)
       return {Kind::replaced, "its triggers_replace has changed"};
-    if (old_item.place.is_module())
-      return {Kind::unknown, joined({unread_reason, "; read the plan for what it destroys"})};
+    if (old_item.place.is_module()) {
+      constexpr std::string_view changed =
+          "its call has changed, and a remote module was not read, because tfpp compares only "
+          "local ones";
+      return {Kind::unknown, joined({old_item.is_pinned ? changed : unread_reason,
+                                     "; read the plan for what it destroys"})};
+    }
     if (has_key(old_item.place, unknown_key)) return {Kind::unknown, std::string(unknown_reason)};
     return {};
   }

@@ -7,6 +7,7 @@
 #include <tfpp/impl/project/refactor/contents.hpp>
 #include <tfpp/impl/project/refactor/data_files.hpp>
 #include <tfpp/impl/project/refactor/path_pattern.hpp>
+#include <tfpp/type.hpp>
 
 #include <cstddef>
 #include <functional>
@@ -31,6 +32,8 @@ struct Deployment {
   std::string_view workspace{};
   /// Whether Terraform runs in the root's directory, so that `path.cwd` names it.
   bool runs_in_root = false;
+  /// Whether a manifest records the descriptions.
+  bool is_recorded = false;
 };
 
 /// Describes values for a `Deployment`, so that equal descriptions prove equal values. Each has the
@@ -46,6 +49,9 @@ class SymbolicContents : protected BlockContents {
   [[nodiscard]] bool is_open() const noexcept { return deployment_ != nullptr; }
   [[nodiscard]] std::string_view workspace() const noexcept final {
     return is_open() ? deployment_->workspace : grammar::default_workspace;
+  }
+  [[nodiscard]] bool is_recorded() const noexcept final {
+    return is_open() && deployment_->is_recorded;
   }
   /// Returns the root variables that have been read.
   [[nodiscard]] const std::set<std::string>& variables() const noexcept { return variables_; }
@@ -181,6 +187,13 @@ class SymbolicContents : protected BlockContents {
     return pattern;
   }
 
+  /// Returns the type of a variable without its layout and comments.
+  [[nodiscard]] std::string type_of(const BlockView& variable) const {
+    const std::string_view written = text_in(variable.get("type"));
+    const ParsedType parsed = parse_type(written);
+    return std::string(parsed.ok() && !is_recorded() ? parsed.type().text() : written);
+  }
+
   std::optional<Traced> root_value(const Site& site) override {
     if (!is_open()) return BlockContents::root_value(site);
     const std::string_view name = site.block.label(0);
@@ -189,7 +202,7 @@ class SymbolicContents : protected BlockContents {
         given != deployment_->values.end() && given->second)
       return evaluate(site, given->second);
     const auto tag = deployment_->tags.find(name);
-    const std::string_view type = text_in(site.block.get("type"));
+    const std::string type = type_of(site.block);
     const bool has_tag = tag != deployment_->tags.end();
     const EvaluatedValue open =
         ValueSymbol::described(joined({"var.", name, " ", type, has_tag ? tag->second : ""}));
@@ -202,9 +215,8 @@ class SymbolicContents : protected BlockContents {
   Traced accepted(const Site& site, Traced given) override {
     const BlockView& block = site.block;
     std::string changes;
-    if (const std::string_view type = text_in(block.get("type"));
-        type.find("optional") != std::string_view::npos ||
-        type.find("set") != std::string_view::npos)
+    const std::string type = is_open() ? type_of(block) : "";
+    if (type.find("optional") != std::string::npos || type.find("set") != std::string::npos)
       changes = type;
     if (const EvaluatedValue null = EvaluatedValue::null();
         binding_of(block, &null) == Binding::by_default)
@@ -216,8 +228,7 @@ class SymbolicContents : protected BlockContents {
     const EvaluatedValue after =
         completed(constraint.convert(SymbolScope::hidden(given.value)).value, before + changes);
     // The optional attributes of a map's elements do not change its keys.
-    if (changes == text_in(block.get("type")) && changes.starts_with("map(") &&
-        map_keys_.contains(before))
+    if (changes == type && changes.starts_with("map(") && map_keys_.contains(before))
       map_keys_[text_of_value(after)] = map_keys_[before];
     return with_flags(after, block);
   }

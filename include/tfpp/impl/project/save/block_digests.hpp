@@ -192,7 +192,7 @@ class RootDigester {
   RootVersion version_;
   std::optional<std::string> output_;
   /// The deployment in which every variable is open, and the blocks in it.
-  Deployment open_{};
+  Deployment open_{.is_recorded = true};
   Descriptions usual_{};
   /// The variables that those blocks depend on.
   std::set<std::string> deciding_{};

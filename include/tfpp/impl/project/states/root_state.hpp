@@ -76,7 +76,8 @@ class RootState {
       if (name.starts_with(grammar::workspace_tags_setting))
         out.key += joined({"\n", name, "=", value.value_or("")});
     if (settings.expressions().empty() || !*version.directory) return out;
-    const Deployment any = any_deployment(version);
+    Deployment any = any_deployment(version);
+    any.is_recorded = true;
     Inventory values(version, &any);
     for (const Value& value : settings.expressions())
       out.key += values.root_text(ValueReader(value.node(), {}));
