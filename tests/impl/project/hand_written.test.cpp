@@ -4,6 +4,7 @@
 #include "support/folder_contents.hpp"
 #include "support/hostile_text.hpp"
 #include "support/written.hpp"
+#include <tfpp/impl/project/save/manifest.hpp>
 #include <tfpp/project.hpp>
 #include <tfpp/refactor.hpp>
 #include <tfpp/testing.hpp>
@@ -407,6 +408,66 @@ BOOST_AUTO_TEST_CASE(a_move_into_an_installed_module_needs_a_declared_target) {
   BOOST_TEST(says(problem("t_a.keyed[0]"), {"has for_each"}));
   BOOST_TEST(says(problem("t_a.one[0]"), {"Remove the key"}));
   BOOST_TEST(problem("t_a.counted", "# tfpp:ignore undeclared-move-target\n") == "");
+}
+
+BOOST_AUTO_TEST_CASE(the_first_save_takes_over_an_original_and_compares_with_it) {
+  const std::string original = "resource   t_a old {}\n";
+  const std::string manifest = R"({"version": 1, "files": {}, "originals": {"app/gen.tf": ")" +
+                               detail::fingerprint(original) + R"(", "later/main.tf": "0"}})";
+  const Repository repo{{"app/gen.tf", original}, {".tfpp-manifest.json", manifest}};
+  BOOST_TEST(rejects([&] { repo.with("").save(repo.out, strict()); }, {"t_a.old"}));
+  BOOST_TEST(says(repo.doubts_of(repo.with("resource t_a new {}")), {"t_a.old -> t_a.new"}));
+  // An original that the program does not generate yet stays in the list.
+  BOOST_TEST(says(repo.manifest(), {"\"originals\": {\n    \"later/main.tf\": \"0\"\n"}));
+
+  repo.write({{"app/gen.tf", original + "resource t_a b {}"}, {".tfpp-manifest.json", manifest}});
+  std::filesystem::remove(repo.out / "app/moved.tf.json");
+  BOOST_TEST(rejects([&] { repo.with(original).save(repo.out, strict()); },
+                     {"someone else wrote or changed app/gen.tf", "t_a.b"}));
+}
+
+BOOST_AUTO_TEST_CASE(the_layout_of_a_type_decides_no_instances) {
+  const Repository repo;
+  const auto with = [&](const std::string& type) {
+    return repo.with("variable a { type = " + type +
+                     " }\nresource t_a a { count = length(var.a) }");
+  };
+  with("set(object({\n  a = optional(string) # A name.\n}))").save(repo.out, strict());
+  BOOST_TEST(repo.doubts_of(with("set(object({ a = optional(string) }))")) == "");
+  BOOST_TEST(says(repo.doubts_of(with("set(object({}))")), {"cannot be compared"}));
+}
+
+BOOST_AUTO_TEST_CASE(the_layout_of_an_expression_changes_no_remote_module) {
+  const Repository repo;
+  const auto with = [&](const std::string& list) {
+    return repo.with(
+        "variable a {}\nmodule m {\nsource = \"acme/m/aws\"\nversion = \"1.0.0\"\n"
+        "all = flatten(" +
+        list + ")\n}");
+  };
+  with("[\n  var.a, # First.\n  {\n b = var.a\n c = 1\n }\n]").save(repo.out, strict());
+  BOOST_TEST(repo.doubts_of(with("[var.a, { b = var.a, c = 1 },]")) == "");
+  BOOST_TEST(
+      says(repo.doubts_of(with("[var.a]")), {"module.m cannot be compared: its call has changed"}));
+}
+
+BOOST_AUTO_TEST_CASE(is_current_names_an_edit_before_the_loss_that_it_seems_to_cause) {
+  const Repository repo;
+  repo.with("").save(repo.out, strict());
+  repo.write({{"app/gen.tf", "resource t_a added {}"}});
+  BOOST_TEST(says(repo.with("").is_current(repo.out, strict()).message(),
+                  {"someone else wrote or changed app/gen.tf", "t_a.added"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_module_that_only_another_tool_calls_is_protected) {
+  const Repository repo;
+  const auto with = [&](const std::string& text) {
+    return Project().laid_over(repo.out).add(LocalModule("app").file("main.tf", hcl(text)));
+  };
+  with("resource t_a old {}").save(repo.out, strict());
+  BOOST_TEST(rejects([&] { with("resource t_a new {}").save(repo.out, strict()); }, {"t_a.old"}));
+  BOOST_TEST(
+      repo.doubts_of(with("resource t_a new {}\nmoved {\nfrom = t_a.old\nto = t_a.new\n}")) == "");
 }
 
 BOOST_AUTO_TEST_CASE(a_change_is_found_in_any_piece_of_a_large_file) {

@@ -175,8 +175,16 @@ class Assembly {
     };
     add(documents_, folder.documents);
     add(files_, folder.files);
-    for (auto& [name, file] : hand_written_ ? hand_written_->in(folder.path) : FileContents())
-      if (find_document(folder, name) == nullptr) folder.files.emplace(name, std::move(file));
+    for (auto& [name, file] : hand_written_ ? hand_written_->in(folder.path) : FileContents()) {
+      if (find_document(folder, name) != nullptr || folder.files.contains(name)) continue;
+      // A link to a generated file shows the project's version of it.
+      const std::string real = hand_written_->reader().without_links(start + name);
+      if (const auto built = documents_.find(real); built != documents_.end()) {
+        folder.documents.insert_or_assign(name, built->second);
+      } else {
+        folder.files.emplace(name, files_.contains(real) ? files_.at(real) : std::move(file));
+      }
+    }
     return folder;
   }
 
@@ -185,15 +193,15 @@ class Assembly {
     const auto [known, is_new] = calls_.try_emplace(path);
     if (!is_new) return known->second;
     FolderContent folder = with_all_files({path});
-    // Most files call no module, and need not be parsed.
-    std::erase_if(folder.files, [](const auto& file) {
-      return file.second.text.str().find(grammar::module_block.name) == std::string::npos;
-    });
+    std::erase_if(folder.files,
+                  [](const auto& file) { return !may_call_local_module(file.second.text.str()); });
     for (const Document& file : configuration_of(folder, target_)) {
-      for (const BlockView& call : file.modules())
-        if (const std::string_view source = text_in(call.get("source"));
-            ModuleFolders::is_local(source))
-          known->second.insert(called_folder(path, source));
+      for (const BlockView& call : file.modules()) {
+        const std::string_view source = text_in(call.get("source"));
+        if (!ModuleFolders::is_local(source)) continue;
+        const std::string& called = *known->second.insert(called_folder(path, source)).first;
+        if (hand_written_) known->second.insert(hand_written_->reader().without_links(called));
+      }
     }
     return known->second;
   }

@@ -23,9 +23,14 @@ struct Coverage {
     for (const auto& entry : assembly.documents()) generated.push_back(entry.first);
     for (const auto& entry : assembly.files()) generated.push_back(entry.first);
     std::set<std::string> folders(assembly.order().begin(), assembly.order().end());
-    for (const std::string& path : files->reader().terraform_files())
-      if (FileName(path).is_configuration() && !files->is_generated(path))
-        folders.insert(folder_of(path));
+    for (const std::string& path : files->reader().terraform_files()) {
+      if (!FileName(path).is_configuration() || files->is_generated(path)) continue;
+      folders.insert(folder_of(path));
+      if (!system::is_link(files->reader().path_of(path))) continue;
+      const std::string target = files->reader().without_links(path);
+      if (assembly.documents().contains(target) || assembly.files().contains(target))
+        generated.push_back(path);
+    }
     for (const std::string& path : generated)
       if (FileName(path).is_configuration()) folders.insert(folder_of(path));
 

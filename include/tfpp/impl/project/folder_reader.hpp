@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/project/folder_access.hpp>
 #include <tfpp/impl/project/paths.hpp>
+#include <tfpp/impl/project/real_path.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
 
 #include <cerrno>
@@ -53,6 +54,16 @@ class FolderReader {
   const std::optional<FileText>& text(const std::string& path, const FileText* likely = nullptr) {
     if (const auto known = texts_.find(path); known != texts_.end()) return known->second;
     return texts_.emplace(path, read(path_of(path), likely)).first->second;
+  }
+
+  /// Returns the path to which the links in `path` lead. It starts with `..` if it leaves the
+  /// folder.
+  [[nodiscard]] std::string without_links(const std::string& path) const {
+    std::error_code error;
+    const std::filesystem::path real =
+        std::filesystem::weakly_canonical(filesystem_path(path_of(path)), error);
+    return error ? PathText(path)
+                 : PathText(real.lexically_relative(real_path(filesystem_path(folder_))));
   }
 
   [[nodiscard]] bool has_read(const std::string& path) const { return texts_.contains(path); }

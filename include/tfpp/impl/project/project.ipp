@@ -131,9 +131,11 @@ inline void present_assembly(Assembly assembled, HeldFiles& files) {
   files.is_laid_over = assembly.hand_written() != nullptr;
   if (!files.is_laid_over) return;
   for (const std::string& folder : assembly.with_called(files.folders)) {
-    for (const auto& [name, file] : assembly.hand_written()->in(folder))
-      if (!files.documents.contains(path_in(folder, name)))
-        files.texts.emplace(path_in(folder, name), file.text);
+    const FolderContent whole = assembly.with_all_files({folder});
+    for (const auto& [name, document] : whole.documents)
+      files.documents.try_emplace(path_in(folder, name), document);
+    for (const auto& [name, file] : whole.files)
+      files.texts.try_emplace(path_in(folder, name), file.text);
   }
 }
 

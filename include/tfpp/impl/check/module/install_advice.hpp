@@ -35,14 +35,15 @@ inline std::string install_command(bool is_for_opentofu, std::string_view direct
 inline std::string advice_to_install(bool is_for_opentofu, const std::optional<SavedRoot>& root) {
   const std::string init = is_for_opentofu ? "\"tofu init\"" : "\"terraform init\"";
   if (!root) return joined({"Run ", init, " in the root module's directory."});
+  const std::string place =
+      root->path == "." ? "its folder" : "its root " + text::printable(root->path);
   if (root->directory.empty()) {
     return joined(
         {"Say where the project is saved, with Project::saved_in or the option directory, and run ",
-         init, " in its root ", text::printable(root->path), "."});
+         init, " in ", place, "."});
   }
-  return text::printable(
-      joined({"Save the project, and run init in its root ", root->path,
-              ", or only: ", install_command(is_for_opentofu, root->directory)}));
+  return text::printable(joined({"Save the project, and run init in ", place, ", or only: ",
+                                 install_command(is_for_opentofu, root->directory)}));
 }
 
 }  // namespace detail

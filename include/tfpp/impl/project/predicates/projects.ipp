@@ -17,8 +17,14 @@ TFPP_INLINE testing::Verdict Project::is_current(const PathText& folder,
                                                  ProjectOptions options) const {
   options.dry_run = true;
   const auto [report, refusal] = detail::save_project(*this, folder, options);
-  if (!report.unaccepted.empty())
-    return {false, detail::joined({folder, " cannot be saved: ", refusal})};
+  if (!report.unaccepted.empty()) {
+    const std::string edit =
+        report.edited.empty()
+            ? ""
+            : detail::joined({"someone else wrote or changed ", detail::listed(report.edited),
+                              "; move any changes into the program first. As it is, "});
+    return {false, detail::joined({folder, " cannot be saved: ", edit, refusal})};
+  }
   std::string doubts = detail::losses_text(report) + detail::doubts_text(report);
   if (!report.has_changes()) {
     if (doubts.empty()) return {true, detail::joined({folder, " is current"})};

@@ -96,6 +96,9 @@ struct History {
   /// The folders that are no roots any more, but still have variable files. No other root uses
   /// these.
   std::set<std::string> former_roots{};
+  /// The fingerprints of the hand-written files that `tfpp init` has converted. The program may
+  /// replace each as if a save had written it.
+  std::map<std::string, std::string> originals{};
   /// Whether the digests were read from a manifest of version 1.
   bool is_migrated = false;
 };

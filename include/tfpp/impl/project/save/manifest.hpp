@@ -86,6 +86,7 @@ struct Manifest {
     try {
       manifest.history = version == 1 ? digests_of_version_1(json) : digests_in(json);
       manifest.history.deleted = table_in<Deletions>(json, "deleted");
+      manifest.history.originals = table_in<std::string>(json, "originals");
       for (const ValueReader root : json["former_roots"])
         manifest.history.former_roots.insert(root.as<std::string>());
     } catch (const Error& error) {
@@ -122,6 +123,7 @@ struct Manifest {
                 {"version", history.follows_edits || !history.hand_written.empty() ? 2 : 1}};
     if (is_pending) json.set("pending", true);
     json.set("files", files);
+    if (!history.originals.empty()) json.set("originals", history.originals);
     if (!history.moves.empty()) json.set("moves", json_of(history.moves));
     if (!history.missing_moves.empty()) json.set("missing_moves", json_of(history.missing_moves));
     if (!history.deleted.empty()) json.set("deleted", history.deleted);

@@ -159,7 +159,7 @@ inline History history_to_commit(const NextVersion& next, const SavedFolder& sav
       !last.hand_written.empty() || next.has_hand_written_inputs || !saved.has_manifest() ||
       saved.is_laid_over())
     return history;
-  return {.moves = history.moves, .deleted = history.deleted};
+  return {.moves = history.moves, .deleted = history.deleted, .originals = history.originals};
 }
 
 }  // namespace detail

@@ -53,6 +53,7 @@ class SavedFolder {
     } else {
       committed_.files = manifest_.files;
     }
+    take_over_originals();
     for (const std::string& root : assembly.order())
       if (!is_mixed() && !next_.contains(path_in(root, moved_file))) adopt_moves(root, version);
     spare_sources(next_);
@@ -75,9 +76,12 @@ class SavedFolder {
   [[nodiscard]] std::string manifest_text() const {
     return text(std::string(manifest_file)).value_or(FileText()).str();
   }
-  /// Returns whether this save or the last one writes a file.
+  /// Returns whether this save or the last one writes a file, or the one that it is a link to.
   [[nodiscard]] bool is_generated(const std::string& path) const {
-    return (manifest_.files.contains(path) || next_.contains(path)) && !spared_.contains(path);
+    const auto is_listed = [&](const std::string& one) {
+      return (manifest_.files.contains(one) || next_.contains(one)) && !spared_.contains(one);
+    };
+    return is_listed(path) || is_listed(reader_->without_links(path));
   }
   /// Returns whether a generated configuration file is not as the last save here left it, as after
   /// a merge or an edit.
@@ -126,7 +130,8 @@ class SavedFolder {
   [[nodiscard]] FileContents files(const FileContents& next = {}) const {
     FileContents out;
     for (const auto& [path, fingerprints] : manifest_.files) {
-      if (const std::optional<FileText>& found = committed_text(path)) {
+      if (std::optional<FileText> found = committed_text(path)) {
+        if (is_laid_over_) committed_.restore_generated(path, *found);
         // A conflict is no version that anyone has applied; see `side_of_merge`.
         if (!FileName(path).is_configuration() || committed_.accepts(path, found->digest())) {
           out[path].text = *found;
@@ -155,10 +160,11 @@ class SavedFolder {
     return out;
   }
 
-  /// Returns `next` as a save leaves it: a file that differs only in its line ends stays.
+  /// Returns `next` as a save leaves it: a file that differs only in its line ends stays. A project
+  /// that is laid over its folder compares both versions with the line ends that it wrote.
   [[nodiscard]] FileContents with_kept_line_ends(FileContents next) const {
     for (auto& [path, content] : next) {
-      if (!manifest_.accepts(path, content.text.digest())) continue;
+      if (is_laid_over_ || !manifest_.accepts(path, content.text.digest())) continue;
       std::optional<FileText> restored = text(path);
       if (restored && manifest_.restore_generated(path, *restored) && *restored == content.text)
         content.text = text(path).value_or(FileText());
@@ -252,6 +258,16 @@ class SavedFolder {
   [[nodiscard]] const std::optional<FileText>& committed_text(const std::string& path) const {
     const auto former = former_.find(path);
     return former != former_.end() ? former->second : text(path);
+  }
+
+  /// An original that the program does not generate yet stays a hand-written file.
+  void take_over_originals() {
+    for (const auto& file : next_) {
+      const auto original = manifest_.history.originals.extract(file.first);
+      if (original)
+        for (Manifest* each : {&manifest_, &committed_})
+          each->files[file.first].push_back(original.mapped());
+    }
   }
 
   /// A merge may bring a `moved_scopes.tf.json` that only the other branch's manifest lists.

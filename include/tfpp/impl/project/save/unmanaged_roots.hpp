@@ -66,6 +66,7 @@ class UnmanagedRoots {
     } catch (const Error& error) {
       warn(joined({"the hand-written roots cannot be compared: ", error.what()}));
     }
+    if (refuses_losses_ && saved.is_laid_over()) protect_uncalled_modules();
     warn_of_departures();
     if (!options.moves) warn_of_local_states();
     const std::vector<std::string> shared = all_states_.warnings();
@@ -219,6 +220,19 @@ class UnmanagedRoots {
                      "what was edited by hand since the last save, so read its plan"}));
       if (!saved_.is_laid_over() || after.files().folders().contains(root)) record_states(root);
     }
+  }
+
+  /// Another tool, such as Terragrunt, or another repository may deploy a module that no root
+  /// calls.
+  void protect_uncalled_modules() {
+    UnmanagedLosses modules(change(), next_, saved_);
+    std::set<std::string> uncalled = assembly_.modules();
+    std::erase_if(uncalled, [&](const std::string& path) {
+      return change().before().files().is_called(path) || !saved_.has_generated_in(path);
+    });
+    for (const std::string& path : uncalled)
+      if (!out_.findings.losses.contains(path))
+        out_.findings.losses[path] = modules.losses_of(path);
   }
 
   /// Records the states of a root, and warns of those that an edit by hand has replaced.
