@@ -31,10 +31,13 @@ class [[nodiscard]] TerraformVerdict : public Verdict {
  public:
   /// Creates a verdict that has `passed` or not, with `message` as its explanation.
   TerraformVerdict(bool passed, std::string message, bool is_skipped = false,
-                   std::vector<std::string> invalid_roots = {})
+                   std::vector<std::string> invalid_roots = {},
+                   std::vector<std::string> rejected_roots = {}, bool has_failed_download = false)
       : Verdict(passed, std::move(message)),
         skipped_(is_skipped),
-        invalid_roots_(std::move(invalid_roots)) {}
+        has_failed_download_(has_failed_download),
+        invalid_roots_(std::move(invalid_roots)),
+        rejected_roots_(std::move(rejected_roots)) {}
 
   /// Returns true if no program was found: `if (verdict.skipped()) GTEST_SKIP() << verdict;`
   [[nodiscard]] bool skipped() const noexcept { return skipped_; }
@@ -45,9 +48,20 @@ class [[nodiscard]] TerraformVerdict : public Verdict {
     return invalid_roots_;
   }
 
+  /// Returns the `invalid_roots`, and those that `init` has rejected although no download failed,
+  /// such as a root that requires another version of Terraform.
+  [[nodiscard]] const std::vector<std::string>& rejected_roots() const noexcept TFPP_LIFETIMEBOUND {
+    return rejected_roots_;
+  }
+
+  /// Returns whether a provider or a module of some root could not be downloaded.
+  [[nodiscard]] bool has_failed_download() const noexcept { return has_failed_download_; }
+
  private:
   bool skipped_;
+  bool has_failed_download_;
   std::vector<std::string> invalid_roots_;
+  std::vector<std::string> rejected_roots_;
 };
 
 }  // namespace testing

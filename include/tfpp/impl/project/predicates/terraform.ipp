@@ -11,9 +11,11 @@
 #include <tfpp/impl/project/states/shared_states.hpp>
 #include <tfpp/predicates/terraform.hpp>
 
+#include <algorithm>
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <system_error>
 #include <utility>
 #include <vector>
@@ -34,6 +36,9 @@ class TerraformTrial {
 
   [[nodiscard]] WorkingDirectory& directory() noexcept { return directory_; }
   [[nodiscard]] bool has_init_failed() const noexcept { return has_init_failed_; }
+
+  /// Returns whether `init` has failed only because it could not get a provider or a module.
+  [[nodiscard]] bool has_failed_download() const noexcept { return has_failed_download_; }
 
   /// Overrides the document's backend, if it has one, with a local backend.
   void use_local_backend(const Document& document) {
@@ -61,6 +66,8 @@ class TerraformTrial {
       } else {
         result.diagnostics.add(init.diagnostics);
         has_init_failed_ = true;
+        has_failed_download_ = init.diagnostics.has_errors() &&
+                               std::ranges::all_of(init.diagnostics, is_about_download);
       }
     }
     std::string message = joined({"terraform ", command, result ? " succeeded" : " failed"});
@@ -71,6 +78,15 @@ class TerraformTrial {
   }
 
  private:
+  /// Terraform and OpenTofu give their errors no code, so only the summary can tell.
+  static bool is_about_download(const Diagnostic& problem) {
+    const auto says = [&](std::string_view start) { return problem.summary.starts_with(start); };
+    return problem.severity != Severity::error || says("Failed to query available provider") ||
+           says("Failed to resolve provider") || says("Failed to install provider") ||
+           says("Failed to download") || says("Error accessing remote module registry") ||
+           says("Invalid provider registry host") || says("Module not found");
+  }
+
   void link_entries_of(const std::string& folder) {
     namespace fs = std::filesystem;
     std::error_code error;
@@ -98,6 +114,7 @@ class TerraformTrial {
   /// Where `init` has put the providers of the original, if it has run there.
   std::vector<std::filesystem::path> installed_{};
   bool has_init_failed_ = false;
+  bool has_failed_download_ = false;
   RunOptions run_;
   WorkingDirectory directory_;
 };
@@ -155,6 +172,8 @@ TFPP_INLINE testing::TerraformVerdict validate_roots(const Project& project,
   bool has_passed = true;
   std::string message;
   std::vector<std::string> invalid_roots;
+  std::vector<std::string> rejected_roots;
+  bool has_failed_download = false;
   for (const std::string& root : roots) {
     const std::filesystem::path copy = staging.prepare(root);
     // A new root has no folder until the first save.
@@ -169,9 +188,13 @@ TFPP_INLINE testing::TerraformVerdict validate_roots(const Project& project,
         "validate", false, [&] { return trial.directory().validate({.run = options.run}); });
     has_passed = has_passed && own;
     if (!own && !trial.has_init_failed()) invalid_roots.push_back(root);
+    if (!own && !trial.has_failed_download()) rejected_roots.push_back(root);
+    has_failed_download = has_failed_download || trial.has_failed_download();
     message += joined({message.empty() ? "" : "\n", root, ": ", own.message()});
   }
-  return {has_passed, std::move(message), /*is_skipped=*/false, std::move(invalid_roots)};
+  return {has_passed,           std::move(message),
+          /*is_skipped=*/false, std::move(invalid_roots), std::move(rejected_roots),
+          has_failed_download};
 }
 
 }  // namespace detail
