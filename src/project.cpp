@@ -2,6 +2,7 @@
 // Projects, their checks, and source maps.
 #include <tfpp/impl/base/separate.hpp>
 // The definitions:
+#include <tfpp/impl/check/known_findings.ipp>
 #include <tfpp/impl/files/places/source_map.ipp>
 #include <tfpp/impl/project/folders.ipp>
 #include <tfpp/impl/project/project.ipp>

@@ -136,6 +136,7 @@
 #include <tfpp/impl/base/temporary_directory.ipp>
 #include <tfpp/impl/check/built_lint.ipp>
 #include <tfpp/impl/check/check.ipp>
+#include <tfpp/impl/check/known_findings.ipp>
 #include <tfpp/impl/check/minimum_version.ipp>
 #include <tfpp/impl/check/module/computed_sources.ipp>
 #include <tfpp/impl/check/module/folders.ipp>

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/check.hpp>
+#include <tfpp/check/known_findings.hpp>
 #include <tfpp/diff.hpp>
 #include <tfpp/impl/base/opaque.hpp>
 #include <tfpp/plan/offline.hpp>
