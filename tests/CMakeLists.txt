@@ -398,6 +398,7 @@ tfpp_add_test(project RANDOM
   impl/project/save/block_digests.test.cpp
   impl/project/installed_modules.test.cpp
   impl/project/hand_written.test.cpp
+  impl/project/known_findings.test.cpp
   impl/project/save/branch_links.test.cpp
   impl/project/states/root_state.test.cpp
   laws/states.test.cpp
@@ -552,6 +553,8 @@ set(tool_tests
   command/diff_comments.test.cpp
   command/init.test.cpp
   command/init_from.test.cpp
+  command/init_git.test.cpp
+  command/init_in_place.test.cpp
   command/input.test.cpp
   command/modules.test.cpp
   command/needed_files.test.cpp

@@ -37,6 +37,15 @@ BOOST_AUTO_TEST_CASE(a_comment_that_stays_with_its_item_gets_no_note) {
   BOOST_TEST(compared("1, # x\n", "", "tfpp json a -o c 2>/dev/null && tfpp diff a c").err == "");
 }
 
+BOOST_AUTO_TEST_CASE(a_comment_outside_blocks_that_one_folder_lacks_gets_a_note) {
+  const Sandbox box(Files{{"a/main.tf", "# kept\n# lost\n\nlocals {}\n"},
+                          {"b/main.tf", "locals {}\n"},
+                          {"b/notes.tf", "# kept\n"}});
+  BOOST_TEST(box.run("tfpp diff a b").err ==
+             "note: the other side lacks 1 of the comment lines outside the blocks of a/main.tf\n");
+  BOOST_TEST(box.run("tfpp json a -o c && tfpp diff a c").err == "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace command_diff_comments_tests

@@ -1,40 +1,21 @@
 // SPDX-License-Identifier: BSL-1.0
 // `tfpp init --from`, without a compiler. tests/package/adoption.sh builds and applies a project.
-#include "command/sandbox.hpp"
+#include "command/conversion.hpp"
 
 #include <boost/test/unit_test.hpp>
 
-#include <initializer_list>
 #include <string>
 
 namespace command_init_from_tests {
 
 using namespace tfpp_command_test;
+using namespace tfpp_command_test::conversion;
 
-constexpr const char* resource = "resource \"terraform_data\" \"a\" {}\n";
-constexpr const char* state = R"({"version": 4, "serial": 1, "lineage": "SECRET"})";
 constexpr const char* schemas = R"({"format_version": "1.0",
   "provider_versions": {"hashicorp/random": "3.6.0"},
   "provider_schemas": {"example.com/acme/other": {},
   "registry.terraform.io/hashicorp/random": {"resource_schemas": {"random_pet": {"block":
   {"attributes": {"prefix": {"type": "string", "optional": true}}}}}}}})";
-
-std::string call(const std::string& source) {
-  return "module \"m\" {\n  source = \"" + source + "\"\n}\n";
-}
-
-/// Runs a script in which `convert` turns the folder `old` into the project `new`.
-tfpp_test::ProcessResult run(const tfpp_test::Files& files, const std::string& script) {
-  return Sandbox(files).run(
-      "export GIT_CONFIG_GLOBAL=/dev/null; "
-      "convert() { tfpp init new --from old --program ./none \"$@\"; }; " +
-      script);
-}
-
-void expect(const tfpp_test::ProcessResult& result, std::initializer_list<const char*> parts) {
-  for (const char* part : parts)
-    BOOST_TEST(has(result.out + result.err, part), part << " in " << result.out << result.err);
-}
 
 BOOST_AUTO_TEST_SUITE(command_init_from)
 
@@ -50,22 +31,24 @@ BOOST_AUTO_TEST_CASE(a_folder_is_a_root_unless_another_calls_it) {
 }
 
 BOOST_AUTO_TEST_CASE(each_configuration_file_gets_a_source_file_and_the_rest_is_copied) {
-  const auto result = run({{"old/1 a/main.tf", resource},
-                           {"old/1 a/main.tofu", resource},
-                           {"old/1 a/main.tf.json", "{}"},
-                           {"old/1 a/empty.tf", ""},
-                           {"old/1 a/override.tf", resource},
-                           {"old/1 a/.terraform.lock.hcl", ""},
-                           {"old/1 a/tests/a.tftest.hcl", "run \"a\" {}\n"},
-                           {"old/1 a/x.tfvars", ""},
-                           {"old/README.md", ""},
-                           {"old/run.sh", ""}},
-                          "chmod +x old/run.sh && convert >&2 && cd new && test -x files/run.sh && "
-                          "find files src terraform -type f | LC_ALL=C sort");
+  const auto result =
+      run({{"old/1 a/main.tf", resource},
+           {"old/1 a/main.tofu", resource},
+           {"old/1 a/main.tf.json", "{}"},
+           {"old/1 a/empty.tf", ""},
+           {"old/1 a/override.tf", resource},
+           {"old/1 a/.terraform.lock.hcl", ""},
+           {"old/1 a/tests/a.tftest.hcl", "run \"a\" {}\n"},
+           {"old/1 a/x.tfvars", ""},
+           {"old/README.md", ""},
+           {"old/run.sh", ""}},
+          "chmod +x old/run.sh && convert >&2 && cd new && test -x files/run.sh && "
+          "test -f terraform/1\\ a/.terraform.lock.hcl && test -f terraform/.tfpp-manifest.json && "
+          "find files src -type f | LC_ALL=C sort");
   BOOST_TEST(result.out ==
                  "files/1 a/tests/a.tftest.hcl\nfiles/1 a/x.tfvars\nfiles/README.md\nfiles/run.sh\n"
                  "src/1_a/empty.cpp\nsrc/1_a/main.cpp\nsrc/1_a/main_2.cpp\nsrc/1_a/main_3.cpp\n"
-                 "src/1_a/override.cpp\nterraform/1 a/.terraform.lock.hcl\n",
+                 "src/1_a/override.cpp\n",
              result.out << result.err);
 }
 
@@ -121,7 +104,8 @@ BOOST_AUTO_TEST_CASE(the_rules_of_repositories_around_and_inside_the_tree_apply)
               {"old/inner/.gitignore", "b\n"},
               {"old/inner/b", ""}},
              "git init -q && git init -q old/inner && git add -f old/kept.key && convert"),
-         {"  a.key (Git", "  inner/b (Git", "git add -f files/kept.key terraform/kept.key"});
+         {"  a.key (Git", "  inner/b (Git", "git add -f files/kept.key\n",
+          "git add -f terraform/kept.key\n"});
 }
 
 BOOST_AUTO_TEST_CASE(only_a_tree_with_rules_to_ignore_needs_git) {
@@ -163,12 +147,14 @@ BOOST_AUTO_TEST_CASE(a_failure_leaves_nothing_behind) {
 }
 
 BOOST_AUTO_TEST_CASE(the_findings_of_the_original_are_listed_and_recorded) {
-  expect(run({{"old/app/main.tf", call("../net") + "variable \"idle\" { default = 1 }\n"},
-              {"old/good/main.tf", resource},
-              {"old/net/main.tf", "output \"a\" { value = var.none }\n"}},
-             "convert && cat new/known_findings.txt new/validate.cpp"),
-         {"app/main.tf: warning: Unused variable in var.idle [unused-variable]",
-          "\nnet/main.tf:output.a:value:undeclared-variable\n", "roots = {\n    \"app\"};"});
+  expect(
+      run({{"old/app/main.tf", call("../net") + "variable \"idle\" { default = 1 }\n"},
+           {"old/good/main.tf", resource},
+           {"old/net/main.tf", "output \"a\" { value = var.none }\n"}},
+          "convert && cat new/known_findings.txt new/validate.cpp"),
+      {"app/main.tf: warning: Unused variable in var.idle [unused-variable]",
+       "\nnet/main.tf:output.a:value:undeclared-variable:var.none\n", "roots = {\n    \"app\"};"},
+      {promise});
 }
 
 BOOST_AUTO_TEST_CASE(lint_rules_for_cpp_are_applied_to_the_original_too) {
@@ -176,7 +162,7 @@ BOOST_AUTO_TEST_CASE(lint_rules_for_cpp_are_applied_to_the_original_too) {
                "variable \"a\" {}\noutput \"b\" {\n  value = [\"see var.a\", { k = 1, k = var.a "
                "}]\n}\n"}},
              "convert && cat new/known_findings.txt"),
-         {":repeated-key\n", ":streamed-reference\n"});
+         {":repeated-key:", ":streamed-reference:"});
 }
 
 BOOST_AUTO_TEST_CASE(an_uncalled_module_that_needs_a_caller_may_be_invalid) {

@@ -44,7 +44,7 @@ grep -q 'random::Pet' src/modules/service/main.cpp
 cmake -S . -B build -G Ninja
 cmake --build build 2>&1 | tee "$work/log"
 ! grep warning "$work/log" || fail 'the build warns'
-passes_tests
+fails_with the_generated_files_are_current build/tests
 build/generate 2>&1 | tee "$work/log"
 ! grep 'cannot be compared' "$work/log" || fail 'the first save doubts a state'
 for folder in envs/dev envs/prod modules/service; do
@@ -76,7 +76,7 @@ build/generate 2>&1 | sed -n 's/.*known_findings.txt: //p' >"$work/log"
 cat "$work/log" >>known_findings.txt
 build/tests
 
-echo '== validate is skipped if init fails, and fails for an invalid root'
+echo '== validate is skipped if a download fails, and fails for an invalid root'
 rm -rf terraform/envs/*/.terraform
 mkdir "$work/none"
 sed "s|$judges/providers|$work/none|" "$judges/offline.tfrc" >"$work/none.tfrc"

@@ -146,6 +146,7 @@ try "a team's first month with Terraform" ./first_month.sh "$work/command" terra
 try "a team's first month with OpenTofu" ./first_month.sh "$work/command" tofu
 try 'an existing code base with Terraform' ./adoption.sh "$work/command" terraform
 try 'an existing code base with OpenTofu' ./adoption.sh "$work/command" tofu
+try 'a conversion in place' ./in_place.sh "$work/command"
 try 'install of the headers alone' installs_headers_only
 [[ ${1:-} != optimized ]] || try 'the examples, optimized' builds_the_examples
 wait $! || failed=1

@@ -56,7 +56,7 @@ Requests requests_of(const CheckArguments& arguments, const std::optional<tfpp::
     const files::path parent = filesystem_path(path).parent_path();
     const std::string directory = parent.empty() ? "." : parent.string();
     out.named_files[directory].insert(
-        path_in(directory, filesystem_path(path).filename().string()));
+        path_below(directory, filesystem_path(path).filename().string()));
   }
   if (arguments.recursive) out.modules = module_tree(trees, target);
   return out;
@@ -69,7 +69,7 @@ std::string other_provider_version(const std::string& root, const tfpp::Schemas&
            tfpp::load_directory(root, {.target = target}), {.target = target, .schemas = &schemas}))
     if (diagnostic.violates(tfpp::rules::schema_version))
       return diagnostic.range.file + " requires another version of a provider";
-  const std::string lock = path_in(root, tfpp::grammar::dependency_lock_file);
+  const std::string lock = path_below(root, tfpp::grammar::dependency_lock_file);
   if (!files::is_regular_file(filesystem_path(lock))) return {};
   const auto major = [](std::string_view version) { return version.substr(0, version.find('.')); };
   for (const tfpp::ProviderSchema& provider : schemas.providers()) {

@@ -40,8 +40,13 @@ struct InitArguments {
   std::vector<std::string> environments{};
   /// The folder of the Terraform code to convert.
   std::optional<std::string> from{};
+  /// Whether the project generates the files in that folder, instead of copies.
+  bool is_in_place = false;
+  /// The folders and files to convert, or nothing for all.
+  std::vector<std::string> only{};
 };
 /// Creates a new project: one document, a root for each environment, or a converted code base.
+/// A conversion may also add source files to the project of an earlier one.
 /// @throws CommandError if one of its files already exists. After any error, nothing is left.
 [[nodiscard]] Exit init(const InitArguments& arguments);
 

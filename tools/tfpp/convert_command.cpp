@@ -5,9 +5,11 @@
 #include "needed_files.hpp"
 #include <tfpp/convert.hpp>
 #include <tfpp/impl/base/printable.hpp>
+#include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/document/write/block_check.hpp>
 
 #include <algorithm>
+#include <cstddef>
 #include <filesystem>
 #include <iostream>
 #include <map>
@@ -77,7 +79,19 @@ class ConversionInput {
     for (const std::string& name : names) print_line(std::cerr, "  " + name);
     print_line(std::cerr, remedy);
   }
-  [[nodiscard]] const std::string& directory() const noexcept { return directory_; }
+
+  /// Returns the nearest directory that holds the input and all that it needs.
+  [[nodiscard]] std::string common_directory() const {
+    std::ptrdiff_t levels = 0;
+    for (const NeededPath& needed : needed_) {
+      const files::path way = needed.relative_to(directory_);
+      if (files::exists(needed.path))
+        levels = std::max(levels, std::count(way.begin(), way.end(), ".."));
+    }
+    files::path common = filesystem_path(directory_);
+    for (std::ptrdiff_t i = 0; i < levels; ++i) common = (common / "..").lexically_normal();
+    return tfpp::PathText(common.has_filename() ? common : common.parent_path());
+  }
 
  private:
   [[nodiscard]] bool is_in(const std::string& output, const NeededPath& needed) const {
@@ -193,9 +207,9 @@ Exit convert_to_cpp(const ConvertArguments& arguments) {
               {.scope = arguments.scope, .schemas = input.schemas(), .classes = arguments.classes}),
           arguments.output);
   // The program writes wherever it runs, so no directory is known to have these already.
-  input.note_left_behind(
-      std::nullopt,
-      "To take them along, create a project: tfpp init PROJECT --from " + input.directory());
+  input.note_left_behind(std::nullopt,
+                         "To take them along, create a project: tfpp init PROJECT --from " +
+                             tfpp::detail::shell_word(input.common_directory()));
   return Exit::clean;
 }
 

@@ -6,7 +6,9 @@
 #include <tfpp/access.hpp>
 #include <tfpp/diff.hpp>
 #include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/base/system.hpp>
+#include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/language/diagnostic/printed_text.hpp>
 #include <tfpp/impl/project/save/folder_secrets.hpp>
@@ -46,6 +48,8 @@ struct ComparedSide {
   /// What the paths in the configuration are relative to.
   std::string directory{};
   std::vector<NeededPath> needed{};
+  /// The comments outside blocks, with their files. The merged configuration has none of them.
+  std::multimap<std::string, std::string> file_comments{};
 };
 
 bool is_native(const tfpp::Document& file) {
@@ -65,21 +69,26 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
   std::vector<NeededPath> needed = needed_paths_of_tree(loaded, schemas);
   std::set<std::string> read;
   bool has_native_file = false;
+  std::multimap<std::string, std::string> comments;
   for (const tfpp::LoadedFile& file : loaded.files()) {
     read.insert(file.path);
-    if (file.document.kind() == tfpp::FileKind::configuration && is_native(file.document))
-      has_native_file = true;
+    if (file.document.kind() != tfpp::FileKind::configuration) continue;
+    has_native_file = has_native_file || is_native(file.document);
+    for (const std::string& comment : file.document.comments())
+      for (const std::string_view line : tfpp::detail::text::lines_of(comment))
+        comments.emplace(tfpp::detail::text::without_newline(line), file.path);
   }
   std::set<std::string> all = read;
   for (std::string& file : terraform_files(path, false)) all.insert(std::move(file));
-  if (const std::string tests = path_in(path, "tests"); is_directory_path(tests)) {
+  if (const std::string tests = path_below(path, "tests"); is_directory_path(tests)) {
     for (std::string& file : terraform_files(tests, false))
       if (!tfpp::detail::FileName(file).is_configuration()) all.insert(std::move(file));
   }
-  ComparedSide out{*std::move(loaded), {}, true, !all.empty(), has_native_file, path,
-                   std::move(needed)};
+  ComparedSide out{
+      *std::move(loaded), {}, true, !all.empty(), has_native_file, path, std::move(needed),
+      std::move(comments)};
   for (const std::string& file : all) {
-    const std::string relative = file.substr(path_in(path, "").size());
+    const std::string relative = file.substr(path_below(path, "").size());
     const tfpp::detail::FileName name(relative);
     if (name.is_configuration() && read.contains(file)) continue;
     if (tfpp::detail::system::type_of(file) == tfpp::detail::system::FileType::other)
@@ -119,6 +128,17 @@ std::string changes_between(const tfpp::Document& before, const tfpp::Document& 
 void note_moved_comments(const tfpp::Document& before, const tfpp::Document& after) {
   for (const std::string& note : moved_comments(before, after))
     print_line(std::cerr, "note: " + tfpp::detail::text::printable(note));
+}
+
+/// Names the files of `side` with comment lines outside blocks that no file of `other` has.
+void note_lone_comments(const ComparedSide& side, const ComparedSide& other) {
+  std::multimap<std::string, std::string> left = other.file_comments;
+  std::map<std::string, std::size_t> counts;
+  for (const auto& [line, file] : side.file_comments)
+    if (!left.extract(line)) ++counts[file];
+  for (const auto& [file, count] : counts)
+    print_line(std::cerr, "note: the other side lacks " + std::to_string(count) +
+                              " of the comment lines outside the blocks of " + file);
 }
 
 std::string changes_between(const SeparateFile& before, const SeparateFile& after,
@@ -187,8 +207,8 @@ std::string state_of(const NeededPath& needed, const std::filesystem::path& befo
   }
   if (is_same) return "has the same bytes on both sides";
   if (!needed.is_module || !needed.pattern.empty()) return "differs";
-  return "has other bytes; to compare by meaning, run tfpp diff " + text(before) + ' ' +
-         text(after);
+  return "has other bytes; to compare by meaning, run tfpp diff " +
+         tfpp::detail::shell_word(text(before)) + ' ' + tfpp::detail::shell_word(text(after));
 }
 
 /// Names the modules and files that either side needs, which the result does not cover.
@@ -235,7 +255,7 @@ Exit diff(const DiffArguments& arguments) {
   Comparison options{{.comments = !arguments.without_comments, .schemas = given},
                      arguments.shows_sensitive};
   for (const std::string& path : {arguments.before, arguments.after}) {
-    options.path = is_directory_path(path) ? path_in(path, "main.tf") : path;
+    options.path = is_directory_path(path) ? path_below(path, "main.tf") : path;
     options.secrets.add_module_of(tfpp::detail::filesystem_path(options.path));
   }
   std::string changes = changes_between(before.configuration, after.configuration, options);
@@ -243,6 +263,10 @@ Exit diff(const DiffArguments& arguments) {
   print_changes(std::cout, changes);
   if (options.comments && before.is_native && after.is_native)
     note_moved_comments(before.configuration, after.configuration);
+  if (options.comments && before.is_directory && after.is_directory) {
+    note_lone_comments(before, after);
+    note_lone_comments(after, before);
+  }
   note_needed_paths(before, after);
   return changes.empty() ? Exit::clean : Exit::found;
 }

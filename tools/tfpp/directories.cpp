@@ -53,7 +53,7 @@ bool is_directory_path(const std::string& path) {
   return path != "-" && tfpp::detail::system::type_of(path) == FileType::directory;
 }
 
-std::string path_in(const std::string& directory, std::string_view name) {
+std::string path_below(const std::string& directory, std::string_view name) {
   return tfpp::detail::joined({directory, directory.ends_with('/') ? "" : "/", name});
 }
 
@@ -66,7 +66,7 @@ std::vector<std::string> terraform_files(const std::string& directory, bool recu
     const auto visit = [&](std::string_view name) {
       const bool is_known = FileName(name).suffixes != nullptr;
       if (name.starts_with('.') || !(is_known || recursive)) return;
-      std::string path = path_in(current, name);
+      std::string path = path_below(current, name);
       if (!is_directory_path(path)) {
         if (is_known) out.push_back(std::move(path));
       } else if (recursive && !tfpp::detail::system::is_link(path)) {
@@ -118,7 +118,7 @@ std::string near_misses(const std::string& directory) {
   std::map<std::string, std::string_view> reasons;
   tfpp::detail::system::for_each_entry(directory, [&](std::string_view name) {
     const std::string_view reason = reason_to_ignore(name);
-    if (!reason.empty() && !is_directory_path(path_in(directory, name)))
+    if (!reason.empty() && !is_directory_path(path_below(directory, name)))
       reasons.emplace(name, reason);
   });
   constexpr std::size_t most = 10;

@@ -14,7 +14,7 @@ namespace tfpp_command {
 [[nodiscard]] bool is_directory_path(const std::string& path);
 
 /// Returns the path of the entry `name` in `directory`, as `tfpp::load_directory` spells it.
-[[nodiscard]] std::string path_in(const std::string& directory, std::string_view name);
+[[nodiscard]] std::string path_below(const std::string& directory, std::string_view name);
 
 /// Returns the sorted paths of the entries in `directory` that are not hidden and have a suffix
 /// that Terraform or OpenTofu knows. Links to directories are not followed.

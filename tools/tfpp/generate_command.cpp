@@ -22,7 +22,7 @@ void warn_of_tofu_files(const std::string& module) {
                           "Only OpenTofu reads this file, so the class lacks its variables and "
                           "outputs. Declare them in a .tf file.");
     finding.severity = tfpp::Severity::warning;
-    std::cerr << tfpp::detail::diagnostic_for_path(finding, path_in(module, file.name));
+    std::cerr << tfpp::detail::diagnostic_for_path(finding, path_below(module, file.name));
   }
 }
 

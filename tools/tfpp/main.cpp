@@ -118,6 +118,13 @@ struct CommandLine {
     CLI::Option* from = init->add_option(
         "--from", init_arguments.from,
         "Folder of existing Terraform code to convert, with all its roots and modules");
+    init->add_flag("--in-place", init_arguments.is_in_place,
+                   "Generate the files where they are, and copy nothing")
+        ->needs(from);
+    init->add_option("--only", init_arguments.only,
+                     "Folder or file to convert; the others stay hand-written (repeatable)")
+        ->allow_extra_args(false)
+        ->needs(from);
     add_schemas_option(*init, init_arguments.sources.paths);
     add_provider_options(*init, init_arguments.sources);
     from->excludes("--env")->excludes("--provider");

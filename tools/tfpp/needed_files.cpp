@@ -4,6 +4,7 @@
 #include "files.hpp"
 #include <tfpp/expr/visit.hpp>
 #include <tfpp/impl/base/glob.hpp>
+#include <tfpp/impl/check/module/binding.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
@@ -41,6 +42,12 @@ class PathSearch {
     for (const tfpp::ArgumentView& local : module->locals()) locals_[local.name] = local.value;
   }
 
+  /// Makes the search take the module's own values for its variables too.
+  PathSearch& deployed() {
+    values_.emplace(module_.files());
+    return *this;
+  }
+
   [[nodiscard]] std::vector<NeededPath> run() && {
     for (const tfpp::LoadedFile& file : module_.files()) {
       file_ = &file;
@@ -51,7 +58,7 @@ class PathSearch {
   }
 
  private:
-  enum class Use : std::uint8_t { call, read, mention };
+  enum class Use : std::uint8_t { call, read, mention, write };
 
   /// In a pattern, these stand for `path.module`, and for `path.root` or `path.cwd`.
   static constexpr char module_mark = '\1';
@@ -64,12 +71,19 @@ class PathSearch {
     is_command_ = name == "command";
     const bool is_source =
         name == "source" && (at.nested.empty() ? at.block : at.nested.back()).type() == "module";
-    const bool takes_path = tfpp::grammar::has_word(
-        "chart filename script scripts source source_dir source_file source_path working_dir",
-        name);
+    const bool is_local_file =
+        at.block.type() == "resource" &&
+        tfpp::grammar::has_word("local_file local_sensitive_file", at.block.label(0));
+    const bool is_target =
+        values_ && (name == "output_path" || (name == "filename" && is_local_file));
+    const bool takes_path =
+        is_target ||
+        tfpp::grammar::has_word(
+            "chart filename script scripts source source_dir source_file source_path working_dir",
+            name);
     const auto add_value = [&](const std::string& text) {
       if (is_source) return ModuleFolders::is_local(text) ? add(text, Use::call) : void();
-      if (takes_path) add(text, Use::mention);
+      if (takes_path) add(text, is_target ? Use::write : Use::mention);
       add_words(text);
     };
     if (at.value.is_string()) return add_value(at.value.as_string());
@@ -121,6 +135,13 @@ class PathSearch {
       if (!steps.is_whole() || steps.size() != 2) return out;
       if (steps.starts_with(tfpp::AddressKind::path))
         return std::string(1, steps[1] == "module" ? module_mark : root_mark);
+      if (const tfpp::ValueReader usual = steps.starts_with(tfpp::AddressKind::variable)
+                                              ? value_of_variable(steps[1])
+                                              : tfpp::ValueReader();
+          usual.is_string() && parts.choose(2) == 1U) {
+        reads_local_ = true;
+        return usual.as_string();
+      }
       const auto local = locals_.find(steps[1]);
       if (!steps.starts_with(tfpp::AddressKind::local) || local == locals_.end()) return out;
       reads_local_ = true;
@@ -130,6 +151,12 @@ class PathSearch {
       });
       return out;
     });
+  }
+
+  [[nodiscard]] tfpp::ValueReader value_of_variable(std::string_view name) const {
+    if (!values_ || !tfpp::detail::text::is_identifier(name)) return {};
+    return values_->get(name) ? values_->get(name)
+                              : module_->find(tfpp::detail::joined({"var.", name})).get("default");
   }
 
   /// Adds the paths in any text, such as the script in `bash ${path.module}/run.sh --fast`.
@@ -157,15 +184,16 @@ class PathSearch {
     const std::size_t known = star == std::string::npos ? text.size() : text.rfind('/', star) + 1;
     NeededPath needed{
         tfpp::detail::filesystem_path(ModuleFolders::path_of(start, "./" + text.substr(0, known))),
-        use == Use::call, "", text.substr(known)};
+        use == Use::call, "", text.substr(known), use == Use::write};
     if (!needed.path.has_filename()) needed.path = needed.path.parent_path();
-    if (use == Use::mention &&
+    if ((use == Use::mention || use == Use::write) &&
         (text.find_first_not_of("./*") == std::string::npos || !is_present(needed)))
       return;
     // What is no path of a file may be a secret, such as a key that was passed instead of its path.
     if (use == Use::read && text != "*" && may_be_secret(text) && !is_present(needed))
       return add("*", use);
-    if (!seen_.emplace(needed.path, needed.pattern, needed.is_module).second) return;
+    if (!seen_.emplace(needed.path, needed.pattern, use == Use::mention ? Use::read : use).second)
+      return;
     if (!places_) places_.emplace(file_->document);
     needed.place = file_->path.substr(file_->path.starts_with("./") ? 2 : 0);
     if (const auto span = places_->find(part_))
@@ -202,6 +230,7 @@ class PathSearch {
   std::string root_;
   const tfpp::Schemas* schemas_;
   std::map<std::string_view, tfpp::ValueReader> locals_{};
+  std::optional<tfpp::detail::RootValues> values_{};
   const tfpp::LoadedFile* file_ = nullptr;
   std::optional<tfpp::detail::DocumentPlaces> places_{};
   std::optional<tfpp::detail::SecretNodes> secret_{};
@@ -212,7 +241,7 @@ class PathSearch {
   /// Whether a part of the current path comes from a local value.
   bool reads_local_ = false;
   std::map<std::pair<std::filesystem::path, std::string>, bool> present_{};
-  std::set<std::tuple<std::filesystem::path, std::string, bool>> seen_{};
+  std::set<std::tuple<std::filesystem::path, std::string, Use>> seen_{};
   std::vector<NeededPath> found_{};
 };
 
@@ -251,6 +280,10 @@ std::set<std::string> files_at(const std::filesystem::path& path, const std::str
 std::vector<NeededPath> needed_paths(const tfpp::LoadedDirectory& module, const std::string& root,
                                      const tfpp::Schemas* schemas) {
   return PathSearch(module, root, schemas).run();
+}
+
+std::vector<NeededPath> paths_in_use(const tfpp::LoadedDirectory& module, const std::string& root) {
+  return std::move(PathSearch(module, root, nullptr).deployed()).run();
 }
 
 std::vector<NeededPath> needed_paths_of_tree(const tfpp::LoadedDirectory& root,

@@ -21,6 +21,8 @@ struct NeededPath {
   std::string place;
   /// The rest of a partly computed path, with `*` for each unknown part. Empty for a known path.
   std::string pattern{};
+  /// Whether Terraform writes the file. Only `paths_in_use` sets this.
+  bool is_written = false;
 
   /// Returns `path` as seen from a module's directory.
   [[nodiscard]] std::filesystem::path relative_to(const std::string& directory) const;
@@ -46,6 +48,11 @@ struct NeededPath {
 [[nodiscard]] std::vector<NeededPath> needed_paths(const tfpp::LoadedDirectory& module,
                                                    const std::string& root = {},
                                                    const tfpp::Schemas* schemas = nullptr);
+
+/// Like `needed_paths`, for the files of a deployment. It also lists the paths that follow from the
+/// defaults of variables and from the automatic variable files, and says which paths are written.
+[[nodiscard]] std::vector<NeededPath> paths_in_use(const tfpp::LoadedDirectory& module,
+                                                   const std::string& root);
 
 /// Returns the `needed_paths` of `root`, and what the modules below it need outside their folders.
 [[nodiscard]] std::vector<NeededPath> needed_paths_of_tree(const tfpp::LoadedDirectory& root,

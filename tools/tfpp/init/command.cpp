@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 // `tfpp init`: creates a project that generates and tests a configuration.
 #include "../commands.hpp"
-#include "converted_tree.hpp"
+#include "conversion.hpp"
 #include "generate/providers.hpp"
+#include "project_files.hpp"
 #include "templates.hpp"
 #include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/base/text/ascii_case.hpp>
@@ -118,12 +119,15 @@ void add_environments(Parts& parts, const std::vector<std::string>& names) {
         {seen.size() == 1 ? "" : ",\n", "  \"", name,
          "\": {\n    \"services\": {\n      \"api\": 8080,\n      \"web\": 8000\n    }\n  }"});
   }
-  parts["first"] = names.front();
+  parts["first"] = "terraform/" + names.front();
+  parts["first_root"] = names.front();
   parts["sources"] = " service.cpp";
 }
 
-/// Adds the parts that depend on the program, and on whether the project has roots.
-void add_layout(Parts& parts, const std::string& program, bool has_roots) {
+/// Adds the parts that depend on the program, and on where the project saves.
+/// @param output The way from the project to that folder.
+void add_layout(Parts& parts, const std::string& program, const std::string& output) {
+  const bool has_roots = output != ".";
   parts["version"] = tfpp::version.substr(0, tfpp::version.rfind('.'));
   // CMake's error repeats the README, because `init` keeps a README that exists.
   parts["installation"] = filled_template("installation", {});
@@ -133,54 +137,24 @@ void add_layout(Parts& parts, const std::string& program, bool has_roots) {
   parts["command"] = tfpp::detail::shell_word(program);
   parts["holder"] = has_roots ? "root" : "doc";
   parts["in_each_root"] = has_roots ? " in each root" : "";
-  parts["cmake_output"] = has_roots ? "terraform" : ".";
-  parts["roots"] = has_roots ? " --roots terraform" : "";
+  parts["output"] = output;
+  parts.try_emplace("output_literal", R"("/terraform")");
+  parts["cmake_output"] = output == "." || output == "terraform" ? output : cmake_argument(output);
+  // In place, the folder has other roots too, whose versions do not matter.
+  parts["roots"] = !has_roots
+                       ? ""
+                       : " --roots " + (output == "terraform"
+                                            ? output
+                                            : cmake_argument(output + '/' + parts["first_root"]));
   if (program == "terraform") return;
   parts["program"] = " --program " + cmake_argument(program);
   parts["cmake_program"] = " PROGRAM " + cmake_argument(program);
   parts["program_literal"] = tfpp_generate::string_literal(program);
 }
 
-/// Writes all files of a project, or none.
-void write_project(const std::filesystem::path& folder, const ProjectContents& contents) {
-  namespace fs = std::filesystem;
-  std::vector<fs::path> created;
-  const auto prepare = [&](const std::string& name) {
-    fs::path first_new = absolute(folder / filesystem_path(name));
-    while (!exists(symlink_status(first_new.parent_path()))) first_new = first_new.parent_path();
-    created.push_back(first_new);
-    std::error_code error;
-    create_directories((folder / filesystem_path(name)).parent_path(), error);
-    if (error)
-      throw CommandError("cannot create " +
-                         tfpp::PathText((folder / filesystem_path(name)).parent_path()) + ": " +
-                         error.message());
-    return folder / filesystem_path(name);
-  };
-  try {
-    if (!contents.schemas.providers().empty())
-      contents.schemas.save_packed(prepare(project_schemas_file));
-    for (const auto& [name, text] : contents.texts) write_text(prepare(name).string(), text);
-    for (const auto& [name, source] : contents.copies) {
-      const fs::path copy = prepare(name);
-      copy_file(source, copy);
-      permissions(copy, fs::perms::owner_write, fs::perm_options::add);
-    }
-  } catch (...) {
-    std::error_code ignored;
-    for (const fs::path& path : created) remove_all(path, ignored);
-    throw;
-  }
-}
-
-void claim(const std::filesystem::path& path) {
-  if (exists(symlink_status(path)))
-    throw CommandError(tfpp::PathText(path) + " already exists; choose another directory");
-}
-
 /// Adds the files of the templates that the project has.
-void add_templates(ProjectContents& contents, const std::filesystem::path& folder,
-                   const TemplateValues& values) {
+void add_templates(ProjectContents& contents, const std::filesystem::path& folder) {
+  const TemplateValues& values = contents.values;
   const auto holds = [&](const char* condition) { return values.conditions.at(condition); };
   const auto add = [&](const std::string& name, const std::string& source) {
     claim(folder / name);
@@ -193,7 +167,6 @@ void add_templates(ProjectContents& contents, const std::filesystem::path& folde
     add(name, (holds("document") ? "document/" : "roots/") + name);
   for (const std::string name : {"settings.json", "service.hpp", "service.cpp"})
     if (holds("environments")) add(name, "roots/" + name);
-  if (holds("converted")) add("findings.cpp", "roots/findings.cpp");
   for (const std::string name : {".gitignore", "README.md"}) {
     if (!exists(symlink_status(folder / name))) {
       add(name, name.substr(name.find_first_not_of('.')));
@@ -207,54 +180,65 @@ void add_templates(ProjectContents& contents, const std::filesystem::path& folde
   }
 }
 
+/// Adds all that the templates give to a new project.
+void complete(ProjectContents& contents, const InitArguments& arguments,
+              const std::string& output) {
+  const std::filesystem::path folder = filesystem_path(arguments.directory);
+  auto& [parts, conditions] = contents.values;
+  const bool is_converted = arguments.from.has_value();
+  const bool has_providers =
+      is_converted ? !contents.schemas.providers().empty() : !arguments.sources.empty();
+  add_layout(parts, contents.program, output);
+  if (has_providers) {
+    claim(folder / project_schemas_file);
+    add_providers(parts, contents.schemas, arguments.sources);
+  }
+  // These parts are empty unless an option has filled them.
+  for (const char* name :
+       {"cmake_program", "declarations", "disabled", "examples", "first", "first_root", "folders",
+        "given", "ignored", "includes", "invalid_roots", "plan_options", "program",
+        "program_literal", "providers", "settings", "sources", "target", "with_schemas"})
+    parts.try_emplace(name);
+  conditions.insert({{"converted", is_converted},
+                     {"copies", false},
+                     {"document", output == "."},
+                     {"environments", !arguments.environments.empty()},
+                     {"in_place", arguments.is_in_place},
+                     {"providers", has_providers},
+                     {"validates", output != "." || has_providers}});
+  add_templates(contents, folder);
+}
+
+/// @param result What `build/generate` writes.
+std::string building_steps(std::string_view result) {
+  return joined({"  cmake -S . -B build && cmake --build build\n  build/generate    # writes ",
+                 result, "\n  ctest --test-dir build --output-on-failure\n"});
+}
+
 }  // namespace
 
 Exit init(const InitArguments& arguments) {
   const std::filesystem::path folder = filesystem_path(arguments.directory);
-  const SchemaSources& sources = arguments.sources;
-  const bool is_converted = arguments.from.has_value();
-  const bool has_roots = is_converted || !arguments.environments.empty();
+  if (arguments.from) {
+    Conversion conversion(arguments);
+    if (!conversion.is_later_run()) complete(conversion.contents(), arguments, conversion.output());
+    write_project(folder, conversion.contents());
+    conversion.report(building_steps("the converted files in " + conversion.output() + '/'));
+    return Exit::clean;
+  }
   // Downloading providers takes long, so the usual clash is found first.
   claim(folder / "CMakeLists.txt");
-  ProjectContents contents{.program = sources.program};
-  if (is_converted) {
-    for (const char* name : {"files", "known_findings.txt", "src", "terraform"})
-      claim(folder / name);
-    contents = convert_tree(*arguments.from, folder, sources);
-  } else {
-    contents.parts["given"] = "settings()";
-    if (has_roots) add_environments(contents.parts, arguments.environments);
-    if (!sources.empty()) contents.schemas = sources.read();
-  }
-  add_layout(contents.parts, contents.program, has_roots);
-  const bool has_providers =
-      is_converted ? !contents.schemas.providers().empty() : !sources.empty();
-  if (has_providers) {
-    claim(folder / project_schemas_file);
-    add_providers(contents.parts, contents.schemas, sources);
-  }
-  for (const char* optional :
-       {"cmake_program", "copy", "declarations", "disabled", "examples", "first", "folders",
-        "given", "ignored", "includes", "invalid_roots", "plan_options", "program",
-        "program_literal", "providers", "settings", "sources", "target", "with_schemas"})
-    contents.parts.try_emplace(optional);
-  add_templates(contents, folder,
-                {contents.parts,
-                 {{"converted", is_converted},
-                  {"document", !has_roots},
-                  {"environments", has_roots && !is_converted},
-                  {"providers", has_providers},
-                  {"validates", has_roots || has_providers}}});
+  const bool has_roots = !arguments.environments.empty();
+  ProjectContents contents{.program = arguments.sources.program};
+  contents.values.parts["given"] = "settings()";
+  if (has_roots) add_environments(contents.values.parts, arguments.environments);
+  if (!arguments.sources.empty()) contents.schemas = arguments.sources.read();
+  complete(contents, arguments, has_roots ? "terraform" : ".");
   write_project(folder, contents);
-  std::cout << contents.report << (is_converted ? "\n" : "") << "Created a project in "
-            << tfpp::detail::text::printable(arguments.directory) << ". In that directory, run:\n\n"
-            << "  cmake -S . -B build && cmake --build build\n"
-            << "  build/generate    # writes "
-            << (is_converted ? "the same folders in terraform/\n"
-                : has_roots  ? "a root for each environment in terraform/\n"
-                             : "main.tf.json\n")
-            << "  ctest --test-dir build --output-on-failure\n";
-  print_lines(std::cout, contents.last_steps);
+  std::cout << "Created a project in " << tfpp::detail::text::printable(arguments.directory)
+            << ". In that directory, run:\n\n"
+            << building_steps(has_roots ? "a root for each environment in terraform/"
+                                        : "main.tf.json");
   return Exit::clean;
 }
 

@@ -1,36 +1,61 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include "../commands.hpp"
-#include <tfpp/schema.hpp>
+#include "tree_folders.hpp"
+#include "tree_needs.hpp"
+#include <tfpp/check.hpp>
+#include <tfpp/impl/project/save/manifest.hpp>
 
 #include <filesystem>
-#include <map>
+#include <set>
 #include <string>
-#include <string_view>
+#include <vector>
 
-/// Turns an existing code base into the contents of a new project.
+/// What the steps of `init --from` know about a code base.
 namespace tfpp_command {
 
-/// What a new project has besides its templates.
-struct ProjectContents {
-  /// The values of the `@name@` in the templates.
-  std::map<std::string, std::string, std::less<>> parts{};
-  tfpp::Schemas schemas{};
-  /// The program that the project runs.
-  std::string program{};
-  /// Files to write, and files to copy, by their paths in the project.
-  std::map<std::string, std::string> texts{};
-  std::map<std::string, std::filesystem::path> copies{};
-  /// What to print before and after the steps that build the project.
-  std::string report{};
-  std::string last_steps{};
-};
+struct ConvertedTree {
+  SourceTree tree;
+  /// The directory of the project, without links.
+  std::filesystem::path project{};
+  /// The way from there to the folder in which the project saves.
+  std::string output{};
+  /// Whether the project exists, and this run adds to it.
+  bool is_later_run = false;
+  /// The manifest in the output folder, which is empty in a first run.
+  tfpp::detail::Manifest manifest{};
+  TreeFolders folders{};
+  TreeNeeds needs{};
+  /// The converted files that have CRLF only in this checkout. They are converted with LF.
+  std::set<std::string> with_added_returns{};
+  /// The roots whose backends name the same state.
+  std::set<std::string> partial_backends{};
+  /// The options with which the project checks.
+  tfpp::CheckOptions options{.lint = true};
 
-/// Converts everything below `directory` for the new `project`. Writes nothing.
-/// @throws CommandError or tfpp::Error if the result would be incomplete, or could not be saved.
-[[nodiscard]] ProjectContents convert_tree(const std::string& directory,
-                                           const std::filesystem::path& project,
-                                           const SchemaSources& sources);
+  /// Returns the path from the project to a file of its output folder.
+  [[nodiscard]] std::string in_output(const std::string& path) const {
+    return path == "." ? output : output + '/' + path;
+  }
+
+  /// Returns the paths of the files that become C++.
+  [[nodiscard]] std::vector<std::string> converted_files() const {
+    std::vector<std::string> out;
+    for (const auto& [path, folder] : folders)
+      for (const std::string& name : folder.converted)
+        out.push_back(tfpp::detail::path_in(path, name));
+    return out;
+  }
+
+  /// Returns the roots that the project covers.
+  [[nodiscard]] std::set<std::string> covered_roots() const {
+    std::set<std::string> out;
+    for (const auto& [path, folder] : folders)
+      for (const std::string& root : folder.roots)
+        if (!folder.converted.empty() && folders.at(root).role == FolderRole::root)
+          out.insert(root);
+    return out;
+  }
+};
 
 }  // namespace tfpp_command

@@ -1,22 +1,27 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "tree_folders.hpp"
 
-#include "../lock_files.hpp"
+#include "../directories.hpp"
+#include "../files.hpp"
 #include "../module_tree.hpp"
-#include "../needed_files.hpp"
-#include "generate/inputs.hpp"
-#include <tfpp/blocks/terraform.hpp>
-#include <tfpp/impl/base/glob.hpp>
+#include "../outcome.hpp"
+#include "../terminal.hpp"
+#include "git.hpp"
+#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/impl/base/shell_word.hpp>
+#include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/check/held_files.hpp>
-#include <tfpp/impl/files/schema/module_schemas.hpp>
+#include <tfpp/impl/project/folder_reader.hpp>
 #include <tfpp/impl/project/paths.hpp>
-#include <tfpp/implied_providers.hpp>
+#include <tfpp/load.hpp>
 
 #include <algorithm>
+#include <cstddef>
 #include <filesystem>
 #include <iostream>
 #include <optional>
 #include <string_view>
+#include <system_error>
 #include <utility>
 
 namespace tfpp_command {
@@ -24,235 +29,308 @@ namespace {
 
 namespace fs = std::filesystem;
 using tfpp::detail::FileName;
+using tfpp::detail::folder_of;
 using tfpp::detail::joined;
+using tfpp::detail::path_in;
+using FolderGraph = std::map<std::string, std::set<std::string>>;
 
-/// Follows the calls of each root, and looks at every path that its modules name.
-class NeedTracer {
- public:
-  NeedTracer(const SourceTree& tree, TreeFolders& folders)
-      : tree_(tree), folders_(folders), common_(tree.top) {}
+constexpr tfpp::Target latest_opentofu{tfpp::Product::opentofu};
 
-  [[nodiscard]] std::set<std::string> run() && {
-    for (const auto& [path, folder] : folders_)
-      if (folder.is_root) trace(path, path);
-    // The source of a call may be computed.
-    for (const auto& [path, folder] : folders_)
-      if (folder.roots.empty()) trace(path, path);
-    for (const auto& [path, reason] : tree_.left_out) {
-      const bool is_read =
-          FileName(path).suffixes != nullptr || path.ends_with(tfpp::grammar::dependency_lock_file);
-      if (is_read) miss(path, reason, tree_.shown(path));
+std::string text_or_nothing(const fs::path& file) {
+  int error = 0;
+  return tfpp::detail::read_file(tfpp::PathText(file), error, tfpp::detail::Content::text);
+}
+
+bool has_text(std::string_view text, std::string_view part) {
+  return text.find(part) != std::string_view::npos;
+}
+
+/// Returns the configuration files that are in the tree, or that stay in place although they were
+/// left out.
+std::set<std::string> module_files_of(const SourceTree& tree) {
+  std::set<std::string> out;
+  for (const std::string& path : tree.files)
+    if (is_module_file(path)) out.insert(path);
+  for (const auto& [path, reason] : tree.left_out)
+    if (is_module_file(path) && (reason == Omission::encrypted || reason == Omission::outside))
+      out.insert(path);
+  return out;
+}
+
+[[noreturn]] void reject_empty_tree(const SourceTree& tree) {
+  for (const auto& [path, reason] : tree.left_out) {
+    if (reason != Omission::ignored || !is_module_file(path)) continue;
+    const std::string folder =
+        path.find('/') == std::string::npos ? "" : path.substr(0, path.find('/'));
+    throw CommandError(joined(
+        {"no configuration files found in ", tree.shown("."),
+         " but those that Git ignores, such as ", path,
+         folder.empty()
+             ? ""
+             : "; to convert what a tool such as CDK for Terraform has generated, pass --from " +
+                   tfpp::detail::shell_word(tree.shown(folder))}));
+  }
+  throw CommandError(no_module_text(tree.shown(".")));
+}
+
+/// Returns `folders`, and all to which `graph` leads from them.
+std::set<std::string> reached_in(FolderGraph& graph, std::set<std::string> folders) {
+  std::vector<std::string> pending(folders.begin(), folders.end());
+  while (!pending.empty()) {
+    const std::string folder = std::move(pending.back());
+    pending.pop_back();
+    for (const std::string& next : graph[folder])
+      if (folders.insert(next).second) pending.push_back(next);
+  }
+  return folders;
+}
+
+/// Returns `folders`, their callers, and all that those call. It parses only the files that may
+/// have a call.
+std::set<std::string> with_related_folders(const SourceTree& tree,
+                                           const std::set<std::string>& files,
+                                           const std::set<std::string>& folders) {
+  FolderGraph calls;
+  FolderGraph callers;
+  const tfpp::detail::FolderReader reader(tfpp::PathText(tree.top));
+  Progress progress("Looking for module calls in file", files.size());
+  for (const std::string& path : files) {
+    progress.next(path);
+    const std::string text = text_or_nothing(tree.file(path));
+    if (!tfpp::detail::may_call_local_module(text)) continue;
+    const tfpp::Loaded file = tfpp::load(text, {.name = path});
+    for (const tfpp::BlockView& call : file->modules()) {
+      const std::string_view source = tfpp::detail::text_in(call.get("source"));
+      if (!tfpp::detail::ModuleFolders::is_local(source)) continue;
+      const std::string called =
+          reader.without_links(tfpp::detail::called_folder(folder_of(path), source));
+      calls[folder_of(path)].insert(called);
+      callers[called].insert(folder_of(path));
     }
-    if (outside_.empty()) return std::move(missed_);
-    for (const std::string& line : outside_) print_line(std::cerr, line);
-    throw CommandError(joined({"the code needs modules or files outside ", tree_.shown("."),
-                               "; pass --from ", tfpp::PathText(common_)}));
+  }
+  return reached_in(calls, reached_in(callers, folders));
+}
+
+std::vector<tfpp::LoadedDirectory> versions_of(const std::string& directory, bool has_tofu_files,
+                                               const tfpp::Schemas* schemas) {
+  std::vector<tfpp::LoadedDirectory> versions{
+      tfpp::load_directory(directory, {.schemas = schemas})};
+  if (has_tofu_files)
+    versions.push_back(
+        tfpp::load_directory(directory, {.target = latest_opentofu, .schemas = schemas}));
+  return versions;
+}
+
+/// Returns the errors that the folder will also have in the project.
+tfpp::Diagnostics errors_in(const SourceTree& tree, const TreeFolder& folder) {
+  tfpp::Diagnostics errors;
+  for (const tfpp::LoadedDirectory& module : folder.versions)
+    for (const tfpp::Diagnostic& each : module.diagnostics())
+      if (each.severity == tfpp::Severity::error &&
+          (tree.is_in_place ||
+           !tree.left_out.contains(tree.path_of(filesystem_path(each.range.file)))))
+        errors.add(each);
+  return errors;
+}
+
+/// Finds the folders that Terragrunt may run, by the words in its files. It evaluates none of them.
+class TerragruntUnits {
+ public:
+  explicit TerragruntUnits(const SourceTree& tree) : tree_(tree) {
+    // The units are often beside the folder of the modules.
+    const fs::path top = repository_of(tree.top).empty() ? tree.top : repository_of(tree.top);
+    bool has_units = false;
+    std::vector<std::string> files;
+    tfpp::detail::for_each_file_below(tfpp::PathText(top), [&](const std::string& path) {
+      has_units = has_units || ('/' + path).ends_with("/terragrunt.hcl");
+      if (path.ends_with(".hcl") && FileName(path).suffixes == nullptr) files.push_back(path);
+    });
+    for (const std::string& path : has_units ? files : std::vector<std::string>()) {
+      const std::string text = text_or_nothing(top / filesystem_path(path));
+      for (const std::string_view line : tfpp::detail::text::lines_of(text))
+        if (has_text(line, "source") && has_text(line, "=") && has_text(line, "/"))
+          add_source(line);
+    }
+  }
+
+  [[nodiscard]] bool may_run(const std::string& path, const tfpp::Document& module) const {
+    if (exists(tree_.file(path) / "terragrunt.hcl")) return true;
+    if (!has_computed_name_ && !names_.contains(tfpp::PathText(tree_.file(path).filename())) &&
+        (path != "." || !names_.contains("..")))
+      return false;
+    // Terragrunt supplies the settings of the backend, and keeps no state beside a module.
+    const bool has_settings =
+        std::ranges::any_of(module.blocks("terraform"), [](const tfpp::BlockView& settings) {
+          return !settings.block("backend").arguments().empty() || settings.block("cloud");
+        });
+    return !has_settings && !tfpp::detail::has_local_state(tfpp::PathText(tree_.file(path)));
   }
 
  private:
-  void trace(const std::string& path, const std::string& root) {
-    const auto folder = folders_.find(path);
-    if (folder == folders_.end() || !folder->second.roots.insert(root).second) return;
-    for (const tfpp::LoadedDirectory& module : folder->second.versions) {
-      for (const NeededPath& needed : needed_paths(module, tree_.shown(root))) {
-        const std::string inside = tree_.path_of(needed.path);
-        if (!tree_.contains(weakly_canonical(absolute(needed.path))) && exists(needed.path))
-          leave(weakly_canonical(absolute(needed.path)), needed.place);
-        if (needed.is_module) trace(inside, root);
-        // A path that is all computed could be any file.
-        if (needed.is_module || (needed.pattern == "*" && inside == root)) continue;
-        need(inside, needed);
-      }
-      // A way out of the tree and back in depends on the name of its folder.
-      for (const tfpp::BlockView& call : module->modules())
-        stay_inside(path, call.get("source"), /*is_source=*/true);
-      for (const tfpp::BlockView& settings : module->blocks("terraform"))
-        if (const tfpp::BlockView backend = settings.block("backend"); backend.label(0) == "local")
-          stay_inside(path, backend.get("path"), /*is_source=*/false);
-      for (const tfpp::BlockView& state : module->blocks("data"))
-        if (state.get("backend").try_as<std::string>() == "local")
-          stay_inside(root, state.get("config")["path"], /*is_source=*/false);
-    }
-  }
-
-  void stay_inside(const std::string& folder, const tfpp::ValueReader& value, bool is_source) {
-    const std::string way = value.try_as<std::string>().value_or("");
-    const fs::path path = (filesystem_path(folder) / filesystem_path(way)).lexically_normal();
-    if (*path.begin() != ".." || (is_source && !exists(tree_.top / path))) return;
-    fs::path above = tree_.top;
-    for (const fs::path& part : path)
-      if (part == "..") above = above.parent_path();
-    widen(above);
-    if (!is_source || tree_.contains(weakly_canonical(tree_.top / path)))
-      outside_.insert(joined({tree_.shown(folder), ": needs ", way}));
-  }
-
-  void need(const std::string& path, const NeededPath& needed) {
-    const std::string start = tfpp::detail::path_in(path, "");
-    if (const auto same = tree_.left_out.find(path); same != tree_.left_out.end())
-      miss(path, same->second, needed.place);
-    for (auto at = tree_.left_out.lower_bound(start);
-         at != tree_.left_out.end() && at->first.starts_with(start); ++at)
-      if (tfpp::detail::matches_glob(needed.pattern.empty() ? "*" : needed.pattern,
-                                     std::string_view(at->first).substr(start.size())))
-        miss(at->first, at->second, needed.place);
-  }
-
-  void miss(const std::string& path, Omission reason, const std::string& place) {
-    if (reason == Omission::outside) leave(canonical(tree_.top / filesystem_path(path)), place);
-    if (reason == Omission::ignored) missed_.insert(path);
-  }
-
-  void leave(const fs::path& real, const std::string& place) {
-    widen(real);
-    outside_.insert(joined({place, ": needs ", tfpp::PathText(real)}));
-  }
-
-  void widen(const fs::path& real) {
-    while (!SourceTree{common_}.contains(real)) common_ = common_.parent_path();
+  /// Notes `app` for `source = "git::https://host/all.git//modules/app?ref=v1"`.
+  void add_source(std::string_view line) {
+    line = line.substr(0, std::min(line.find('?'), line.rfind('"')));
+    line = line.substr(0, line.find_last_not_of('/') + 1);
+    const std::string_view name = line.substr(line.find_last_of("/\"") + 1);
+    has_computed_name_ = has_computed_name_ || has_text(name, "}");
+    names_.emplace(name);
   }
 
   const SourceTree& tree_;
-  TreeFolders& folders_;
-  std::set<std::string> missed_{};
-  std::set<std::string> outside_{};
-  /// The nearest folder that holds all that is needed.
-  fs::path common_;
+  std::set<std::string> names_{};
+  bool has_computed_name_ = false;
 };
 
-/// Returns the version constraints of each provider that the folders declare or imply.
-std::map<std::string, std::set<std::string>> required_providers(const TreeFolders& folders) {
-  using tfpp::detail::text_in;
-  std::map<std::string, std::set<std::string>> all;
-  const auto add = [&](const tfpp::Document& module) {
-    std::map<std::string, std::string, std::less<>> sources;
-    const auto name_source = [&](std::string_view name, const tfpp::ValueReader& entry) {
-      std::string source =
-          tfpp::detail::in_lowercase(entry["source"] ? text_in(entry["source"]) : name);
-      if (source == tfpp::grammar::built_in_provider || source.ends_with("builtin/terraform"))
-        return;
-      if (source.find('/') == std::string::npos) source.insert(0, "hashicorp/");
-      if (source.starts_with("registry.terraform.io/")) source.erase(0, source.find('/') + 1);
-      all[source];
-      sources.emplace(name, source);
-    };
-    tfpp::Document implied;
-    implied.add(tfpp::Terraform().block("required_providers", implied_providers(module)));
-    tfpp::detail::for_each_requirement(module, name_source);
-    tfpp::detail::for_each_requirement(implied, name_source);
-    tfpp::detail::for_each_version_constraint(
-        module, [&](std::string_view name, const tfpp::ValueReader& constraint) {
-          if (const auto source = sources.find(name); source != sources.end())
-            all[source->second].emplace(text_in(constraint));
-        });
-  };
-  for (const auto& [path, folder] : folders)
-    for (const tfpp::LoadedDirectory& module : folder.versions) add(*module);
-  return all;
+void assign_roles(const SourceTree& tree, TreeFolders& folders) {
+  std::vector<std::string> directories;
+  std::vector<std::optional<tfpp::Target>> targets{std::nullopt};
+  for (const auto& [path, folder] : folders) {
+    directories.push_back(tree.shown(path));
+    if (folder.versions.size() > targets.size()) targets.emplace_back(latest_opentofu);
+  }
+  std::set<std::string> called;
+  for (const std::optional<tfpp::Target>& target : targets)
+    for (const TreeModule& module : module_tree(directories, target))
+      if (!module.root.empty()) called.insert(identity_of(module.directory));
+  const TerragruntUnits units(tree);
+  for (auto& [path, folder] : folders) {
+    if (called.contains(identity_of(tree.shown(path)))) {
+      folder.role = FolderRole::module;
+    } else if (units.may_run(path, *folder.versions.back())) {
+      folder.role = FolderRole::terragrunt_module;
+    }
+  }
 }
 
-/// Returns the schemas of a locked version, or else of the latest that the constraints allow.
-tfpp::Schemas installed_for_tree(const SourceTree& tree, const std::string& program,
-                                 const std::string& source,
-                                 const std::set<std::string>& constraints) {
-  std::string wanted;
-  for (const std::string& file : lock_files_of(tree.top.string()))
-    for (const std::string& version : locked_versions(file, source))
-      if (wanted.empty() || tfpp::detail::satisfies(version, "> " + wanted)) wanted = version;
-  if (wanted.empty()) wanted = tfpp::detail::listed({constraints.begin(), constraints.end()});
-  try {
-    return tfpp_generate::installed_providers(program, {{source, wanted}});
-  } catch (const tfpp::Error&) {
-    // Roots may require different versions.
-    if (constraints.size() < 2) throw;
-    return tfpp_generate::installed_providers(program, {{source, *constraints.rbegin()}});
-  }
+bool needs_opentofu(const tfpp::Document& file) {
+  const auto has_encryption = [](const tfpp::BlockView& settings) {
+    return settings.block("encryption").exists();
+  };
+  const auto is_repeated = [](const tfpp::BlockView& provider) {
+    return provider.get("for_each").exists();
+  };
+  return std::ranges::any_of(file.blocks("terraform"), has_encryption) ||
+         std::ranges::any_of(file.blocks("provider"), is_repeated);
 }
 
 }  // namespace
 
-TreeFolders load_folders(const SourceTree& tree, const tfpp::Schemas* schemas) {
-  const tfpp::Target opentofu{tfpp::Product::opentofu};
-  std::map<std::string, bool> has_tofu_files;
-  for (const std::string& path : tree.files)
-    if (is_module_file(path))
-      has_tofu_files[tfpp::detail::folder_of(path)] |= FileName(path).suffixes->is_opentofu;
-  if (has_tofu_files.empty()) throw CommandError(no_module_text(tree.shown(".")));
-  TreeFolders folders;
-  tfpp::Diagnostics errors;
-  std::vector<std::string> directories;
-  std::set<std::optional<tfpp::Product>> products;
-  for (const auto& [path, has_tofu] : has_tofu_files) {
-    std::vector<tfpp::LoadedDirectory>& versions = folders[path].versions;
-    directories.push_back(tree.shown(path));
-    versions.push_back(tfpp::load_directory(directories.back(), {.schemas = schemas}));
-    if (has_tofu)
-      versions.push_back(
-          tfpp::load_directory(directories.back(), {.target = opentofu, .schemas = schemas}));
-    products.insert({std::nullopt, has_tofu ? std::optional(opentofu.product) : std::nullopt});
-    for (const tfpp::LoadedDirectory& module : versions)
-      for (const tfpp::Diagnostic& each : module.diagnostics())
-        if (each.severity == tfpp::Severity::error &&
-            !tree.left_out.contains(tree.path_of(filesystem_path(each.range.file))))
-          errors.add(each);
+std::set<std::string> chosen_files(const SourceTree& tree, const std::vector<std::string>& only) {
+  const std::set<std::string> all = module_files_of(tree);
+  if (all.empty()) reject_empty_tree(tree);
+  std::set<std::string> chosen = only.empty() ? all : std::set<std::string>();
+  for (const std::string& given : only) {
+    // A path starts at the current directory, or else at the tree.
+    const fs::path written =
+        (absolute(filesystem_path(given)) / "").lexically_normal().parent_path();
+    std::error_code error;
+    fs::path place = weakly_canonical(written.parent_path(), error) / written.filename();
+    if (is_directory(written, error) && !tree.contains(place)) place = canonical(written);
+    if (!exists(place, error) || !tree.contains(place))
+      place = (tree.top / filesystem_path(given) / "").lexically_normal().parent_path();
+    const std::string path = tfpp::PathText(place.lexically_relative(tree.top));
+    std::set<std::string> own;
+    std::set<std::string> below;
+    for (const std::string& file : all) {
+      if (file == path || folder_of(file) == path) own.insert(file);
+      if (file.starts_with(path_in(path, ""))) below.insert(file);
+    }
+    if (own.empty() && below.empty())
+      throw CommandError(joined({"--only ", given, " names no configuration file in ",
+                                 tree.shown("."), ", or only some that Git ignores"}));
+    chosen.merge(own.empty() ? below : own);
   }
-  print(std::cerr, errors);
-  if (!errors.empty()) throw CommandError(tree.shown(".") + " has errors and was not converted");
-  std::set<std::string> called;
-  for (const std::optional<tfpp::Product>& product : products)
-    for (const TreeModule& module :
-         module_tree(directories, product ? std::optional(opentofu) : std::nullopt))
-      if (!module.root.empty()) called.insert(identity_of(module.directory));
-  for (auto& [path, folder] : folders)
-    folder.is_root = !called.contains(identity_of(tree.shown(path)));
+  return chosen;
+}
+
+TreeFolders load_folders(const SourceTree& tree, const std::set<std::string>& chosen,
+                         std::string& notes) {
+  const std::set<std::string> files = module_files_of(tree);
+  std::map<std::string, bool> has_tofu_files;
+  for (const std::string& path : files)
+    has_tofu_files[folder_of(path)] |= FileName(path).suffixes->is_opentofu;
+  TreeFolders folders;
+  std::set<std::string> wanted;
+  for (const std::string& path : chosen) {
+    wanted.insert(folder_of(path));
+    const auto omitted = tree.left_out.find(path);
+    if (omitted != tree.left_out.end() && omitted->second == Omission::encrypted) {
+      notes += joined(
+          {"note: ", tree.shown(path), " is not converted, because a Git filter encrypts it\n"});
+    } else if (tree.is_in_place && (omitted != tree.left_out.end() || tree.links.contains(path))) {
+      notes += joined({"note: ", tree.shown(path), " stays a link\n"});
+    } else if (omitted == tree.left_out.end()) {
+      folders[folder_of(path)].converted.insert(path.substr(path.rfind('/') + 1));
+    }
+  }
+  const std::string subject = wanted.size() == 1 ? *wanted.begin() : ".";
+  if (tree.is_in_place && wanted.size() < has_tofu_files.size()) {
+    wanted = with_related_folders(tree, files, wanted);
+    std::erase_if(has_tofu_files,
+                  [&](const auto& folder) { return !wanted.contains(folder.first); });
+  }
+  tfpp::Diagnostics all_errors;
+  std::string broken;
+  std::optional<Progress> progress(std::in_place, "Reading folder", has_tofu_files.size());
+  for (const auto& [path, has_tofu] : has_tofu_files) {
+    progress->next(path);
+    TreeFolder& folder = folders[path];
+    folder.versions = versions_of(tree.shown(path), has_tofu, nullptr);
+    const tfpp::Diagnostics errors =
+        folder.converted.empty() ? tfpp::Diagnostics() : errors_in(tree, folder);
+    if (errors.empty()) continue;
+    all_errors.add(errors);
+    folder.converted.clear();
+    broken += joined({"note: ", tree.shown(path),
+                      " stays as it is, because it does not load: ", errors[0].range.file, ":",
+                      std::to_string(errors[0].range.start.line), ": ", errors[0].summary, "\n"});
+  }
+  progress.reset();
+  if (!all_errors.empty() && std::ranges::all_of(folders, [](const auto& folder) {
+        return folder.second.converted.empty();
+      })) {
+    print(std::cerr, all_errors);
+    throw CommandError(tree.shown(subject) + " has errors and was not converted");
+  }
+  notes += broken;
+  assign_roles(tree, folders);
   return folders;
 }
 
-std::set<std::string> trace_needs(const SourceTree& tree, TreeFolders& folders) {
-  return NeedTracer(tree, folders).run();
+void load_with_schemas(const SourceTree& tree, TreeFolders& folders, const tfpp::Schemas& schemas) {
+  for (auto& [path, folder] : folders)
+    if (!folder.converted.empty())
+      folder.versions = versions_of(tree.shown(path), folder.versions.size() > 1, &schemas);
 }
 
-tfpp::Schemas schemas_of_tree(const SourceTree& tree, const TreeFolders& folders,
-                              const SchemaSources& sources) {
-  const tfpp::Schemas given = read_schemas(sources.paths);
-  tfpp::Schemas out;
-  const auto required = required_providers(folders);
-  for (const auto& [source, constraints] : required) {
-    std::string problem;
-    tfpp::Schemas found = given;
-    try {
-      if (sources.paths.empty())
-        found = installed_for_tree(tree, sources.program, source, constraints);
-    } catch (const tfpp::Error& error) {
-      const std::string_view message = error.what();
-      problem = joined({message.substr(0, std::min(message.find(":\n"), message.find(';'))),
-                        "; pass --schemas to use saved schemas"});
-    }
-    const tfpp::ProviderSchema* const provider = found.find_provider(source);
-    const auto allows = [&](const std::string& constraint) {
-      return provider->version().empty() ||
-             tfpp::detail::satisfies(provider->version(), constraint);
-    };
-    if (provider == nullptr) {
-      if (problem.empty()) problem = "the schemas do not contain it";
-    } else if (!constraints.empty() && std::ranges::none_of(constraints, allows)) {
-      problem = "the code does not allow version " + provider->version() + " of the schemas";
-    } else if (std::ranges::count(out.providers(), provider->name(), &tfpp::ProviderSchema::name) !=
-               0) {
-      problem = "another provider has the same name";
-    } else {
-      out.add(*provider);
-      continue;
-    }
-    print_line(std::cerr,
-               joined({"note: the blocks of ", source, " are untyped, because ", problem}));
-  }
-#ifdef _WIN32
-  if (sources.paths.empty() && !required.empty())
-    std::cerr << "To make the schemas, run this in a root that has all providers:"
-              << tfpp_generate::schema_commands(sources.program);
-#endif
+std::set<std::string> lock_files_in(const SourceTree& tree, const TreeFolders& folders) {
+  std::set<std::string> out;
+  for (const auto& [path, folder] : folders)
+    for (const std::string& root :
+         folder.converted.empty() ? std::set<std::string>() : folder.roots)
+      out.insert(tree.shown(path_in(root, tfpp::grammar::dependency_lock_file)));
+  std::erase_if(out,
+                [](const std::string& file) { return !is_regular_file(filesystem_path(file)); });
   return out;
+}
+
+std::string sign_of_opentofu(const SourceTree& tree, const TreeFolders& folders) {
+  for (const auto& [path, folder] : folders) {
+    for (const std::string& name : folder.converted) {
+      const FileName file(name);
+      const std::string rival =
+          joined({file.stem, tfpp::detail::file_suffix(file.kind, file.syntax)});
+      if (!tree.files.contains(path_in(path, rival))) return tree.shown(path_in(path, name));
+    }
+    for (const tfpp::LoadedFile& file : folder.versions.front().files())
+      if (!folder.converted.empty() && needs_opentofu(file.document)) return file.path;
+  }
+  const std::set<std::string> locks = lock_files_in(tree, folders);
+  const auto is_for_opentofu = [](const std::string& file) {
+    const std::string text = text_or_nothing(filesystem_path(file));
+    return has_text(text, "registry.opentofu.org/") && !has_text(text, "registry.terraform.io/");
+  };
+  return !locks.empty() && std::ranges::all_of(locks, is_for_opentofu) ? *locks.begin() : "";
 }
 
 }  // namespace tfpp_command
