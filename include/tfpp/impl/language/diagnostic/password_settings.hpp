@@ -18,7 +18,7 @@ namespace detail {
 /// Finds the values that a text gives to credentials, in linear time. Each result is a view of a
 /// whole value, which may have several lines.
 ///
-///     Server=db;Password=x    password: x    --token x    Bearer x
+///     Server=db;Password=x    password: x    --token x    -u name:x    Bearer x
 ///     {"name": "DB_PASSWORD", "value": "x"}    a private key in PEM format
 class PasswordSettings {
  public:
@@ -102,8 +102,16 @@ class PasswordSettings {
       const std::size_t after = setting.start() + word_at(setting.start()).size();
       return text_.substr(after).starts_with(' ') ? 0 : add(setting);
     }
-    if (setting.begin == 0 || text_[setting.begin - 1] != '-' || !names_credential(setting.name))
-      return 0;
+    if (setting.begin == 0 || text_[setting.begin - 1] != '-') return 0;
+    if ((setting.name == "u" || setting.name == "user") && setting.sign.starts_with(' ')) {
+      // A login has a colon before its password. The numbers of a user and a group are none.
+      const std::string_view login = word_at(setting.start(), 256);
+      const std::string_view password = login.substr((std::min)(login.find(':'), login.size()));
+      const bool is_written =
+          password.find_first_not_of(":0123456789") != npos && password.find_first_of("$/") != 1;
+      return is_written ? add(setting) : 0;
+    }
+    if (!names_credential(setting.name)) return 0;
     // The word may be on a continued line, or be the next element of a list.
     std::size_t start = end_of("\\\"' ,", end);
     if (starts_element(start)) {
