@@ -151,6 +151,9 @@ class EvaluationScope {
   virtual std::string known_working_directory() { return {}; }
   /// Internal. Returns true if a template with unknown parts should keep its known ones for guards.
   [[nodiscard]] virtual bool keeps_text_parts() const { return false; }
+  /// Returns whether Terraform is taken to have a state, and so to know the unknown values. `try`
+  /// and `can` then go by the parts that are known.
+  [[nodiscard]] virtual bool is_deployed() const { return false; }
 };
 
 /// The result of evaluating an expression.

@@ -19,6 +19,10 @@
 namespace tfpp {
 inline namespace v1 {
 
+namespace detail {
+struct OpenParts;
+}  // namespace detail
+
 /// A bit set of the marks that Terraform propagates from a value to results derived from it.
 enum class EvaluatedMarks : std::uint8_t { none = 0, sensitive = 1, ephemeral = 2 };
 
@@ -213,6 +217,8 @@ class EvaluatedValue {
   [[nodiscard]] std::size_t depth() const noexcept;
 
  private:
+  friend struct detail::OpenParts;
+  enum class Content : std::uint8_t { text_parts, json, elements };
   enum class State : std::uint8_t { unknown, null, known };
   struct Items;
   struct PartialText;
@@ -228,13 +234,16 @@ class EvaluatedValue {
   [[nodiscard]] const Items& items() const noexcept;
   [[nodiscard]] std::size_t own_weight() const noexcept;
   [[nodiscard]] EvaluatedValue settled() const;
-  [[nodiscard]] EvaluatedValue with_content(const EvaluatedValue& content, bool is_json) const;
+  [[nodiscard]] EvaluatedValue with_content(const EvaluatedValue& content, Content kind) const;
+  /// Returns the content of this kind, or of any kind, or null.
+  [[nodiscard]] const EvaluatedValue* content(std::optional<Content> kind = {}) const noexcept;
 
   EvaluatedType type_{};
   State state_ = State::unknown;
   EvaluatedMarks marks_ = EvaluatedMarks::none;
   bool has_open_kind_ = false;
   bool is_left_to_provider_ = false;
+  bool has_open_place_ = false;
   // What Terraform knows about an unknown value. The prefix of a string is in `data_`.
   bool is_never_null_ = false;
   std::uint16_t low_ = no_bound;
@@ -262,12 +271,11 @@ struct EvaluatedValue::Items {
   std::size_t depth = 1;
 };
 
-/// Internal. What is known about an unknown string, beyond what Terraform knows.
+/// Internal. What is known about an unknown string or list, beyond what Terraform knows.
 struct EvaluatedValue::PartialText {
   std::string prefix{};
   EvaluatedValue content{};
-  /// Whether the string is the JSON text of `content`, and not its joined elements.
-  bool is_json = false;
+  Content kind = Content::text_parts;
 };
 
 /// Evaluates `a == b` as Terraform does. Any two nulls are equal; other values of different types
@@ -277,6 +285,28 @@ struct EvaluatedValue::PartialText {
 std::optional<bool> equal(const EvaluatedValue& a, const EvaluatedValue& b);
 
 namespace detail {
+
+/// What only guards see of unknown lists.
+struct OpenParts {
+  /// Returns a tuple of the elements that an unknown list certainly has, or null.
+  static const EvaluatedValue* elements_of(const EvaluatedValue& list) noexcept {
+    return list.content(EvaluatedValue::Content::elements);
+  }
+  static EvaluatedValue with_elements(const EvaluatedValue& list,
+                                      std::vector<EvaluatedValue> some) {
+    if (some.empty()) return list;
+    return list.with_content(EvaluatedValue::tuple(std::move(some)),
+                             EvaluatedValue::Content::elements);
+  }
+  /// Returns whether an unknown element may end up at another index of its list, or merge with
+  /// another, because it comes from a set.
+  static bool has_open_place(const EvaluatedValue& element) noexcept {
+    return element.has_open_place_;
+  }
+  static void open_place(EvaluatedValue& element) noexcept {
+    element.has_open_place_ = !element.is_wholly_known();
+  }
+};
 
 /// Returns a negative number if the bounds of two numbers show that `a < b`, a positive one if they
 /// show that `a > b`, and 0 otherwise.

@@ -27,6 +27,8 @@ enum class Cause : std::uint8_t {
   uninstalled_module,
   late_instances,  ///< Terraform may not know them either.
   late_reads,      ///< Likewise for a data source, which a plan does not list.
+  /// A function reads a file that does not exist, and that a build may write.
+  missing_file,
 };
 
 }  // namespace detail

@@ -4,10 +4,12 @@
 #include <tfpp/error.hpp>
 #include <tfpp/expr/native.hpp>
 #include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/language/grammar/function_table.hpp>
 #include <tfpp/impl/language/syntax/type_checker.hpp>
 #include <tfpp/impl/meaning/evaluate/evaluator.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/behaviors.hpp>
+#include <tfpp/impl/meaning/evaluate/known_parts.hpp>
 #include <tfpp/impl/meaning/evaluate/number_literal.hpp>
 #include <tfpp/impl/meaning/evaluate/provider_functions.hpp>
 #include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
@@ -174,9 +176,14 @@ class CallEvaluator {
   EvaluatedValue call_try() {
     if (!collect_arguments()) return {};
     for (const Argument& argument : arguments_) {
+      const std::size_t open = evaluator_.open_results();
       TreeEvaluator::Outcome outcome = attempt(argument);
       if (outcome.failed()) continue;
-      if (outcome.value.is_wholly_known()) return std::move(outcome.value);
+      const bool is_sure = !argument.value && evaluator_.open_results() == open;
+      if (outcome.value.is_wholly_known() || (is_sure && evaluator_.scope().is_deployed()))
+        return std::move(outcome.value);
+      if (is_sure && evaluator_.scope().keeps_text_parts() && !outcome.value.is_known())
+        return with_parts_of(outcome.value);
       return EvaluatedValue().with_marks(
           TreeEvaluator::lasting_marks(argument.node, outcome.value));
     }
@@ -190,8 +197,11 @@ class CallEvaluator {
 
   EvaluatedValue call_can(const FunctionSignature& signature) {
     if (!collect_arguments() || !has_right_count(signature, arguments_.size())) return {};
+    const std::size_t open = evaluator_.open_results();
     const TreeEvaluator::Outcome outcome = attempt(arguments_.front());
     if (outcome.failed()) return EvaluatedValue::boolean(false);
+    if (evaluator_.open_results() == open && !node_.expands() && evaluator_.scope().is_deployed())
+      return EvaluatedValue::boolean(true);
     return outcome.value.is_wholly_known() ? EvaluatedValue::boolean(true)
                                            : EvaluatedValue::unknown(EvaluatedType::boolean());
   }
@@ -332,12 +342,13 @@ class CallEvaluator {
   }
 
   void fail_argument(const Argument& argument, const FunctionParameter& wanted,
-                     const std::string& reason) {
-    evaluator_.report(
+                     const std::string& reason, Cause cause = Cause::none) {
+    EvaluationProblem& problem = evaluator_.report(
         argument.value ? evaluator_.places().whole(argument.node)
                        : evaluator_.places().start(argument.node),
         rules::invalid_function_argument,
         joined({"The argument ", quoted_text(wanted.name), " is invalid: ", reason, "."}));
+    problem.cause = cause;
   }
 
   // ---- the call itself
@@ -364,7 +375,15 @@ class CallEvaluator {
         !has_valid_rest(signature, traits, behavior, values))
       return {};
     if (has_dynamic && !traits.takes_unknown_type)
-      return with_origin(EvaluatedValue().with_marks(marks), values);
+      return with_known_parts(signature, with_origin(EvaluatedValue().with_marks(marks), values),
+                              values);
+    if (grammar::has_word("jsondecode yamldecode", signature.name) &&
+        values[0].text_parts() != nullptr && evaluator_.scope().is_deployed()) {
+      const auto decode = [&](const EvaluatedValue& text) {
+        return run(signature.name, traits, behavior, {text}, marks).value;
+      };
+      return PartialDecoder(*values[0].text_parts()).run(decode).with_marks(marks);
+    }
     functions::CallResult result = run(signature.name, traits, behavior, values, marks);
     if (result.problem) return fail_call(signature, *result.problem);
     if (evaluator_.budget().is_exhausted()) return {};
@@ -376,7 +395,17 @@ class CallEvaluator {
                        ? with_origin(*std::move(result.value), values)
                        : EvaluatedValue::unknown(type_of_text(signature.result)).with_marks(marks);
     if (result.value->is_known() || traits.may_be_null) return std::move(*result.value);
-    return result.value->never_null();
+    return with_known_parts(signature, result.value->never_null(), values);
+  }
+
+  EvaluatedValue with_known_parts(const FunctionSignature& signature, const EvaluatedValue& result,
+                                  const std::vector<EvaluatedValue>& values) {
+    if (signature.name != "concat" || result.is_known() || !evaluator_.scope().keeps_text_parts())
+      return result;
+    std::vector<EvaluatedValue> some = certain_elements(values);
+    return evaluator_.budget().spend(some.size())
+               ? OpenParts::with_elements(result, std::move(some))
+               : result;
   }
 
   /// Notes that Terraform has no type for a result either, if it knows the arguments no better.
@@ -458,11 +487,14 @@ class CallEvaluator {
   EvaluatedValue fail_call(const FunctionSignature& signature, const functions::CallProblem& why) {
     const std::string& message = why.message;
     if (why.argument != functions::CallProblem::no_argument) {
-      fail_argument(arguments_[why.argument], signature.parameter(why.argument), message);
+      fail_argument(arguments_[why.argument], signature.parameter(why.argument), message,
+                    why.cause);
       return {};
     }
-    evaluator_.report(evaluator_.places().inner(node_), rules::function_error,
-                      joined({"The arguments are invalid: ", message, "."}));
+    evaluator_
+        .report(evaluator_.places().inner(node_), rules::function_error,
+                joined({"The arguments are invalid: ", message, "."}))
+        .cause = why.cause;
     return {};
   }
 

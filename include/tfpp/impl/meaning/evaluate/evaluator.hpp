@@ -99,6 +99,8 @@ class TreeEvaluator {
     return report(places_.whole(node), rule, std::move(detail));
   }
   [[nodiscard]] std::size_t problem_count() const noexcept { return problems_.size(); }
+  /// Counts the results of which nothing is known. Only an expression with one can fail later.
+  [[nodiscard]] std::size_t open_results() const noexcept { return open_results_; }
 
   /// Converts a value. The message of a failure respects `secrecy`.
   Converted converted(const EvaluatedValue& value, const EvaluatedType& type);
@@ -201,6 +203,7 @@ class TreeEvaluator {
   EvaluateCall evaluate_call_;
   SyntaxPlaces places_;
   Problems problems_{};
+  std::size_t open_results_ = 0;
   /// Errors that deserve a warning if they are suppressed, as in an untaken branch.
   Problems latent_{};
   /// Whether a sensitive or ephemeral value has been computed. Its parts lose the mark in loops.

@@ -32,6 +32,7 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::value(const SyntaxNode& node) {
   ++depth_;
   EvaluatedValue result = evaluated(node);
   --depth_;
+  if (!result.is_known() && result.known_content() == nullptr) ++open_results_;
   if (node.kind() != SyntaxKind::reference && !is_affordable(result)) return {};
   if (result.has_content() && result.deep_marks() != EvaluatedMarks::none) has_secret_ = true;
   return result;

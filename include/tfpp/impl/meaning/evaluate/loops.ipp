@@ -7,6 +7,7 @@
 #include <tfpp/impl/meaning/evaluate/mismatch.hpp>
 #include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <map>
 #include <optional>
@@ -60,6 +61,8 @@ class LoopEvaluator {
     }
     if (!is_known_ || !evaluator_.budget().spend(cost::collection))
       return EvaluatedValue().with_marks(marks_);
+    if (!all.has_known_size() || std::ranges::any_of(all.elements(), OpenParts::has_open_place))
+      for (EvaluatedValue& element : elements_) OpenParts::open_place(element);
     return (key_ ? collected() : EvaluatedValue::tuple(std::move(elements_))).with_marks(marks_);
   }
 

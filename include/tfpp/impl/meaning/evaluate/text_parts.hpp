@@ -24,6 +24,7 @@ class TextParts {
   void add(const EvaluatedValue& value) {
     marks_ = marks_ | value.marks();
     if (value.has_content()) return add(value.as_string());
+    if (OpenParts::has_open_place(value)) fits(EvaluatedValue::max_weight);
     if (const EvaluatedValue* const parts = value.text_parts()) {
       marks_ = marks_ | parts->marks();
       for (std::size_t i = 0; i < parts->size() && fits(0); ++i) add(parts->elements()[i]);

@@ -67,47 +67,51 @@ TFPP_INLINE const EvaluatedValue::Items& EvaluatedValue::items() const noexcept 
   return items == nullptr ? detail::lasting_empty<Items>() : **items;
 }
 
+TFPP_INLINE const EvaluatedValue* EvaluatedValue::content(
+    std::optional<Content> kind) const noexcept {
+  const auto* held = std::get_if<std::shared_ptr<const PartialText>>(&data_);
+  return held == nullptr || (kind && (*held)->kind != *kind) ? nullptr : &(*held)->content;
+}
+
 TFPP_INLINE const EvaluatedValue* EvaluatedValue::known_content() const noexcept
     TFPP_LIFETIMEBOUND {
-  const auto* text = std::get_if<std::shared_ptr<const PartialText>>(&data_);
-  return text == nullptr ? nullptr : &(*text)->content;
+  return content(Content::elements) == nullptr ? content() : nullptr;
 }
 
 TFPP_INLINE const EvaluatedValue* EvaluatedValue::json_content() const noexcept TFPP_LIFETIMEBOUND {
-  const auto* text = std::get_if<std::shared_ptr<const PartialText>>(&data_);
-  return text != nullptr && (*text)->is_json ? &(*text)->content : nullptr;
+  return content(Content::json);
 }
 
 TFPP_INLINE const EvaluatedValue* EvaluatedValue::text_parts() const noexcept TFPP_LIFETIMEBOUND {
-  return json_content() == nullptr ? known_content() : nullptr;
+  return content(Content::text_parts);
 }
 
 TFPP_INLINE EvaluatedValue EvaluatedValue::with_json_content(const EvaluatedValue& content) const {
-  return with_content(content, /*is_json=*/true);
+  return with_content(content, Content::json);
 }
 
 TFPP_INLINE EvaluatedValue EvaluatedValue::with_text_parts(const EvaluatedValue& parts) const {
-  return with_content(parts, /*is_json=*/false);
+  return with_content(parts, Content::text_parts);
 }
 
 TFPP_INLINE EvaluatedValue EvaluatedValue::with_content(const EvaluatedValue& content,
-                                                        bool is_json) const {
+                                                        Content kind) const {
   // The content counts towards the limits of each value that holds the string, so it must stay far
   // below them.
   if (content.depth() > max_depth / 4 || content.weight() > max_weight / 1024) return *this;
   EvaluatedValue out = *this;
-  out.data_ = std::make_shared<const PartialText>(
-      PartialText{std::string(known_prefix()), content, is_json});
+  out.data_ =
+      std::make_shared<const PartialText>(PartialText{std::string(known_prefix()), content, kind});
   return out;
 }
 
 TFPP_INLINE std::size_t EvaluatedValue::depth() const noexcept {
-  if (const EvaluatedValue* const content = known_content()) return content->depth();
+  if (const EvaluatedValue* const held = content()) return held->depth();
   return (std::max)(type_.depth(), items().depth);
 }
 
 TFPP_INLINE std::size_t EvaluatedValue::own_weight() const noexcept {
-  if (const EvaluatedValue* const content = known_content()) return content->weight();
+  if (const EvaluatedValue* const parts = content()) return parts->weight();
   if (const auto* held = std::get_if<EvaluatedNumber>(&data_))
     return 1 + detail::Numbers::cost(*held);
   const auto* text = std::get_if<std::shared_ptr<const std::string>>(&data_);

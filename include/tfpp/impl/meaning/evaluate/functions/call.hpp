@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/error.hpp>
+#include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/meaning/evaluate/evaluator.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
 #include <tfpp/impl/meaning/evaluate/mismatch.hpp>
@@ -55,6 +56,7 @@ struct CallProblem {
   static constexpr std::size_t no_argument = static_cast<std::size_t>(-1);
   std::size_t argument = no_argument;
   std::string message{};
+  Cause cause = Cause::none;
 };
 
 /// The result of a call: a value, an error, or neither if only the signature is known.

@@ -6,6 +6,7 @@
 #include <tfpp/impl/language/grammar/function_table.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
+#include <tfpp/impl/meaning/evaluate/known_parts.hpp>
 #include <tfpp/impl/meaning/evaluate/open_types.hpp>
 
 #include <algorithm>
@@ -122,6 +123,10 @@ inline CallResult coalesce(const FunctionCall& call) {
   if (!common.type) return fail("they must all have the same type");
   for (const EvaluatedValue& one : call.arguments) {
     EvaluatedValue candidate = convert(one, *common.type, call.budget()).value;
+    EvaluationScope& scope = call.evaluator.scope();
+    if (candidate.known_content() != nullptr && scope.keeps_text_parts() &&
+        (has_known_text(candidate) || &one == &call.arguments.back()))
+      return known(scope.is_deployed() ? candidate : with_parts_of(candidate));
     if (!candidate.is_known()) return unknown(*common.type);
     if (candidate.is_null() ||
         (common.type->is(EvaluatedKind::string) && candidate.as_string().empty()))

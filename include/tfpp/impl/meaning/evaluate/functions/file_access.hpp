@@ -70,11 +70,14 @@ inline CallResult fail_missing(const FunctionCall& call, std::size_t argument) {
         argument);
   // `${path.module}` starts with a dot. Paths that start with / or ~ need no hint either.
   const bool is_plain = path.as_string().find_first_of("./~") != 0;
-  return fail(joined({"there is no file ", shown_path(call),
-                      is_plain ? "; paths are relative to Terraform's working directory, so the "
-                                 "path of a module's own file starts with ${path.module}/"
-                               : ""}),
-              argument);
+  CallResult missing =
+      fail(joined({"there is no file ", shown_path(call),
+                   is_plain ? "; paths are relative to Terraform's working directory, so the "
+                              "path of a module's own file starts with ${path.module}/"
+                            : ""}),
+           argument);
+  if (missing.problem) missing.problem->cause = Cause::missing_file;
+  return missing;
 }
 
 /// Returns the result of a call that cannot read its file, or nothing if the contents are there.
