@@ -423,6 +423,7 @@ tfpp_add_test(project RANDOM
   plan/template_parts.test.cpp
   plan/explanations.test.cpp
   plan/providers.test.cpp
+  plan/deployed.test.cpp
   plan/shared_mocks.test.cpp
   plan/newer_versions.test.cpp
   plan/verdicts.test.cpp

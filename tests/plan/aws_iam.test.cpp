@@ -68,7 +68,7 @@ BOOST_AUTO_TEST_CASE(writes_statements_as_the_provider_does) {
 BOOST_AUTO_TEST_CASE(later_documents_replace_statements_by_sid) {
   const Plan plan = planned(R"(
     source_policy_documents = ["", jsonencode({Statement = [{Sid = "A"}, {Sid = "B"}, {Action = "c"}]})]
-    override_policy_documents = [jsonencode({Statement = {Sid = "B", Action = ["b"]}})]
+    override_policy_documents = [jsonencode({Statement = [{Sid = "B", Action = ["b"]}]})]
     statement { sid = "A" })");
   BOOST_TEST(output_is(plan, "minified",
                        R"({"Version":"2012-10-17","Statement":[{"Sid":"A","Effect":"Allow"},)"

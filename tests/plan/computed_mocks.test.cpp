@@ -79,10 +79,10 @@ BOOST_AUTO_TEST_CASE(each_has_names_the_owners_without_a_partner) {
   BOOST_TEST(each_has(plan, owners, creates("aws_block"), {"all"}));
   const Verdict any = each_has(plan, owners, creates("aws_block"), {"bucket"});
   BOOST_TEST(result_of(any) == "fails");
-  BOOST_TEST(any.message().ends_with("have none:\n  aws_s3_bucket.b[\"z\"]"), any);
+  BOOST_TEST(any.message().ends_with("have none:\n  aws_s3_bucket.b[\"z\"] (main.tf)"), any);
   BOOST_TEST(
       says(each_has(plan, owners, creates("aws_block"), {"bucket"}, with("on", true)).message(),
-           {"[\"y\"]: aws_block.y differs in on", "[\"z\"]"}));
+           {"[\"y\"] (main.tf): aws_block.y differs in on", "[\"z\"]"}));
   BOOST_TEST(each_has(plan, creates("aws_vpc"), creates("aws_block"), {"all"}));
   BOOST_TEST(
       each_has(plan, creates("aws_s3_bukcet"), creates("aws_block"), {"bucket"}).undecided());

@@ -83,7 +83,7 @@ BOOST_AUTO_TEST_CASE(having_also_applies_to_what_a_plan_leaves_out) {
     resource "a_new" "n" { count = length(a_vm.v.nics) })",
                             {.schemas = plan_schemas()});
   BOOST_TEST(all(plan, creates().having("size"), with("size", 1)));
-  BOOST_TEST(none(plan, creates().having("mode"), with("mode")).undecided());
+  BOOST_TEST(none(plan, creates().having("mode"), without("mode")).undecided());
   BOOST_TEST(says(creates(plan, "a_vm", with("nics[0].port", 1)).message(),
                   {"nics is unknown: the provider computes it"}));
 }

@@ -78,7 +78,7 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
     resource "aws_db_instance" "main" { publicly_accessible = true }
     resource "aws_s3_bucket" "logs" { acl = "public" }
     resource "aws_iam_policy" "admin" {
-      policy = jsonencode({ Statement = { Effect = "Allow", Action = ["s3:Get", "*"] } })
+      policy = jsonencode({ Statement = [{ Effect = "Allow", Action = ["s3:Get", "*"], Resource = "*" }] })
     }
     provider "aws" {}
     resource "aws_instance" "web" { vpc_security_group_ids = ["sg-ssh"] }
@@ -100,6 +100,8 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
   const Matcher allows_all =
       superset({{"Effect", "Allow"}, {"Action", is_or_contains(regex(R"(\*$)"))}});
   const Matcher too_wide = json_text(superset({{"Statement", is_or_contains(allows_all)}}));
+  const Matcher for_everything =
+      json_text(superset({{"Statement", contains(superset({{"Resource", "*"}}))}}));
   const std::string text = documentation();
   for (
       const char* definition :
@@ -127,7 +129,9 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
   TFPP_REJECTS(none(plan, data_sources("aws_iam_policy_document"),
                     with("statement", contains(superset({{"actions", contains("s3:*")}})))));
   TFPP_REJECTS(all(plan, creates("aws_*").having("tags"), with("tags.Owner")));
-  TFPP_REJECTS(all(plan, providers("aws"), with("default_tags.tags.Owner")));
+  TFPP_REJECTS(none(plan, creates("aws_*").where_provider(without("default_tags.tags.Owner")),
+                    without("tags.Owner")));
+  TFPP_REJECTS(none(plan, creates("aws_iam_policy"), with("policy", for_everything)));
   TFPP_REJECTS(none(plan, creates("aws_subnet"), with("map_public_ip_on_launch", true)));
   TFPP_REJECTS(none(removal, destroys("aws_db_*")));
   TFPP_REJECTS(keeps_addresses(doc, Document(), resources("aws_db_*")));

@@ -149,8 +149,10 @@ class Mocks {
   }
 
   /// Calls `compute` for the attributes of each resource that `pattern` selects, as `data` does.
+  /// In the result of either, `self.NAME` is that argument of the instance, or else a string that
+  /// stays unknown. So a mock can give only what is certain, such as the start of an ARN.
   ///
-  ///     .resource("aws_*", [](const MockedInstance& it) { return Object{{"id", it.address}}; })
+  ///     .resource("aws_*", [](const MockedInstance&) { return Object{{"arn", tmpl("arn:{}", expr("self.arn"))}}; })
   template <std::invocable<const MockedInstance&> F>
   Mocks& resource(std::string_view pattern, F compute,
                   std::source_location where = std::source_location::current()) TFPP_LIFETIMEBOUND {

@@ -7,6 +7,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -29,11 +30,21 @@ struct OfflineOptions {
   std::string directory{};
   /// Whether to go on, with a warning, where Terraform stops only because the state is empty: at a
   /// `count`, `for_each` or `import` that needs a value of a new resource. The plan leaves out the
-  /// blocks whose instances are unknown.
+  /// blocks whose instances are unknown. It also takes the root to be deployed: the mock of a data
+  /// source applies even if that depends on a new resource, and `try` keeps known parts.
   bool allow_deferral = false;
   /// Whether to plan the targets of `import` blocks as new resources, so that a guard on `creates`
   /// tests their arguments too.
   bool ignore_imports = false;
+  /// Whether `terraform.workspace` is unknown instead of `workspace`, so that no verdict holds for
+  /// only one workspace.
+  bool unknown_workspace = false;
+  /// Whether reading a file that does not exist gives an unknown value and a warning, instead of
+  /// failing the plan. A test often runs before the build that writes such a file.
+  bool allow_missing_files = false;
+  /// The paths of variable files, as for `-var-file`. Each overrides the module's own files and
+  /// those before it, and `variables` overrides them all.
+  std::vector<std::string> variable_files{};
 };
 
 /// Returns what a plan from an empty state is certain to contain, without Terraform and providers.

@@ -133,6 +133,9 @@ struct ResourceChange {
   std::string root{};
   /// Internal: in an offline plan, the object if it has a string that is partly known.
   detail::Shared<EvaluatedValue> evaluated{};
+  /// The provider configuration that it uses: `aws`, `aws.eu`, or `module.old.aws` for one that a
+  /// module has itself. Empty if the plan does not say, as for a block that has been deleted.
+  std::string provider{};
 };
 
 namespace detail {

@@ -37,6 +37,8 @@ struct ChangeSelector {
   std::string attribute{};
   /// The arguments of `where`.
   std::vector<Expectation> conditions{};
+  /// The arguments of `where_provider`.
+  std::vector<Expectation> provider_conditions{};
 
   /// Returns a selector for only those types whose schemas have this attribute or nested block.
   ///
@@ -50,6 +52,17 @@ struct ChangeSelector {
   [[nodiscard]] ChangeSelector where(const Expectations&... expected) const {
     ChangeSelector out = *this;
     (out.conditions.push_back(expected), ...);
+    return out;
+  }
+
+  /// Like `where`, for the arguments of the provider configuration that each object uses. Only an
+  /// offline plan has those.
+  ///
+  ///     none(plan, creates("aws_*").where_provider(with("region", "us-east-1")))
+  template <std::same_as<Expectation>... Expectations>
+  [[nodiscard]] ChangeSelector where_provider(const Expectations&... expected) const {
+    ChangeSelector out = *this;
+    (out.provider_conditions.push_back(expected), ...);
     return out;
   }
 };
@@ -318,6 +331,12 @@ Verdict each_has(const detail::TestedPlans& plan, const ChangeSelector& owners,
                  const Expectations&... expected) {
   return detail::judge_links(plan, owners, partners, link, {expected...});
 }
+
+/// Takes the resources and data sources that `pattern` selects out of `plan`, so that no predicate
+/// sees them, and returns their number. That includes the blocks that the plan leaves out.
+///
+///     BOOST_TEST(exempt(plan, "aws_security_group.bastion") == 1U);
+std::size_t exempt(Plan& plan, std::string_view pattern);
 
 /// Passes if `plan` has a diagnostic of `rule` at `address`, whether it failed or not.
 ///

@@ -216,7 +216,8 @@ template <detail::NumberLike N>
 
 /// Matches a known value for which `test` returns true. `test` takes one parameter, of a type that
 /// `ValueReader::as` can return. It returns `bool`, or `std::optional<bool>` if it may be unable to
-/// tell. It is not called for null or for what is not set, which do not match.
+/// tell. It is not called for null or for what is not set, which do not match. It must keep no
+/// state, because a verdict may call it several times for one value.
 ///
 ///     with("port", satisfies([](int port) { return port % 2 == 0; }, "an even number"))
 template <class F>

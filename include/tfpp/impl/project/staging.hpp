@@ -63,6 +63,13 @@ class Staging {
     return called_folder(".", "./" + path);
   }
 
+  /// Returns the path in the project of a file that was loaded here, and its document, or null.
+  [[nodiscard]] std::pair<std::string, const Document*> original_of(std::string path) const {
+    shorten(path);
+    const auto built = assembly_.documents().find(path);
+    return {std::move(path), built == assembly_.documents().end() ? nullptr : &built->second};
+  }
+
   /// Makes paths relative to the project, and adds the C++ lines.
   [[nodiscard]] Diagnostics located(const Diagnostics& diagnostics) {
     Diagnostics out;

@@ -101,7 +101,8 @@ class InstanceScope : public ForwardingScope {
     }
     if (is_repetition(kind) && own != nullptr) {
       const Instance& instance = own->list.all[site_.index];
-      if (is_instance_key(steps[0], steps[1])) return {{instance.index}, 1};
+      if (is_instance_key(steps[0], steps[1]))
+        return {{instance.index, own->list.is_known ? Causes() : own->causes}, 1};
       return {{instance.value, own->causes}, 1};
     }
     const ReferencedBlock found = ReferencedBlock::of(checked, steps);

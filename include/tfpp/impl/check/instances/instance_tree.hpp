@@ -77,6 +77,13 @@ class InstanceTree {
     return all;
   }
 
+  /// Follows an element of `call.list` into its module, which must have been read.
+  void enter(BlockInstances& call, std::size_t index) {
+    modules_.push_back({facts_of(*call.called), call.site(index).address() + '.', &call, index,
+                        call.module.depth + 1});
+    call.children[index] = &modules_.back();
+  }
+
   Traced local(ModuleInstance& module, std::string_view name) {
     const ValueReader source = module.facts.scope.local_source(name);
     if (!source) return Traced::failed();
@@ -262,12 +269,8 @@ class InstanceTree {
     list_instances(block);
     if (!block.is_call()) return;
     block.children.resize(block.list.all.size());
-    for (std::size_t i = 0; i < block.children.size() && block.called != nullptr; ++i) {
-      if (!enters(block, i)) continue;
-      modules_.push_back({facts_of(*block.called), block.site(i).address() + '.', &block, i,
-                          block.module.depth + 1});
-      block.children[i] = &modules_.back();
-    }
+    for (std::size_t i = 0; i < block.children.size() && block.called != nullptr; ++i)
+      if (enters(block, i)) enter(block, i);
     block.arguments = CallValues(block.module.facts.module, block.block);
   }
 

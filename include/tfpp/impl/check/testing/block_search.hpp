@@ -94,6 +94,8 @@ class BlockSearch {
 
   [[nodiscard]] std::string details(const std::vector<Outcome>& outcomes) const;
 
+  /// Says where the objects of a plan are declared, and which of their values have matched.
+  [[nodiscard]] std::string matched_parts(const std::vector<Outcome>& outcomes) const;
   void append(std::string& out, const std::vector<Mismatch>& mismatches,
               std::string_view separator) const;
 

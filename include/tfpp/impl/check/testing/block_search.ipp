@@ -119,7 +119,8 @@ TFPP_INLINE testing::Verdict BlockSearch::none() const {
   const Outcomes outcomes = compare_all();
   const std::vector<const Candidate*> found = matching(outcomes);
   if (!found.empty())
-    return {false, joined({"expected no matching ", description_, ", found ", list(found)})};
+    return {false, joined({"expected no matching ", description_, ", found ", list(found),
+                           matched_parts(outcomes.matching)})};
   if (is_open(outcomes)) return undecided(joined({article(), description_, " matches"}), outcomes);
   return {true, joined({"there is no matching ", description_})};
 }
@@ -146,6 +147,7 @@ TFPP_INLINE MatchRecord BlockSearch::compared(const Candidate& candidate,
   reading_.start(corrects_slips);
   MatchRecord record(reading_);
   record.is_forbidden = forbids_match_;
+  record.keeps_parts = secrets_ != nullptr;
   for (const testing::Expectation& expectation : expected_)
     expectation.match(secrets_ == nullptr ? candidate.place : candidate.place.screened(*secrets_),
                       record);
@@ -194,7 +196,8 @@ TFPP_INLINE std::string BlockSearch::details(const std::vector<Outcome>& outcome
   std::string out;
   for (std::size_t i = 0; i < outcomes.size() && i < max_shown; ++i) {
     const Candidate& candidate = *outcomes[i].candidate;
-    out.append("\n  ").append(name_of(candidate));
+    out.append("\n  ").append(outcomes[i].record.differs() ? candidate.located()
+                                                           : name_of(candidate));
     if (!candidate.doubt.empty()) out.append("\n    ").append(candidate.doubt);
     append(out, outcomes[i].record.mismatches(), "\n    ");
   }
@@ -203,16 +206,34 @@ TFPP_INLINE std::string BlockSearch::details(const std::vector<Outcome>& outcome
   return out;
 }
 
+TFPP_INLINE std::string BlockSearch::matched_parts(const std::vector<Outcome>& outcomes) const {
+  constexpr std::size_t most_located = 200;
+  std::string out;
+  for (std::size_t i = 0; i < outcomes.size() && i < most_located; ++i) {
+    const Candidate& candidate = *outcomes[i].candidate;
+    if (!candidate.locate) break;
+    shows_values_ = shows_values_ || !expected_.empty();
+    const std::vector<MatchRecord::Part>& parts = outcomes[i].record.parts();
+    const std::string name = candidate.located();
+    if (i >= max_shown || !parts.empty() || name != name_of(candidate))
+      out.append("\n  ").append(name);
+    for (std::size_t j = 0; i < max_shown && j < parts.size() && j < max_shown; ++j) {
+      const auto& [path, value] = parts[j];
+      out += "\n    " + text::printable(joined({path, path.empty() ? "" : ": ",
+                                                is_secret_(value) ? sensitive_text : value}));
+    }
+  }
+  return out;
+}
+
 TFPP_INLINE void BlockSearch::append(std::string& out, const std::vector<Mismatch>& mismatches,
                                      std::string_view separator) const {
   for (std::size_t i = 0; i < mismatches.size() && i < max_shown; ++i) {
     shows_values_ = true;
     Mismatch shown = mismatches[i];
-    for (std::string* part : {&shown.expected, &shown.found}) {
-      const bool is_own_word =
-          *part == "nothing" || *part == "an unknown value" || *part == "any value";
-      if (secrets_ != nullptr && !is_own_word && is_secret_(*part)) *part = sensitive_text;
-    }
+    for (Wording* part : {&shown.expected, &shown.found})
+      if (secrets_ != nullptr && part->kind == Wording::Kind::value && is_secret_(part->text))
+        part->text = sensitive_text;
     out.append(separator).append(shown.text());
   }
   if (mismatches.size() > max_shown)

@@ -67,10 +67,10 @@ class CallableRule final : public MatcherRule {
   void match(const TestedValue& place, MatchRecord& record) const override {
     if (place.form() == Found::unset || place.form() == Found::null)
       return record.reject(description_, place);
-    if (!KnownPlace::is_known(place)) return record.doubt(description_, place.text());
+    if (!KnownPlace::is_known(place)) return record.doubt(description_, place.wording());
     const Value value(KnownPlace{place});
     const Answer answer = ask_(ValueReader(value.node(), {}));
-    if (answer == Answer::no) record.fail(description_, place.text());
+    if (answer == Answer::no) record.fail(description_, place.wording());
     if (answer == Answer::open) record.doubt(description_, place, "the callable cannot tell");
     if (answer == Answer::does_not_convert)
       record.doubt(description_, place, "it does not convert to the callable's parameter");
@@ -94,7 +94,7 @@ class CaptureRule final : public MatcherRule {
     std::function<void()> assign = has_value ? read_(place.reader()) : nullptr;
     if (assign) return record.capture(std::move(assign));
     if (place.form() == Found::unset) return record.reject(description(), place);
-    record.doubt(description(), place.text());
+    record.doubt(description(), place.wording());
   }
   [[nodiscard]] std::string description() const override {
     return "a value convertible to the capture variable's type";

@@ -4,6 +4,7 @@
 #include <tfpp/impl/check/testing/tested_value.hpp>
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -26,6 +27,13 @@ struct Candidate {
   std::string_view type{};
   /// Whether the `doubt` is only about the conditions of its selector.
   bool may_meet_conditions = false;
+  /// For an object of a plan, returns the place of its block, as in `" (main.tf:12)"`.
+  std::function<std::string()> locate{};
+
+  /// Returns its name with all that is known of its place.
+  [[nodiscard]] std::string located() const {
+    return text::printable(address + origin + (locate ? locate() : ""));
+  }
 };
 
 /// Keeps the candidates whose types have `attribute`, or all if that is empty.

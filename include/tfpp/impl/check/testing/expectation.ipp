@@ -36,6 +36,7 @@ TFPP_INLINE void Expectation::match(const detail::TestedValue& block,
                                     detail::MatchRecord& record) const {
   detail::MatchRecord own(record.reading(), path_);
   own.is_forbidden = record.is_forbidden;
+  own.keeps_parts = record.keeps_parts;
   follow(block, 0, own);
   record.take(std::move(own));
 }
@@ -77,7 +78,9 @@ TFPP_INLINE void Expectation::follow_any_element(const detail::TestedValue& set,
     all_differ = all_differ && outcomes.back().differs();
   }
   if (all_match || all_differ) return record.take(std::move(outcomes[steps_[step].index]));
-  record.doubt(matcher_.description(), "a set whose order only Terraform knows; use contains");
+  record.doubt(matcher_.description(),
+               detail::Wording("a set whose order only Terraform knows; use contains",
+                               detail::Wording::Kind::own));
 }
 
 TFPP_INLINE detail::Unfit Expectation::misfit(detail::Shape block) const {

@@ -64,13 +64,14 @@ struct GuardCheck {
     for (const Candidate& candidate : candidates)
       selected.emplace(candidate.type, candidate.place.type());
     for (const testing::Expectation& expectation : expected) {
-      const std::optional<Unfit> own = misfit(expectation, selected);
+      std::set<const void*> fitting;
+      const std::optional<Unfit> own = misfit(expectation, selected, &fitting);
       if (!own) continue;
       Types others = selectable();
       // Without schemas, a wildcard can select types that allow anything.
       if (others.empty() && (selected.empty() || (has_wildcards(type) && own->meant.empty())))
         others.emplace("", SchemaType());
-      const std::optional<Unfit> other = misfit(expectation, others);
+      const std::optional<Unfit> other = misfit(expectation, others, &fitting);
       if (!other) continue;
       return "cannot tell, because an expectation can never apply: " +
              (!*own || is_better(*other, *own) ? other : own)->text();
@@ -229,11 +230,13 @@ struct GuardCheck {
 
   /// Returns nothing if one of `types` fits.
   [[nodiscard]] std::optional<Unfit> misfit(const testing::Expectation& expectation,
-                                            const Types& types) const {
+                                            const Types& types,
+                                            std::set<const void*>* fitting = nullptr) const {
     Unfit best;
     for (const auto& [one, schema] : types) {
       Shape shape = body;
       shape.type = schema;
+      shape.fitting = fitting;
       Unfit problem = expectation.misfit(shape);
       if (!problem) return std::nullopt;
       if (!one.empty()) problem.cause.insert(0, joined({"in ", one, ", "}));

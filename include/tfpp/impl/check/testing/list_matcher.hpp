@@ -85,14 +85,14 @@ class ListRule final : public MatcherRule {
       return record.doubt(description(), place,
                           "to test that it is not set, use without or absent");
     // Providers supply single blocks of defaults, but do not invent rules or disks.
-    if (has_no_blocks && place.is_repeatable()) return record.fail(description(), place.text());
+    if (has_no_blocks && place.is_repeatable()) return record.fail(description(), place.wording());
     record.reject(description(), place);
   }
 
   void match_exactly(const std::vector<TestedValue>& found, MatchRecord& record) const {
     for (std::size_t i = 0; i < expected_.size() || i < found.size(); ++i) {
       record.in(i, [&] {
-        if (i >= expected_.size()) return record.fail("nothing", found[i].text());
+        if (i >= expected_.size()) return record.fail(Wording::nothing(), found[i].wording());
         expected_[i].match(i < found.size() ? found[i] : TestedValue(), record);
       });
     }
@@ -126,8 +126,8 @@ class ListRule final : public MatcherRule {
       }
       if (is_expected[i]) continue;
       record.in(i, [&] {
-        may_be_expected ? record.doubt("nothing", found[i].text())
-                        : record.fail("nothing", found[i].text());
+        may_be_expected ? record.doubt(Wording::nothing(), found[i].wording())
+                        : record.fail(Wording::nothing(), found[i].wording());
       });
     }
   }
@@ -137,7 +137,7 @@ class ListRule final : public MatcherRule {
                           MatchRecord& record) const {
     const bool is_whole = kind_ != Kind::in_order;
     if (is_whole && found.size() != expected_.size())
-      return record.fail(description(), place.text());
+      return record.fail(description(), place.wording());
     match_each(found, place, record);
     if (!record.matches() || (!is_whole && expected_.size() == 1)) return;
     bool is_certain = !record.has_captures() && found.size() >= expected_.size();
@@ -160,7 +160,7 @@ class ListRule final : public MatcherRule {
       return next == expected_.size();
     };
     if (!has_subsequence(false) && (has_subsequence(true) || !place.doubt().empty()))
-      return record.doubt(description(), place.text());
+      return record.doubt(description(), place.wording());
     std::size_t start = 0;
     for (const testing::Matcher& expected : expected_) {
       start = find(expected, found, start, place, record) + 1;
@@ -214,7 +214,7 @@ class ListRule final : public MatcherRule {
     } else if (!whole.doubt().empty()) {
       record.reject(std::move(missing), whole);
     } else {
-      record.fail(std::move(missing), whole.text());
+      record.fail(std::move(missing), whole.wording());
       if (closest) record.take(std::move(*closest));
     }
     return found.size();

@@ -24,11 +24,13 @@ class PresenceRule final : public MatcherRule {
   void match(const TestedValue& place, MatchRecord& record) const override {
     const std::optional<bool> is_set = place.is_set();
     if (is_set == expects_value_) return;
-    if (!is_set && !place.value()) return record.doubt(description(), place.text());
-    if (!is_set) return record.doubt(description(), place, why_unsure(place));
-    record.fail(description(),
-                place.text() + (expects_value_ && place.value() ? " (it is not set)" : ""));
+    const Wording wanted(description(), Wording::Kind::own);
+    if (!is_set && !place.value()) return record.doubt(wanted, place.wording());
+    if (!is_set) return record.doubt(wanted, place, why_unsure(place));
+    record.fail(wanted, expects_value_ && place.value() ? Wording(place.text() + " (it is not set)")
+                                                        : place.wording());
   }
+
   [[nodiscard]] std::string description() const override {
     return expects_value_ ? "any value" : "nothing";
   }
@@ -59,13 +61,16 @@ class NotRule final : public MatcherRule {
     // Advice about an unset argument applies to its whole matcher, which includes this one.
     if (place.form() != Found::unset) attempt.is_forbidden = !record.is_forbidden;
     matcher_.match(place, attempt);
-    if (attempt.matches()) return record.fail(description(), place.text_with_pieces());
+    if (attempt.matches())
+      return record.fail(description(), place.form() == Found::unset
+                                            ? place.wording()
+                                            : Wording(place.text_with_pieces()));
     if (attempt.differs()) return;
     if (place.form() == Found::list && is_for_one_element())
       return record.doubt(description(), place, for_lists);
     for (const Mismatch& mismatch : attempt.mismatches())
       record.doubt(description(),
-                   mismatch.path == record.path() ? mismatch.found : mismatch.text());
+                   mismatch.path == record.path() ? mismatch.found : Wording(mismatch.text()));
   }
   [[nodiscard]] std::string description() const override {
     return shortened("not " + matcher_.description());
@@ -131,7 +136,7 @@ class AnyRule final : public MatcherRule {
       if (attempt.matches()) return record.take(std::move(attempt));
       if (!undecided && !attempt.differs()) undecided = std::move(attempt);
     }
-    undecided ? record.take(std::move(*undecided)) : record.fail(description(), place.text());
+    undecided ? record.take(std::move(*undecided)) : record.fail(description(), place.wording());
   }
   [[nodiscard]] std::string description() const override {
     return shortened(joined({"(", descriptions_of(alternatives_, " or "), ")"}));
@@ -140,9 +145,18 @@ class AnyRule final : public MatcherRule {
     return name_values_of(alternatives_, out);
   }
   [[nodiscard]] Unfit misfit(const Shape& shape) const override {
-    for (const testing::Matcher& alternative : alternatives_)
-      if (Unfit problem = alternative.misfit(shape)) return problem;
-    return {};
+    Unfit first;
+    Unfit nowhere;
+    bool fits = false;
+    for (const testing::Matcher& alternative : alternatives_) {
+      const Unfit problem = alternative.misfit(shape);
+      fits = fits || !problem;
+      if (!first) first = problem;
+      if (shape.fitting != nullptr && !problem) shape.fitting->insert(&alternative);
+      if (!nowhere && (shape.fitting == nullptr || !shape.fitting->contains(&alternative)))
+        nowhere = problem;
+    }
+    return fits || nowhere ? nowhere : first;
   }
 
  private:

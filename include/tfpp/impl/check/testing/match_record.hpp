@@ -23,15 +23,15 @@ namespace detail {
 /// A path at which the actual value differs from the expected value.
 struct Mismatch {
   std::string path{};
-  std::string expected{};
-  std::string found{};
+  Wording expected;
+  Wording found;
   /// False if the values may turn out equal.
   bool is_certain = true;
 
   /// `tags.Name: expected "web", found "app"`
   [[nodiscard]] std::string text() const {
-    return text::printable(
-        joined({path, path.empty() ? "" : ": ", "expected ", expected, ", found ", found}));
+    return text::printable(joined(
+        {path, path.empty() ? "" : ": ", "expected ", expected.text, ", found ", found.text}));
   }
 };
 
@@ -39,6 +39,9 @@ struct Mismatch {
 /// `differs`, and neither, which means that it cannot tell. Adding to a record is a logical "and".
 class MatchRecord {
  public:
+  /// A path at which a matcher has matched, and the value there.
+  using Part = std::pair<std::string, std::string>;
+
   /// `reading` must outlive the record.
   explicit MatchRecord(Rereading& reading, std::string path = {})
       : reading_(&reading), path_(std::move(path)) {}
@@ -50,10 +53,12 @@ class MatchRecord {
     MatchRecord out(*reading_, path_);
     out.allows_more = allows_more;
     out.is_forbidden = is_forbidden;
+    out.keeps_parts = keeps_parts;
     return out;
   }
   void take(MatchRecord attempt) {
     for (Mismatch& mismatch : attempt.mismatches_) mismatches_.push_back(std::move(mismatch));
+    for (Part& part : attempt.parts_) parts_.push_back(std::move(part));
     for (auto& capture : attempt.captures_) captures_.push_back(std::move(capture));
   }
 
@@ -73,39 +78,47 @@ class MatchRecord {
     path_.resize(length);
   }
 
-  void fail(std::string expected, std::string found) {
+  void fail(Wording expected, Wording found) {
     mismatches_.push_back({path_, std::move(expected), std::move(found)});
   }
   /// Records a difference that may disappear when Terraform evaluates the configuration.
-  void doubt(std::string expected, std::string found) {
+  void doubt(Wording expected, Wording found) {
     mismatches_.push_back({path_, std::move(expected), std::move(found), false});
   }
   /// Records that `place` is not as expected, which is certain only if it is known.
-  void reject(std::string expected, const TestedValue& place) {
+  void reject(Wording expected, const TestedValue& place) {
     if (!place.doubt().empty()) {
       doubt(std::move(expected), place, place.doubt());
-      if (place.form() == Found::unset) mismatches_.back().found += advice_for_unset();
+      if (place.form() == Found::unset) mismatches_.back().found.text += advice_for_unset();
       return;
     }
     mismatches_.push_back(
-        {path_, std::move(expected), place.text(), place.form() != Found::unknown});
+        {path_, std::move(expected), place.wording(), place.form() != Found::unknown});
   }
-  void doubt(std::string expected, const TestedValue& place, std::string_view reason) {
+  void doubt(Wording expected, const TestedValue& place, std::string_view reason) {
     doubt(std::move(expected), joined({place.text(), " (", reason, ")"}));
   }
   /// Records that a matcher for `wanted` says nothing about `place`.
-  void misfit(std::string expected, const TestedValue& place, Wanted wanted) {
+  void misfit(Wording expected, const TestedValue& place, Wanted wanted) {
     doubt(std::move(expected), place, joined({"it is ", remedy_for(wanted, place.form())}));
   }
   /// Merges the mismatches into one that shows nothing of the sensitive `place`.
-  void conceal(std::string expected, const TestedValue& place) {
-    mismatches_ = {{path_, std::move(expected), place.text(), differs()}};
+  void conceal(Wording expected, const TestedValue& place) {
+    mismatches_ = {{path_, std::move(expected), place.wording(), differs()}};
   }
   /// Appends `hint` to every mismatch about a missing value.
   void add_hint(std::string_view hint) {
     for (Mismatch& mismatch : mismatches_)
-      if (mismatch.found == "nothing") mismatch.found += hint;
+      if (mismatch.found.kind == Wording::Kind::nothing && !hint.empty())
+        mismatch.found = mismatch.found.text + std::string(hint);
   }
+  /// Notes that `place` has matched, unless a part of it says more and may be shown.
+  void note_match(const TestedValue& place) {
+    if (keeps_parts && (parts_.empty() || place.is_sensitive()))
+      parts_ = {{path_, place.text_with_pieces()}};
+  }
+  [[nodiscard]] const std::vector<Part>& parts() const noexcept { return parts_; }
+
   /// Defers `action` until `commit`, which is called only if the whole match succeeds.
   void capture(std::function<void()> action) { captures_.push_back(std::move(action)); }
 
@@ -125,6 +138,8 @@ class MatchRecord {
   bool allows_more = false;  // NOLINT(misc-non-private-member-variables-in-classes)
   /// Whether a match here counts against the guard, as in `none`.
   bool is_forbidden = false;  // NOLINT(misc-non-private-member-variables-in-classes)
+  /// Whether a message will show what has matched.
+  bool keeps_parts = false;  // NOLINT(misc-non-private-member-variables-in-classes)
 
  private:
   /// Advises only the form that fails, because the provider's value may violate the guard.
@@ -136,6 +151,7 @@ class MatchRecord {
   Rereading* reading_;
   std::string path_;
   std::vector<Mismatch> mismatches_{};
+  std::vector<Part> parts_{};
   std::vector<std::function<void()>> captures_{};
 };
 

@@ -45,9 +45,13 @@ TFPP_INLINE detail::Wanted Matcher::wanted() const {
 
 TFPP_INLINE void Matcher::match(const detail::TestedValue& place,
                                 detail::MatchRecord& record) const {
-  if (rule_ == nullptr) return record.doubt(error_, place.text());
-  if (rule_->is_written_at(place)) return;
+  if (rule_ == nullptr) return record.doubt(error_, place.wording());
+  if (!record.keeps_parts && rule_->is_written_at(place)) return;
   detail::MatchRecord own = record.attempt();
+  if (record.keeps_parts && rule_->is_written_at(place)) {
+    own.note_match(place);
+    return record.take(std::move(own));
+  }
   switch (detail::outcome_of(wanted(), place.form(wanted()))) {
     case detail::Outcome::ask:
       rule_->match(place, own);
@@ -62,17 +66,18 @@ TFPP_INLINE void Matcher::match(const detail::TestedValue& place,
       }
       break;
     case detail::Outcome::open:
-      own.doubt(description(), place.text());
+      own.doubt(description(), place.wording());
       break;
     case detail::Outcome::misfit:
       if (detail::differs_as_list_and_element(*this, place, record)) {
-        own.fail(description(), place.text());
+        own.fail(description(), place.wording());
       } else {
         own.misfit(description(), place, wanted());
       }
       break;
   }
   if (place.is_sensitive() && !own.matches()) own.conceal(description(), place);
+  if (own.matches()) own.note_match(place);
   record.take(std::move(own));
 }
 

@@ -20,10 +20,10 @@ class NumberRule : public MatcherRule {
  public:
   [[nodiscard]] Wanted wanted() const final { return Wanted::number; }
   void match(const TestedValue& place, MatchRecord& record) const final {
-    if (place.form() == Found::unknown) return record.doubt(description(), place.text());
+    if (place.form() == Found::unknown) return record.doubt(description(), place.wording());
     const EvaluatedValue number = convert(place.primitive(), EvaluatedType::number()).value;
     if (!number.has_content()) return record.misfit(description(), place, wanted());
-    if (!accepts(number.as_number())) record.fail(description(), place.text());
+    if (!accepts(number.as_number())) record.fail(description(), place.wording());
   }
 
  private:

@@ -136,11 +136,11 @@ class ObjectRule final : public MatcherRule {
       const bool may_vanish = !is_set || member.computed_key ||
                               (member.name == grammar::dynamic_block.name && !place.is_in_plan());
       record.in(member.name, [&] {
-        if (may_vanish) return record.doubt("nothing", found.text());
+        if (may_vanish) return record.doubt(Wording::nothing(), found.wording());
         // The braces may be meant for any one of several blocks, and for only some members.
         if (place.is_repeatable())
-          return record.doubt("nothing", found, "use contains and superset");
-        record.fail("nothing", found.text());
+          return record.doubt(Wording::nothing(), found, "use contains and superset");
+        record.fail(Wording::nothing(), found.wording());
       });
     }
   }

@@ -20,9 +20,10 @@ inline constexpr std::string_view unknown_placeholder = "unknown";
 template <class F>
 void for_each_part(ValueRef node, const EvaluatedValue& value, const F& f) {
   f(node, value);
+  const EvaluatedValue* const some = OpenParts::elements_of(value);
+  const std::vector<EvaluatedValue>& parts = (some == nullptr ? value : *some).elements();
   const auto enter = [&](ValueRef part, std::size_t index) {
-    if (index < value.size())
-      for_each_part(part, value.elements()[index].with_marks(value.marks()), f);
+    if (index < parts.size()) for_each_part(part, parts[index].with_marks(value.marks()), f);
   };
   if (node.is_list()) {
     std::size_t index = 0;
@@ -53,6 +54,8 @@ struct KnownParts {
   friend void emit_value(ValueSink& sink, const KnownParts& parts) {
     const EvaluatedValue& value = parts.whole;
     if (value.is_null()) return sink.null();
+    if (const EvaluatedValue* const some = OpenParts::elements_of(value))
+      return emit_value(sink, KnownParts{*some});
     const bool is_number = value.kind() == EvaluatedKind::number;
     if (!value.is_known() || (is_number && value.as_number().is_infinite()))
       return sink.expression({unknown_placeholder});
@@ -77,7 +80,9 @@ class PartialJson {
     for_each_part(value_.node(), content, [&](ValueRef at, const EvaluatedValue& part) {
       if (has_mark(part.marks(), EvaluatedMarks::sensitive)) marks_.sensitive.push_back(at);
       if (!part.is_known() && !part.has_known_kind()) marks_.unsure.push_back(at);
-      if (part.size() > 1 && (!part.has_known_size() || !part.has_known_order()))
+      if (OpenParts::elements_of(part) != nullptr) marks_.open.push_back(at);
+      if (part.size() > 1 && (!part.has_known_size() || !part.has_known_order() ||
+                              std::ranges::any_of(part.elements(), OpenParts::has_open_place)))
         marks_.unordered.push_back(at);
     });
     mark_texts(marks_, value_.node(), content);

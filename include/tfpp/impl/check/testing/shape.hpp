@@ -7,6 +7,7 @@
 #include <tfpp/impl/document/view/path.hpp>
 #include <tfpp/schema/item.hpp>
 
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -44,6 +45,8 @@ struct Shape {
   std::string path{};
   /// Why nothing can be at this path.
   Unfit problem{};
+  /// Collects the alternatives of `one_of` that fit any of the selected types, unless it is null.
+  std::set<const void*>* fitting = nullptr;
 
   [[nodiscard]] static bool is_sequence(SchemaType type) noexcept {
     return type.kind() == Kind::list || type.kind() == Kind::set;
@@ -62,7 +65,7 @@ struct Shape {
   }
 
   [[nodiscard]] Shape member(std::string_view name) const {
-    Shape out{{}, {}, nullptr, is_in_plan, allows_more, false, path, problem};
+    Shape out{{}, {}, nullptr, is_in_plan, allows_more, false, path, problem, fitting};
     append_step(out.path, name);
     if (problem || (row != nullptr && grammar::find_argument(*row, name) != nullptr)) return out;
     if (const grammar::BlockType* block =

@@ -3,6 +3,7 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/evaluate/value.hpp>
+#include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/check/module/open_text.hpp>
 #include <tfpp/impl/check/testing/outcomes.hpp>
 #include <tfpp/impl/document/view/path.hpp>
@@ -28,12 +29,30 @@ struct TestedModule;
 /// Prepares a value for a message: hides its passwords, and truncates it at a character boundary.
 std::string shortened(std::string text);
 
+/// Returns whether a word of `text` is a secret in Base64. Compressed data counts as one.
+bool is_encoded_secret(std::string_view text, FunctionRef<bool(std::string_view)> is_secret);
+
 /// What messages show in place of a sensitive value.
 inline constexpr std::string_view sensitive_text = "(sensitive)";
 
 /// Converts a string, number or bool as Terraform converts an argument of this type. Returns
 /// nothing if that fails, or if the type is not one of these three.
 std::optional<EvaluatedValue> converted_to(const EvaluatedValue& value, SchemaType type);
+
+/// What a message says was expected or found.
+struct Wording {
+  enum class Kind : std::uint8_t {
+    value,    ///< It may show a value, and so a secret.
+    own,      ///< It has only words of tfpp.
+    nothing,  ///< Those words say that nothing is there.
+  };
+  // NOLINTNEXTLINE(google-explicit-constructor): any text may show a value.
+  Wording(std::string words, Kind of_kind = Kind::value) : text(std::move(words)), kind(of_kind) {}
+  static Wording nothing() { return {"nothing", Kind::nothing}; }
+
+  std::string text;
+  Kind kind;
+};
 
 /// What a plan says about the nodes of a value. The lists are in the order of the nodes.
 struct PlanMarks {
@@ -54,6 +73,8 @@ struct PlanMarks {
   std::vector<std::string_view> defaults{};
   /// The lists in JSON text whose order depends on an unknown value.
   std::vector<ValueRef> unordered{};
+  /// The lists in JSON text of which only some elements are known.
+  std::vector<ValueRef> open{};
   /// The unknown strings that have a `known_content`.
   std::map<ValueRef, EvaluatedValue> texts{};
 };
@@ -146,6 +167,8 @@ class TestedValue {
 
   /// Returns the content as compact JSON, for messages.
   [[nodiscard]] std::string text() const;
+  /// Returns `text`, and whether it may show a value.
+  [[nodiscard]] Wording wording() const;
   /// Like `text`, but shows the known pieces of an unknown string.
   [[nodiscard]] std::string text_with_pieces() const;
   /// Suggests a replacement for a missing name, from the members or else from the grammar. Returns

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/base/text/byte_encodings.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/base/text/json_string.hpp>
 #include <tfpp/impl/check/module/null_search.hpp>
@@ -119,6 +120,8 @@ TFPP_INLINE void TestedValue::hold(ValueRef value, grammar::Reading reading) {
     case ValueKind::list:
     case ValueKind::object:
       form_ = value.is_list() ? Found::list : Found::object;
+      follows_generator_ = is_marked(&PlanMarks::open);
+      if (follows_generator_) doubt_ = "it may have more elements, which are unknown";
       return;
     case ValueKind::boolean:
       primitive_ = EvaluatedValue::boolean(read.as_bool());
@@ -472,6 +475,23 @@ TFPP_INLINE std::vector<TestedValue::Member> TestedValue::members() const {
 
 // Messages.
 
+TFPP_INLINE bool is_encoded_secret(std::string_view text,
+                                   FunctionRef<bool(std::string_view)> is_secret) {
+  constexpr std::string_view compressed = "H4sI";
+  constexpr std::size_t shortest = 4;
+  for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
+    end = (std::min)(text.find_first_not_of(text::base64_digits, at), text.size());
+    if (end - at < shortest) continue;
+    std::string digits(text.substr(at, end - at));
+    // The cut at the end of a long text may have left a single digit.
+    digits.resize(digits.size() - (digits.size() % 4 == 1 ? 1 : 0));
+    digits.append((4 - digits.size() % 4) % 4, '=');
+    if (digits.starts_with(compressed) || is_secret(text::from_base64(digits).value_or("")))
+      return true;
+  }
+  return false;
+}
+
 TFPP_INLINE std::string shortened(std::string text) {
   // No mark or schema tells of a password in a URL or a connection string.
   text = without_passwords(text);
@@ -497,7 +517,10 @@ TFPP_INLINE void TestedValue::screen_value() {
     is_sensitive_ = secrets_->nodes.contains(value_);
     has_password_ = secrets_->with_password.contains(value_);
   } else if (value_.is_text()) {
-    is_sensitive_ = has_password_ = has_password(value_.text());
+    has_password_ = has_password(value_.text());
+    is_sensitive_ = has_password_ || is_encoded_secret(value_.text(), [](std::string_view plain) {
+                      return has_password(plain);
+                    });
   } else if (const std::optional<OpenText> known = open_text()) {
     is_sensitive_ = has_password(known->joined_by("x"));
   }
@@ -571,6 +594,11 @@ TFPP_INLINE std::string TestedValue::text() const {
     if (out.size() > 200) break;
   }
   return shortened(blocks_.size() == 1 ? out : joined({"[", out, "]"}));
+}
+
+TFPP_INLINE Wording TestedValue::wording() const {
+  if (!value_ && blocks_.empty() && form_ != Found::unknown) return Wording::nothing();
+  return {text(), is_in_plan() && is_expression() ? Wording::Kind::own : Wording::Kind::value};
 }
 
 TFPP_INLINE std::string TestedValue::text_with_pieces() const {

@@ -116,7 +116,7 @@ class RegexRule final : public MatcherRule {
     // Perl and Terraform disagree about that.
     if (text.ends_with('\n') && has("$") && is_in(text.substr(0, text.size() - 1)))
       return record.doubt(description(), place, R"(it ends in a newline; write \n?$ or \z)");
-    record.fail(description(), place.text());
+    record.fail(description(), place.wording());
   }
 
   void match_unknown(const TestedValue& place, MatchRecord& record) const {
@@ -124,7 +124,7 @@ class RegexRule final : public MatcherRule {
     if (known && matches_any_result(*known)) return;
     if (known && rules_out_start(known->pieces.front()))
       return record.fail(description(), place.text_with_pieces());
-    record.doubt(description(), place.text());
+    record.doubt(description(), place.wording());
   }
 
   void match_expression(const TestedValue& place, MatchRecord& record) const {
@@ -132,7 +132,7 @@ class RegexRule final : public MatcherRule {
     if (known && matches_any_result(*known)) return;
     if ((asks_about_source() || spells_out(place)) && is_in(source_of(place))) return;
     if (asks_about_source() || (known && rules_out_start(known->pieces.front())))
-      return record.fail(description(), place.text());
+      return record.fail(description(), place.wording());
     record.doubt(description(), place, "its value is unknown; test a plan, or use source_text");
   }
 

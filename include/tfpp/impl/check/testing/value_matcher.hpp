@@ -59,7 +59,7 @@ class ValueRule final : public MatcherRule {
     if (expected_.form() == Found::null) return match_null(place, record);
     if (expected_.form() == Found::unknown) return match_source(place, record);
     if (place.form() != Found::unknown) return match_primitive(place, record);
-    if (may_result_from(place)) return record.doubt(description(), place.text());
+    if (may_result_from(place)) return record.doubt(description(), place.wording());
     if (!is_taken_for_word(place, record.reading()))
       record.fail(description(), place.text_with_pieces());
   }
@@ -92,12 +92,12 @@ class ValueRule final : public MatcherRule {
     if (place.is_in_plan())
       return record.doubt(description(), place, "a plan has no expressions; test the document");
     if (!expected_.is_expression() || (place.form() == Found::unknown && !place.value()))
-      return record.doubt(description(), place.text());
+      return record.doubt(description(), place.wording());
     if (place.form() == Found::list) {
       for (const TestedValue& element : place.elements())
         if (is_written_at(element)) return record.misfit(description(), place, Wanted::string);
     }
-    record.fail(description(), place.text());
+    record.fail(description(), place.wording());
   }
 
   void match_primitive(const TestedValue& place, MatchRecord& record) const {
@@ -124,7 +124,7 @@ class ValueRule final : public MatcherRule {
         (found.as_string() == "true" || found.as_string() == "false"))
       return record.doubt(description(), place, "it may be a bool");
     if (found.kind() != EvaluatedKind::string || !may_mean(place, record.reading()))
-      record.fail(description(), place.text());
+      record.fail(description(), place.wording());
   }
 
   /// Returns whether `reading` takes the expected value for the different string at `place`.

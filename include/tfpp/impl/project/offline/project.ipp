@@ -63,6 +63,11 @@ TFPP_INLINE ProjectPlans plan_offline(const Project& project, const OfflineOptio
         if (output.sensitive) secrets.emplace(other.path + ':' + output.name, output.after);
     }
     session.expect_secrets(!secrets.empty());
+    session.locate_in(root, [&](const std::string& file) {
+      const auto [path, built] = staging.original_of(file);
+      return built == nullptr ? detail::PlanOrigin::Source{path}
+                              : detail::PlanOrigin::Source{path, *built};
+    });
     Plan& plan = plans[root] =
         session.plan(staging.load_folder(root), read, staging.saved_root(root));
     plan.read_secrets = std::move(secrets);

@@ -60,10 +60,15 @@ class MergedPolicy {
   [[nodiscard]] EvaluatedValue content() const {
     // A statement with an unknown `Sid` may replace any of another document.
     const bool is_known = has_all_ && (has_all_sids_ || documents_ == 1);
-    return object_of(
-               {{"Version", version_},
-                {"Id", id_},
-                {"Statement", is_known ? EvaluatedValue::tuple(statements_) : unknown_or_absent()}})
+    Values certain;
+    for (std::size_t i = 0; i < statements_.size(); ++i)
+      if (origins_[i] >= last_open_ || member(statements_[i], "Sid").is_null())
+        certain.push_back(statements_[i]);
+    return object_of({{"Version", version_},
+                      {"Id", id_},
+                      {"Statement", is_known ? EvaluatedValue::tuple(statements_)
+                                             : OpenParts::with_elements(unknown_or_absent(),
+                                                                        std::move(certain))}})
         .with_marks(marks_);
   }
 
@@ -80,11 +85,16 @@ class MergedPolicy {
                       FunctionRef<EvaluatedValue(const EvaluatedValue&)> build,
                       std::set<std::string>* sids) {
     has_all_ = has_all_ && all.has_known_size();
-    if (all.size() != 0) ++documents_;
-    for (const EvaluatedValue& given : one_or_many(all)) {
+    if (all.size() != 0 || !all.is_known()) ++documents_;
+    if (!all.is_known()) last_open_ = documents_;
+    const EvaluatedValue* const some = OpenParts::elements_of(all);
+    for (const EvaluatedValue& given : all.is_known()    ? one_or_many(all)
+                                       : some != nullptr ? some->elements()
+                                                         : Values()) {
       const EvaluatedValue statement = build(given);
       const EvaluatedValue sid = string_or(member(statement, "Sid"));
       has_all_sids_ = has_all_sids_ && sid.is_known();
+      if (!sid.is_known()) last_open_ = documents_;
       std::size_t position = statements_.size();
       if (sid.is_known() && !sid.as_string().empty()) {
         if (sids != nullptr && !sids->insert(sid.as_string()).second)
@@ -94,6 +104,8 @@ class MergedPolicy {
       }
       (position == statements_.size() ? statements_.emplace_back() : statements_[position]) =
           statement;
+      origins_.resize(statements_.size());
+      origins_[position] = documents_;
     }
   }
 
@@ -104,6 +116,9 @@ class MergedPolicy {
   std::map<std::string, std::size_t> positions_{};
   /// The number of documents that have statements.
   std::size_t documents_ = 0;
+  /// The document of each statement, and the last one with a `Sid` that is unknown.
+  std::vector<std::size_t> origins_{};
+  std::size_t last_open_ = 0;
   bool has_all_ = true;
   bool has_all_sids_ = true;
   EvaluatedMarks marks_ = EvaluatedMarks::none;

@@ -23,7 +23,11 @@ class SourceDocument {
   /// @param warnings must outlive this object
   /// @throws Error if the text is not a JSON object.
   SourceDocument(const EvaluatedValue& text, std::string place, std::vector<std::string>& warnings)
-      : place_(std::move(place)), warnings_(warnings), content_(decoded(text)) {}
+      : place_(std::move(place)), warnings_(warnings), content_(decoded(text)) {
+    if (is_object((*this)["Statement"]))
+      fail({"The provider cannot read ", place_,
+            ", because its Statement is an object. Put that into a list."});
+  }
 
   [[nodiscard]] EvaluatedMarks marks() const noexcept { return content_.deep_marks(); }
   /// Returns `Version`, `Id` or `Statement`.

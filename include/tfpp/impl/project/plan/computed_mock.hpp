@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/check/module/value_references.hpp>
+#include <tfpp/impl/meaning/evaluate/text_parts.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
 #include <tfpp/impl/project/plan/planned_json.hpp>
 #include <tfpp/plan/mocks.hpp>
 
 #include <exception>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -21,6 +24,10 @@ struct MockInput {
   EvaluatedValue arguments{};
   /// Whether it is a data source that is read during apply.
   bool waits = false;
+  /// Whether the root is taken to be deployed, so that mocks apply even then.
+  bool is_deployed = false;
+
+  [[nodiscard]] bool ignores_mocks() const noexcept { return waits && !is_deployed; }
 };
 
 /// The values of a mock, or why it has none.
@@ -34,15 +41,39 @@ inline bool computes_values(const Mock& mock) noexcept {
   return mock.callable || mock.shipped != nullptr;
 }
 
-/// Evaluates the values that a program has given to a mock.
-inline MockOutput evaluated_mock(const Value& value) {
-  struct Constants final : EvaluationScope {
-    ReferencedValue value_of(const SyntaxNode& /*reference*/) override {
+/// Lets the result of a mock's function refer to its own instance.
+struct MockScope final : EvaluationScope {
+  ReferencedValue value_of(const SyntaxNode& reference) override {
+    const ReferenceSteps steps(reference);
+    if (arguments == nullptr || steps[0] != "self" || !steps.is_name(1)) {
       has_reference = true;
       return {};
     }
-    bool has_reference = false;
-  } scope;
+    const EvaluatedValue* const given = evaluated_member(*arguments, steps[1]);
+    if (given != nullptr && (given->has_content() || given->known_content() != nullptr))
+      return {*given, 1};
+    // By its parts, each copy of the string is known to be the same.
+    TextParts parts;
+    EvaluatedValue piece;
+    if (given == nullptr) piece.leave_to_provider();
+    parts.add(piece);
+    const EvaluatedValue own =
+        parts.kept_in(EvaluatedValue::starting_with(""))
+            .with_marks(given == nullptr ? EvaluatedMarks::none : given->marks());
+    return {unknown.try_emplace(std::string(steps[1]), own).first->second, 1};
+  }
+  [[nodiscard]] bool keeps_text_parts() const override { return arguments != nullptr; }
+
+  const EvaluatedValue* arguments = nullptr;
+  std::map<std::string, EvaluatedValue> unknown{};
+  bool has_reference = false;
+};
+
+/// Evaluates the values that a program has given to a mock.
+/// @param arguments those of the instance, if a function has returned the values
+inline MockOutput evaluated_mock(const Value& value, const EvaluatedValue* arguments = nullptr) {
+  MockScope scope;
+  scope.arguments = arguments;
   const EvaluatedArgument result = evaluate_value(ValueReader(value.node(), {}), scope);
   if (scope.has_reference) return {result.value, "Its values must not contain references."};
   return {result.value, result.ok() ? "" : result.problems.front().detail};
@@ -56,10 +87,12 @@ inline MockOutput run_mock(const Mock& mock, const MockInput& input) {
       out.values = mock.shipped(input.arguments, input.waits, out.warnings);
       return out;
     }
-    if (input.waits) return {};
-    return evaluated_mock(mock.callable(
-        {input.address, std::string(input.type), JsonValue(PlannedJson{input.arguments}),
-         JsonValue(PlannedJson{input.arguments, PlannedJson::Part::unknown})}));
+    if (input.ignores_mocks()) return {};
+    return evaluated_mock(
+        mock.callable({input.address, std::string(input.type),
+                       JsonValue(PlannedJson{input.arguments}),
+                       JsonValue(PlannedJson{input.arguments, PlannedJson::Part::unknown})}),
+        &input.arguments);
   } catch (const std::exception& error) {
     return {.problem = joined({mock.shipped == nullptr ? "It threw: " : "", error.what()})};
   } catch (...) {

@@ -330,6 +330,10 @@ class MockTable {
       const bool is_object = values.has_content() && grammar::has_keys(values.kind());
       if (problem.empty() && given.kind != Mock::Kind::function && !is_object)
         problem = "Its values must be an object.";
+      if (given.kind == Mock::Kind::function && text::is_identifier(given.pattern))
+        warnings.insert(
+            "has no effect, because only a provider's function can be mocked. For a file that a "
+            "build writes, set OfflineOptions::allow_missing_files.");
       const std::vector<AddressPattern::Part> object = pattern.object();
       if (given.kind == Mock::Kind::resource && is_block() && object.size() > 2 &&
           object.front().name == grammar::data_block.name)
@@ -359,8 +363,10 @@ class MockTable {
     EvaluatedValue values_for(const Subject& subject) {
       if (subject.input == nullptr) return values;
       // Fixed values do not apply to a read that waits.
-      if (!computes_values(mock)) return subject.input->waits ? EvaluatedValue() : values;
+      if (!computes_values(mock)) return subject.input->ignores_mocks() ? EvaluatedValue() : values;
       MockOutput result = run_mock(mock, *subject.input);
+      // An instance with an unknown key may not exist.
+      if (subject.address.find(any_key) != std::string::npos) return std::move(result.values);
       if (!result.problem.empty() && failure.empty())
         failure = joined({"failed for ", subject.address, ". ", result.problem});
       for (const std::string& warning : result.warnings)

@@ -7,6 +7,7 @@
 #include <tfpp/impl/check/rules/given_values.hpp>
 #include <tfpp/impl/files/load/file_selection.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
+#include <tfpp/impl/project/plan/gap_planner.hpp>
 #include <tfpp/impl/project/plan/plan_backends.hpp>
 #include <tfpp/impl/project/plan/plan_conditions.hpp>
 #include <tfpp/impl/project/plan/plan_plugins.hpp>
@@ -64,7 +65,7 @@ class OfflinePlanner {
     plan = writer_.written();
     plan.reads = data_writer_.written().changes;
     plan.reads.insert(plan.reads.end(), uncounted_reads_.begin(), uncounted_reads_.end());
-    plan.providers = PlanProviders(plan_).written();
+    plan.providers = PlanProviders(plan_).written(plan);
     plan.diagnostics = std::move(diagnostics);
     plan.left_out = std::move(left_out_);
     plan.mocked_modules = std::move(mocked_modules_);
@@ -76,27 +77,26 @@ class OfflinePlanner {
     return writer_.outputs;
   }
 
-  /// Returns the files of all modules, after `run`.
-  [[nodiscard]] std::vector<Document> files() {
-    std::vector<Document> out;
-    for (const CheckedFile& file : plan_.root_module.files()) out.push_back(*file.document);
-    for (std::size_t i = 0; i < plan_.folders().size(); ++i)
-      for (const LoadedFile& file : plan_.folders()[i].directory().files())
-        out.push_back(file.document);
+  /// Returns the files of all modules, and what the plan leaves out, after `run`.
+  [[nodiscard]] PlanOrigin origin() {
+    PlanOrigin out;
+    for (BlockInstances* block : gaps_)
+      out.gaps[block->site().address()] = GapPlanner::gap_of(plan_, *block);
+    for (const CheckedFile& file : plan_.root_module.files()) out.files.push_back(*file.document);
+    out.modules[""] = {0, out.files.size()};
+    std::map<const ModuleFolder*, std::pair<std::size_t, std::size_t>> ranges;
+    for (std::size_t i = 0; i < plan_.folders().size(); ++i) {
+      const std::vector<LoadedFile>& files = plan_.folders()[i].directory().files();
+      ranges[&plan_.folders()[i]] = {out.files.size(), out.files.size() + files.size()};
+      for (const LoadedFile& file : files) out.files.push_back(file.document);
+    }
+    for (const ModuleInstance& module : plan_.modules())
+      if (module.call != nullptr)
+        out.modules[module.address()] = ranges[plan_.folders().find(module.facts.module.folder())];
     return out;
   }
 
  private:
-  /// Returns the blocks with instances that a top-level block is or contains.
-  static std::vector<BlockView> repeatable(const BlockView& block) {
-    const grammar::BlockType* const row = &block.row();
-    if (row == grammar::check_block) return block.blocks(grammar::scoped_data_block.name);
-    if (row == grammar::resource_block || row == grammar::data_block ||
-        row == grammar::module_block)
-      return {block};
-    return {};
-  }
-
   // The first pass: variables and instances.
 
   void expand(ModuleInstance& module) {
@@ -107,7 +107,7 @@ class OfflinePlanner {
       conditions_.check(module, block);
     }
     for (const BlockView& block : module.facts.blocks)
-      for (const BlockView& one : repeatable(block)) expand(plan_.instances(module, one));
+      for (const BlockView& one : repeatable_in(block)) expand(plan_.instances(module, one));
   }
 
   void expand(BlockInstances& block) {
@@ -166,7 +166,7 @@ class OfflinePlanner {
     }
   }
 
-  void leave_out_module(const BlockInstances& block) {
+  void leave_out_module(BlockInstances& block) {
     const CheckedModule& caller = block.module.facts.module;
     if (caller.folder().empty()) {
       return leave_out(block,
@@ -212,7 +212,7 @@ class OfflinePlanner {
   void complete(ModuleInstance& module) {
     for (const BlockView& block : module.facts.blocks) {
       if (!plan_.findings.has_stack(module.depth, module.site(block))) return;
-      for (const BlockView& one : repeatable(block)) complete(plan_.instances(module, one));
+      for (const BlockView& one : repeatable_in(block)) complete(plan_.instances(module, one));
       if (block.row() == grammar::ephemeral_block || is_used_provider(module, block))
         evaluate_settings(plan_.instances(module, block));
       TriggerFindings::report(plan_, module, block);
@@ -326,7 +326,8 @@ class OfflinePlanner {
         unread_files_.add(diagnostic);
   }
 
-  void note_uncounted_read(const BlockInstances& block) {
+  void note_uncounted_read(BlockInstances& block) {
+    gaps_.push_back(&block);
     uncounted_reads_.push_back({.address = block.site().address(),
                                 .is_data = true,
                                 .type = std::string(block.block.label(0)),
@@ -335,11 +336,12 @@ class OfflinePlanner {
                                 .reason = block.causes.text()});
   }
 
-  void leave_out(const BlockInstances& block, std::string_view reason, Cause cause) {
+  void leave_out(BlockInstances& block, std::string_view reason, Cause cause) {
     constexpr std::size_t steps = 32;
     const Site site = block.site();
     if (!plan_.spend(steps, site)) return;
     left_out_.push_back(site.address());
+    gaps_.push_back(&block);
     note_unplanned(block);
     if (!block.causes.has(Causes::error)) warn(block, reason, cause);
   }
@@ -371,6 +373,7 @@ class OfflinePlanner {
   std::map<const CheckedModule*, GivenValues> variables_{};
   Diagnostics unread_files_{};
   std::vector<std::string> left_out_{};
+  std::vector<BlockInstances*> gaps_{};
   std::vector<std::string> mocked_modules_{};
 };
 

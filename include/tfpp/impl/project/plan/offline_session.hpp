@@ -6,10 +6,12 @@
 #include <tfpp/impl/files/places/built_lines.hpp>
 #include <tfpp/impl/project/plan/plan_origin.hpp>
 #include <tfpp/impl/project/plan/test_comparison.hpp>
+#include <tfpp/load.hpp>
 #include <tfpp/plan/offline.hpp>
 
 #include <algorithm>
 #include <functional>
+#include <list>
 #include <memory>
 #include <optional>
 #include <set>
@@ -38,9 +40,25 @@ class OfflineSession {
                 is_staged,
                 &options.mocks.settings(),
                 options.allow_deferral,
-                options.ignore_imports} {
+                options.ignore_imports,
+                options.unknown_workspace,
+                options.allow_missing_files} {
+    for (const std::string& path : options.variable_files) {
+      const Loaded file = load_file(path, {.kind = FileKind::variables, .target = options.target});
+      for (const Diagnostic& problem : file.diagnostics()) file_problems_.add(problem);
+      for (const ArgumentView& value :
+           DocumentAccess::header(files_.emplace_back(*file)).arguments())
+        inputs_.variables[value.name] = value.value;
+    }
     for (const ObjectMember& variable : variables_.members())
       inputs_.variables[variable.name] = variable.value;
+  }
+
+  /// Says which root of a project is planned next, and how to find the program's version of a file.
+  void locate_in(std::string root,
+                 std::function<PlanOrigin::Source(const std::string&)> source_of) {
+    root_ = std::move(root);
+    source_of_ = std::move(source_of);
   }
 
   /// Leaves out the local modules that do not exist, with a warning, instead of failing.
@@ -52,7 +70,7 @@ class OfflineSession {
     const Schemas* const schemas = schemas_for(*root);
     const LoadedDirectory module = described(root, schemas);
     LoadedFolders called{.saved_root = saved};
-    Diagnostics problems = without_replaced_values(
+    Diagnostics problems = without_excused(
         check_loaded(module, check_options(schemas), called, /*wants_only_failure=*/true));
     if (!problems.has_errors() && !inputs_.is_staged && lacks_configuration(module)) {
       problems.add(diagnostic_for_path(
@@ -75,12 +93,18 @@ class OfflineSession {
     const Schemas* const schemas = schemas_for(document);
     CheckOptions checked = check_options(schemas);
     checked.TFPP_RENAMED(directory, folder) = options_.directory;
-    const Diagnostics problems = check(document, checked);
+    const Diagnostics problems = without_excused(check(document, checked));
     if (problems.has_errors()) return failed(problems);
     const LoadedDirectory root = as_module(document, options_.target, options_.directory);
     if (!root) return plan(root);
     const LoadedDirectory module = described(root, schemas);
+    locate_in({}, [&](const std::string& path) {
+      const bool is_own = path == root.files().front().path;
+      return is_own ? PlanOrigin::Source{DocumentAccess::source(document).name, document}
+                    : PlanOrigin::Source{path};
+    });
     Plan result = planned(module, {}, {});
+    source_of_ = nullptr;
     if (has_gaps(result)) warn_of_gaps(result, check(module, check_options(schemas, true)));
     if (result.diagnostics.empty()) return result;
     const LoadedFile& file = root.files().front();
@@ -99,7 +123,8 @@ class OfflineSession {
   /// @param name the root's name for messages
   Traced last_state(const std::string& name) {
     if (!outputs_) return {{}, inputs_.notes.offline("the plan of the root " + name + " failed")};
-    if (inputs_.has_read_workspace && inputs_.workspace != OfflineOptions().workspace) {
+    if (inputs_.has_read_workspace &&
+        (inputs_.has_unknown_workspace || inputs_.workspace != OfflineOptions().workspace)) {
       return {
           {},
           inputs_.notes.offline("the root " + name +
@@ -121,6 +146,7 @@ class OfflineSession {
   /// Fails a plan if the options do not fit the configuration. Call it after the last `plan`.
   void judge_options(Plan& plan) const {
     Diagnostics problems = inputs_.mocks.problems(has_seen_all_, schemas_);
+    problems.add(file_problems_);
     if (!grammar::is_workspace_name(options_.workspace)) {
       problems.add(to_diagnostic(
           {rules::unplanned, "Invalid workspace name",
@@ -139,10 +165,15 @@ class OfflineSession {
       if (!has_seen_all_ || declared_.contains(given.first)) continue;
       SimilarNames similar(given.first);
       for (const std::string& name : declared_) similar.consider(name);
-      problems.add(to_diagnostic(
+      // Terraform only warns about a file, which several roots may share.
+      const bool is_in_file = !variables_[given.first];
+      Diagnostic problem = to_diagnostic(
           {rules::undeclared_variable_value,
-           joined({"OfflineOptions::variables sets ", quoted_text(given.first),
-                   ", but the root module has no such variable.", similar.suggestion()})}));
+           joined({is_in_file ? "A variable file sets " : "OfflineOptions::variables sets ",
+                   quoted_text(given.first), ", but the root module has no such variable.",
+                   similar.suggestion()})});
+      if (is_in_file) problem.severity = Severity::warning;
+      problems.add(std::move(problem));
     }
     if (!problems.has_errors()) return plan.diagnostics.add(std::move(problems));
     problems.add(std::move(plan.diagnostics));
@@ -217,8 +248,15 @@ class OfflineSession {
     outputs_.reset();
     if (result.ok) outputs_.emplace(planner.outputs().begin(), planner.outputs().end());
     TestComparison(options_, inputs_, module, states).complete(result);
-    result.origins.emplace_back(
-        std::make_shared<const PlanOrigin>(PlanOrigin{planner.files(), variables_}));
+    auto origin = std::make_shared<PlanOrigin>(planner.origin());
+    origin->root = root_;
+    origin->variables = variables_;
+    for (const Document& file : origin->files) {
+      const std::string& path = DocumentAccess::source(file).name;
+      origin->sources.push_back(source_of_ ? source_of_(path) : PlanOrigin::Source{path});
+    }
+    origin->files.insert(origin->files.end(), files_.begin(), files_.end());
+    result.origins.emplace_back(std::shared_ptr<const PlanOrigin>(std::move(origin)));
     return result;
   }
 
@@ -231,10 +269,12 @@ class OfflineSession {
     return result;
   }
 
-  /// The options may replace the values in `.tfvars` files. The planner checks those that remain.
-  static Diagnostics without_replaced_values(const Diagnostics& problems) {
+  /// The options may replace the values in `.tfvars` files. The planner checks those that remain,
+  /// and warns of missing files.
+  [[nodiscard]] Diagnostics without_excused(const Diagnostics& problems) const {
     Diagnostics out;
     for (const Diagnostic& problem : problems) {
+      if (problem.cause == Cause::missing_file && options_.allow_missing_files) continue;
       if (file_kind(problem.range.file) != FileKind::variables ||
           !problem.violates(rules::failed_validation, rules::invalid_variable_value,
                             rules::null_module_argument))
@@ -245,7 +285,11 @@ class OfflineSession {
 
   const OfflineOptions& options_;
   JsonValue variables_;
+  std::list<Document> files_{};
+  Diagnostics file_problems_{};
   PlanInputs inputs_;
+  std::string root_{};
+  std::function<PlanOrigin::Source(const std::string&)> source_of_{};
   /// Those of the last root that had any.
   Schemas schemas_{};
   /// The variables of the roots.

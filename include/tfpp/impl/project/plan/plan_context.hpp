@@ -99,6 +99,10 @@ class PlanContext : public RootFolders, public InstanceTree {
   std::set<std::string_view> computed_names{};
   /// The results of references with splats, by their module and their place in the source.
   std::map<std::pair<const ModuleInstance*, const char*>, Traced> splats{};
+  /// The strings that data sources have got as arguments. One may name a file that it writes.
+  std::set<std::string, std::less<>> data_arguments{};
+  /// Whether a block with unknown instances has one object that stands for them.
+  bool plans_gaps = false;
   PlanReport findings{};
 
  private:

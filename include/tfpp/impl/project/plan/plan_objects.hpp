@@ -51,7 +51,7 @@ class PlanObject {
     if (given == nullptr && (item.is_computed() || !block_.block.get(name)))
       result.value.leave_to_provider();
     if (result.causes.flags == 0 || (!item && given != nullptr && given->shown.is_known()))
-      result.causes.add(cause(name));
+      result.causes.add(cause(name, given == nullptr ? "" : first_unknown_in(result.value)));
     if (given != nullptr && (!item || item.is_block() || item.is_nested_attribute()))
       result.causes.flags |= Causes::other;
     if (given != nullptr && item.is_block()) note_unset(result, result.value, item);
@@ -120,11 +120,16 @@ class PlanObject {
     PlannedBody body(scope, own);
     body.make_up_values(object_.is_made_up);
     const bool is_computed = PlanMocks(plan_).computes(site());
+    PlannedBody::Attributes arguments;
     if (is_computed)
-      compute_mock(PlannedBody(scope, own).attributes(block_.block, block_.schema, {}));
+      arguments = PlannedBody(scope, own).attributes(block_.block, block_.schema, {});
+    if (is_computed) compute_mock(arguments);
     PlannedBody::Attributes given = body.attributes(block_.block, block_.schema, object_.mock);
     object_.waits = block_.is_data() ? reason_to_wait(given) : 0;
-    if (object_.waits != 0) {
+    // In a deployed root, the resources before a read exist, so its mock applies.
+    if (object_.waits != 0 && (!plan_.inputs.allows_deferral || object_.is_made_up)) {
+      if (object_.mock.is_known() && !is_computed && !PlanMocks(plan_).overrides(site()))
+        warn_of_waiting();
       body.make_up_values(false);
       if (object_.mock.is_known() || object_.is_made_up)
         given = body.attributes(block_.block, block_.schema,
@@ -145,6 +150,13 @@ class PlanObject {
     }
     if (block_.is_data() && object_.waits == 0 && object_.mock.is_known()) warn_of_imports();
     if (is_computed) explain_json_texts(given);
+    for (PlannedAttribute& one : given) {
+      if (block_.is_data() && one.shown.has_content() && one.shown.kind() == EvaluatedKind::string)
+        plan_.data_arguments.insert(one.shown.as_string());
+      // The mock may have a copy of this string, which only the same parts show.
+      const PlannedAttribute* const first = find_attribute(arguments, one.name);
+      if (first != nullptr && first->shown.text_parts() != nullptr) one = *first;
+    }
     object_.attributes = std::move(given);
     object_.nested_defaults = body.nested_defaults();
   }
@@ -154,9 +166,9 @@ class PlanObject {
     members.reserve(arguments.size());
     for (const PlannedAttribute& one : arguments)
       members.push_back({std::string(one.name), one.shown});
-    const MockInput input{site().address(), block_.block.label(0),
-                          EvaluatedValue::object(std::move(members)),
-                          block_.is_data() && reason_to_wait(arguments) != 0};
+    const MockInput input{
+        site().address(), block_.block.label(0), EvaluatedValue::object(std::move(members)),
+        block_.is_data() && reason_to_wait(arguments) != 0, plan_.inputs.allows_deferral};
     if (plan_.spend(input.arguments.weight(), site()))
       object_.mock = PlanMocks(plan_).of(block_, index_, &input);
   }
@@ -180,6 +192,15 @@ class PlanObject {
                         "terraform test leaves them null, so reading one fails. Give the "
                         "override a value for outputs.",
                         block_.site(), part_of(block_.block));
+  }
+
+  void warn_of_waiting() const {
+    if (!plan_.findings.is_new("mock of a late read " + block_.site().address())) return;
+    plan_.findings.warn(
+        "Mock does not apply",
+        "Terraform reads this data source only during apply, so its values are unknown. "
+        "To plan a deployed root with the mock, set OfflineOptions::allow_deferral.",
+        block_.site(), part_of(block_.block));
   }
 
   void warn_of_imports() const {
@@ -275,14 +296,32 @@ class PlanObject {
         arguments.notes.empty() ? "an argument" : arguments.notes.front()->first_cause());
   }
 
+  /// Returns the paths of the first few unknown parts of a value that a mock gives only in part.
+  static std::string first_unknown_in(const EvaluatedValue& value, const std::string& path = {}) {
+    constexpr std::size_t enough = 100;
+    if (!value.is_known()) return path;
+    std::string out;
+    for (std::size_t i = 0; i < value.size() && out.size() < enough; ++i) {
+      if (value.elements()[i].is_wholly_known()) continue;
+      out += (out.empty() ? "" : " and ") +
+             first_unknown_in(value.elements()[i], value.type().is_sequence()
+                                                       ? joined({path, "[", std::to_string(i), "]"})
+                                                       : joined({path, ".", value.key(i)}));
+    }
+    return out;
+  }
+
   /// Returns why an attribute is unknown, or why some are if `name` is empty.
-  [[nodiscard]] Causes cause(std::string_view name) const {
+  /// @param parts the paths of its unknown parts, if it is mocked
+  [[nodiscard]] Causes cause(std::string_view name, std::string_view parts = {}) const {
     CauseNotes& notes = plan_.inputs.notes;
     const std::string what =
         joined({name.empty() ? "part of " : "", address_after(block_.module.prefix, block_.block),
-                name.empty() ? "" : ".", name});
+                name.empty() ? "" : ".", name,
+                evaluated_member(object_.mock, name) == nullptr ? "" : parts});
     if (const EvaluatedValue* const mocked = evaluated_member(object_.mock, name);
-        mocked != nullptr && !mocked->is_known() && block_.is_resource())
+        mocked != nullptr && !mocked->is_known() && mocked->known_content() == nullptr &&
+        block_.is_resource())
       return notes.cause(Causes::late, what + " is mocked with override_during = apply");
     if (!block_.schema && (name.empty() || find_attribute(object_.attributes, name) != nullptr))
       return notes.offline(what + " needs the provider's schema (use OfflineOptions::schemas)");
@@ -294,7 +333,7 @@ class PlanObject {
       return why_it_waits(Causes::other | Causes::may_be_read, what);
     if (object_.waits != 0) return why_it_waits(name.empty() ? Causes::other : object_.waits, what);
     if (block_.is_data()) {
-      const bool is_partial = evaluated_member(object_.mock, name) != nullptr;
+      const bool is_partial = evaluated_member(object_.mock, name) != nullptr && parts.empty();
       const char* const remedy =
           name.ends_with("json")
               ? "a fixed mock would replace the text under test; test the arguments with "

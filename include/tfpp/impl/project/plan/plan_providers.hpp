@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -21,11 +22,25 @@ class PlanProviders {
  public:
   explicit PlanProviders(PlanContext& plan) : plan_(plan), writer_{plan} {}
 
-  /// Returns the instances of the `provider` blocks in all planned modules.
-  std::vector<ResourceChange> written() {
+  /// Returns the instances of the `provider` blocks in all planned modules, and the empty
+  /// configurations that Terraform implies for the objects of `plan`.
+  std::vector<ResourceChange> written(const Plan& plan) {
     add_module(plan_.root());
     std::vector<ResourceChange> out = writer_.written().changes;
     out.insert(out.end(), uncounted_.begin(), uncounted_.end());
+    std::set<std::string> known{"", "terraform"};
+    for (const ResourceChange& one : out) known.insert(one.provider);
+    for (const auto* objects : {&plan.changes, &plan.reads}) {
+      for (const ResourceChange& object : *objects) {
+        if (object.provider.find('.') != std::string::npos || !known.insert(object.provider).second)
+          continue;
+        out.push_back({.address = "provider." + object.provider,
+                       .type = object.provider,
+                       .action = ChangeAction::create,
+                       .after = JsonValue(Object()),
+                       .provider = object.provider});
+      }
+    }
     return out;
   }
 
@@ -42,21 +57,14 @@ class PlanProviders {
     }
   }
 
-  /// In a called module, a block without settings stands for one of the caller.
-  static bool has_settings(const BlockView& block) {
-    return !block.blocks().empty() ||
-           std::ranges::any_of(block.arguments(), [&](const ArgumentView& one) {
-             return grammar::find_argument(block.row(), one.name) == nullptr;
-           });
-  }
-
   void add(BlockInstances& block) {
     if (!block.list.is_known) {
       uncounted_.push_back({.address = block.site().address(),
                             .type = std::string(block.block.label(0)),
                             .name = std::string(alias_of(block.block)),
                             .action = ChangeAction::other,
-                            .reason = block.causes.text()});
+                            .reason = block.causes.text(),
+                            .provider = provider_used_by(block)});
       return;
     }
     for (std::size_t i = 0; i < block.list.all.size(); ++i) {

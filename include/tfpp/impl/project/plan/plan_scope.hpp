@@ -62,6 +62,7 @@ class PlanScope final : public InstanceScope {
   }
 
   [[nodiscard]] bool keeps_text_parts() const override { return true; }
+  [[nodiscard]] bool is_deployed() const override { return plan_.inputs.allows_deferral; }
   bool hides_values() override { return has_secret_ || plan_.inputs.reads_secrets; }
 
   /// Reports a problem with an argument.
@@ -181,6 +182,10 @@ class PlanScope final : public InstanceScope {
   ReferencedFile file_at(std::string_view path) override {
     ReferencedFile file =
         InstanceScope::file_at(functions::pathnames::from_working_directory(*this, path));
+    if (file.kind == ReferencedFile::Kind::missing && plan_.data_arguments.contains(path)) {
+      causes_.add(plan_.inputs.notes.offline("a data source names a file that it may write"));
+      return {};
+    }
     const bool is_found = file.kind == ReferencedFile::Kind::file;
     has_unread_file_ = is_found ? !file.content
                                 : file.kind == ReferencedFile::Kind::unknown &&
@@ -285,6 +290,15 @@ class PlanScope final : public InstanceScope {
     Traced result{std::move(found.value), std::move(causes_)};
     has_secret_ = has_secret_ || result.value.deep_marks() != EvaluatedMarks::none;
     for (const EvaluationProblem& problem : found.TFPP_RENAMED(problems, faults)) {
+      if (problem.cause == Cause::missing_file && plan_.inputs.allows_missing_files) {
+        result.causes.add(plan_.inputs.notes.offline(
+            site().address() + " reads a file that does not exist (build it first)"));
+        Finding warning = problem;
+        warning.severity = Severity::warning;
+        warning.detail += " The result is unknown.";
+        report(std::move(warning), value);
+        continue;
+      }
       report_problem({problem, value});
       if (problem.severity == Severity::error) result = Traced::failed();
     }
@@ -344,7 +358,11 @@ class PlanScope final : public InstanceScope {
       causes_.add(plan_.inputs.notes.offline("terraform.applying differs between plan and apply"));
     if (is_workspace(reference)) {
       plan_.inputs.has_read_workspace = true;
-      return {{EvaluatedValue::string(plan_.inputs.workspace)}, 1};
+      if (!plan_.inputs.has_unknown_workspace)
+        return {{EvaluatedValue::string(plan_.inputs.workspace)}, 1};
+      return {{EvaluatedValue::unknown(EvaluatedType::string()).never_null(),
+               plan_.inputs.notes.offline("terraform.workspace is not given (pass the workspace)")},
+              1};
     }
     if (kind == AddressKind::path && ReferenceSteps(reference)[1] == "cwd") {
       if (const std::string path = known_working_directory(); !path.empty())

@@ -90,6 +90,8 @@ struct PlanInputs {
   const TestSettings* test = nullptr;
   bool allows_deferral = false;
   bool ignores_imports = false;
+  bool has_unknown_workspace = false;
+  bool allows_missing_files = false;
   CauseNotes notes{};
   /// Whether the latest plan has used `terraform.workspace`.
   bool has_read_workspace = false;

@@ -23,7 +23,7 @@ class PlanTree final : public PlanContext {
 
   PlannedBlock& planned(BlockInstances& block) override {
     PlannedBlock& own = blocks_[&block];
-    if (!own.objects.empty() || !block.list.is_known) return own;
+    if (!own.objects.empty() || (!block.list.is_known && !plans_gaps)) return own;
     own.objects.resize(block.list.all.size());
     for (std::size_t i = 0; i < own.objects.size() && spend(0, block.site()); ++i)
       own.objects[i].mock = PlanMocks(*this).of(block, i);

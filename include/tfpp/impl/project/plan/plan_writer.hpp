@@ -6,6 +6,7 @@
 #include <tfpp/impl/project/plan/plan_context.hpp>
 #include <tfpp/impl/project/plan/planned_json.hpp>
 #include <tfpp/impl/project/plan/reader.hpp>
+#include <tfpp/impl/project/plan/used_provider.hpp>
 #include <tfpp/plan/values.hpp>
 
 #include <algorithm>
@@ -37,6 +38,11 @@ struct PlanWriter {
 
   [[nodiscard]] Plan written() const {
     Plan out = plan_from(JsonValue(*this));
+    auto next = out.changes.begin();
+    for (const BlockInstances* block : resources) {
+      const std::string provider = provider_used_by(*block);
+      for (std::size_t i = 0; i < block->list.all.size(); ++i) (next++)->provider = provider;
+    }
     for (ResourceChange& change : out.changes) {
       const auto found = with_texts.find(change.address);
       if (found != with_texts.end()) change.evaluated = kept(found->second);

@@ -419,7 +419,10 @@ class PlannedBody {
       if (scope_.spend(all.weight()))
         out.referenced = convert(all, shape_.types().exact(found.item.type())).value;
     }
-    if (!found.is_known) out.shown = out.shown.with_marks(found.marks);
+    if (found.is_known) return out;
+    std::vector<EvaluatedValue> certain;
+    for (EvaluatedValue::Member& block : found.shown) certain.push_back(std::move(block.value));
+    out.shown = OpenParts::with_elements(out.shown, std::move(certain)).with_marks(found.marks);
     return out;
   }
 

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <initializer_list>
+#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -63,7 +64,21 @@ inline Diagnostics check_format_version(const ValueReader& json, const std::stri
   return problems;
 }
 
+/// Adds the provider configuration of each block in the `configuration` of a module.
+inline void add_providers(std::map<std::string, std::string>& out, const ValueReader& module,
+                          const std::string& prefix) {
+  for (const ValueReader resource : module["resources"]) {
+    std::string& key = out[prefix + string_in(resource, "address")] =
+        string_in(resource, "provider_config_key");
+    std::ranges::replace(key, ':', '.');
+  }
+  for (const ObjectMember& call : module["module_calls"].members())
+    add_providers(out, call.value["module"], joined({prefix, "module.", call.name, "."}));
+}
+
 inline std::vector<ResourceChange> changes_from(const JsonValue& plan, std::string_view list) {
+  std::map<std::string, std::string> providers;
+  add_providers(providers, plan["configuration"]["root_module"], {});
   std::vector<ResourceChange> changes;
   for (const ValueReader json : plan[list]) {
     if (is_ephemeral_entry(json)) continue;
@@ -90,6 +105,9 @@ inline std::vector<ResourceChange> changes_from(const JsonValue& plan, std::stri
                        .is_import = !change["importing"].is_null()});
     changes.back().forgets_old = changes.back().action == ChangeAction::replace &&
                                  change["actions"].json().find("forget") != std::string::npos;
+    if (const auto address =
+            providers.empty() ? std::nullopt : InstanceAddress::parse(changes.back().address))
+      changes.back().provider = providers[address->without_keys().text()];
   }
   return changes;
 }

@@ -54,7 +54,9 @@ class TestComparison {
                       inputs_.is_staged,
                       inputs_.test,
                       inputs_.allows_deferral && hiding != MockTable::Hiding::computed,
-                      inputs_.ignores_imports};
+                      inputs_.ignores_imports,
+                      inputs_.has_unknown_workspace,
+                      inputs_.allows_missing_files};
     return OfflinePlanner(module_, {}, inputs, states_).run();
   }
 

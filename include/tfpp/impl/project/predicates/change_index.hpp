@@ -5,6 +5,7 @@
 #include <tfpp/impl/check/stamp.hpp>
 #include <tfpp/impl/check/testing/name_index.hpp>
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
+#include <tfpp/impl/project/plan/plan_origin.hpp>
 #include <tfpp/impl/project/predicates/plan_sources.hpp>
 #include <tfpp/plan/values.hpp>
 
@@ -60,6 +61,10 @@ class ChangeIndex {
     for (const StateResource& resource : plan.prior_state.resources) add_names(resource.address);
     for (const std::string& address : plan.left_out) add_names(address);
     for (const std::string& address : plan.mocked_modules) add_names(address);
+    for (const Shared<PlanOrigin>& origin : plan.origins)
+      for (const auto& gap : origin->gaps)
+        for (const ResourceChange& one : gap.second.objects)
+          if (!one.is_data) names_.add(one.type, one.name);
   }
 
   /// Returns the positions of the changes that `pattern` may select, also inside modules.

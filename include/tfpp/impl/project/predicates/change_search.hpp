@@ -2,11 +2,13 @@
 #pragma once
 
 #include <tfpp/impl/base/glob.hpp>
+#include <tfpp/impl/check/instances/addresses.hpp>
 #include <tfpp/impl/check/testing/block_search.hpp>
 #include <tfpp/impl/check/testing/guard_check.hpp>
 #include <tfpp/impl/check/testing/narrowing.hpp>
 #include <tfpp/impl/project/predicates/change_index.hpp>
 #include <tfpp/impl/project/predicates/changed_object.hpp>
+#include <tfpp/impl/project/predicates/object_context.hpp>
 #include <tfpp/impl/project/predicates/plan_secrets.hpp>
 #include <tfpp/impl/project/predicates/tested_plans.hpp>
 #include <tfpp/predicates/plans.hpp>
@@ -16,6 +18,7 @@
 #include <cstddef>
 #include <deque>
 #include <initializer_list>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -48,7 +51,9 @@ class ChangeSearch {
     BlockSearch search(description(), expected, narrowing.kept(std::move(found)), [&] {
       return has_found ? nothing_meets_conditions(description()) : nothing_selected();
     });
-    search.leave_out(left_out());
+    search.leave_out(quantifier == Quantifier::all && search.candidates().empty()
+                         ? left_out({})
+                         : left_out(expected, quantifier == Quantifier::all));
     search.beware_of(narrowing.kept(std::move(others_)));
     secrets_.hide_in(search);
     Judgment judgment{search.judge(quantifier, count, check)};
@@ -141,7 +146,9 @@ class ChangeSearch {
                 object.place(),
                 std::move(doubt),
                 1,
-                change.type};
+                change.type,
+                false,
+                [&plan, &change] { return place_of_block(plan, change); }};
       };
       if (!pattern_.selects(change.address, change.type)) {
         if (has_action(change) && !change.previous_address.empty() &&
@@ -150,14 +157,27 @@ class ChangeSearch {
         continue;
       }
       is_in_plan_ = is_in_plan_ || !change.is_data || has_action(change) || !tests_values_;
-      if (may_have_action(change))
-        out.push_back(present(has_action(change) ? "" : "its action is not known"));
+      const std::optional<std::string> doubt = provider_doubt(plan, change);
+      if (!doubt) continue;
+      if (may_have_action(change)) {
+        out.push_back(present(has_action(change) ? *doubt : "its action is not known"));
+        out.back().may_meet_conditions = has_action(change) && !doubt->empty();
+      }
       if (change.action != ChangeAction::replace || change.forgets_old || !tests_values_) continue;
       if (selector_.action == ChangeAction::create)
         others_.push_back(present("it is created as a replacement, which only replaces selects"));
       constexpr const char* old = "it is replaced, and only its new values are tested";
       if (selector_.action == ChangeAction::destroy) others_.push_back(present(old, true));
     }
+  }
+
+  [[nodiscard]] std::optional<std::string> provider_doubt(const Plan& plan,
+                                                          const ResourceChange& change) const {
+    if (selector_.provider_conditions.empty()) return "";
+    const auto [known, is_new] =
+        providers_.try_emplace({&plan, change.root + ':' + change.provider});
+    if (is_new) known->second = doubt_about_provider(plan, change, selector_.provider_conditions);
+    return known->second;
   }
 
   void select_outputs(const Plan& plan, std::string_view root, std::vector<Candidate>& out) {
@@ -173,11 +193,22 @@ class ChangeSearch {
 
   // What may be missing.
 
-  [[nodiscard]] std::string left_out() const {
+  [[nodiscard]] std::string left_out(const std::vector<testing::Expectation>& expected,
+                                     bool wants_match = false) const {
+    const GuardTerms terms{selector_.attribute, selector_.conditions, expected, wants_match};
+    const bool names_key = selector_.pattern.find('[') != std::string::npos;
     std::string gaps;
-    for (const auto& [root, plan] : plans_)
-      if (const std::string text = left_out_changes(*plan, selector_, root); !text.empty())
+    for (const auto& one : plans_) {
+      const auto matters = [&](const ResourceChange& possible) {
+        return !possible.is_data &&
+               (names_key || pattern_.selects(possible.address, possible.type) ||
+                pattern_.selects(block_address_of(possible.address), {})) &&
+               provider_doubt(*one.second, possible) && terms.concern(*one.second, possible);
+      };
+      if (const std::string text = left_out_changes(*one.second, selector_, matters, one.first);
+          !text.empty())
         gaps.append(gaps.empty() ? "" : "\n  ").append(text);
+    }
     if (!gaps.empty()) return gaps;
     for (const auto& [root, plan] : plans_) {
       for (const std::string& module : plan->mocked_modules) {
@@ -341,6 +372,8 @@ class ChangeSearch {
   std::deque<ChangedObject> objects_{};
   std::vector<Candidate> others_{};
   PlanSecrets secrets_{tested_};
+  /// What `doubt_about_provider` has said, by plan and provider configuration.
+  mutable std::map<std::pair<const Plan*, std::string>, std::optional<std::string>> providers_{};
   bool tests_values_ = false;
   /// Whether the pattern selects a change, whatever its action.
   bool is_in_plan_ = false;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/project/predicates/change_search.hpp>
+#include <tfpp/impl/project/predicates/object_context.hpp>
 
 #include <cstddef>
 #include <deque>
@@ -28,11 +29,14 @@ class DataSearch {
                  const std::vector<testing::Expectation>& expected) {
     if (std::string problem = failure(); !problem.empty())
       return Judgment::cannot_tell(std::move(problem));
+    // `all` needs at least one object, so any that was left out may decide it.
+    const std::vector<testing::Expectation> none;
+    const GuardTerms terms{selector_.attribute(), selector_.conditions(),
+                           quantifier == Quantifier::all ? none : expected};
     for (const auto& [root, plan] : plans_.all()) {
       indexes_.push_back(ChangeIndex::of(*plan));
       selects_providers() ? select_providers(*plan, root) : select_reads(*plan, root);
-      // Any module that was left out may have more.
-      if (left_out_.empty()) left_out_ = left_out_modules(*plan);
+      note_gaps(*plan, terms);
     }
     keep_types_with(selector_.attribute(), found_);
     const GuardCheck check = guard_check();
@@ -77,17 +81,14 @@ class DataSearch {
   void select_providers(const Plan& plan, std::string_view root) {
     for (const ResourceChange& one : plan.providers) {
       names_.add({}, one.type);
-      SchemaItem schema;
-      for (const ProviderSchema& provider : plan.schemas.providers())
-        if (provider.name() == one.type) schema = provider.configuration();
-      select(one, schema, root);
+      select(plan, one, schema_of_provider(plan, one.type), root);
     }
   }
 
   /// Terraform lists a read that waits among the changes, and the others in the prior state.
   void select_reads(const Plan& plan, std::string_view root) {
     const auto add = [&](const ResourceChange& read) {
-      select(read, schema_in(plan, SchemaKind::data_source, read.type), root);
+      select(plan, read, schema_in(plan, SchemaKind::data_source, read.type), root);
     };
     for (const ResourceChange& read : plan.reads) add(read);
     std::set<std::string_view> changed;
@@ -108,19 +109,35 @@ class DataSearch {
     }
   }
 
-  void select(const ResourceChange& read, SchemaItem schema, std::string_view root) {
+  void note_gaps(const Plan& plan, const GuardTerms& terms) {
+    const auto matters = [&](const ResourceChange& possible) {
+      // An object may imply a provider configuration that nothing else uses.
+      if (selects_providers())
+        return std::ranges::count(plan.providers, possible.provider, &ResourceChange::provider) ==
+                   0 &&
+               possible.provider != "terraform";
+      return possible.is_data &&
+             selector_.selects(std::vector<std::string_view>{possible.type, possible.name}) &&
+             terms.concern(plan, possible);
+    };
+    for (const ResourceChange* read : std::exchange(uncounted_, {}))
+      if (may_hold(plan, read->address, matters))
+        left_out_ = joined({"the instances of ", read->address, " are unknown: ", read->reason});
+    if (left_out_.empty()) left_out_ = left_out_modules(plan, matters);
+  }
+
+  void select(const Plan& plan, const ResourceChange& read, SchemaItem schema,
+              std::string_view root) {
     if (!read.name.empty()) names_.add(read.type, read.name);
     if (!selector_.selects(std::vector<std::string_view>{read.type, read.name})) return;
-    if (read.action == ChangeAction::other) {
-      left_out_ = joined({"the instances of ", read.address, " are unknown: ", read.reason});
-      return;
-    }
+    if (read.action == ChangeAction::other) return uncounted_.push_back(&read);
     const ChangedObject& object =
         objects_.emplace_back(read, schema, indexes_.back()->sources(), /*is_gone=*/false);
     found_.push_back({.address = read.address,
                       .origin = in_root(root.empty() ? read.root : root),
                       .place = object.place(),
-                      .type = read.type});
+                      .type = read.type,
+                      .locate = [&plan, &read] { return place_of_block(plan, read); }});
   }
 
   [[nodiscard]] GuardCheck guard_check() const {
@@ -141,6 +158,8 @@ class DataSearch {
   std::vector<Candidate> found_{};
   NameIndex names_{};
   std::string left_out_{};
+  /// The selected blocks of the current plan whose instances are unknown.
+  std::vector<const ResourceChange*> uncounted_{};
   // The storage that the candidates refer to.
   std::vector<std::shared_ptr<const ChangeIndex>> indexes_{};
   std::deque<ResourceChange> from_state_{};

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/project/predicates/change_search.hpp>
 
+#include <bit>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -32,13 +33,13 @@ class LinkSearch {
     // With no owner, it remains to rule out a mistake in their pattern.
     if (all_owners.empty()) return owners_.judge(Quantifier::none, 0, {});
 
-    any_owner_ = partners_.left_out();
-    for (const Candidate& partner : Narrowing(partners_.selector_.conditions).kept(partners))
-      note_partner(partner, expected);
+    any_owner_ = partners_.left_out(expected);
     // A partner may also name an object that the conditions leave out.
     for (const Candidate& owner : all_owners)
       if (const std::optional<std::string> key = key_of(at(owner, link_.attribute)))
         ++by_key_[*key].owners[owner.origin];
+    for (const Candidate& partner : Narrowing(partners_.selector_.conditions).kept(partners))
+      note_partner(partner, expected);
     const std::vector<Candidate> owners = Narrowing(owners_.selector_.conditions).kept(all_owners);
     std::string missing;
     std::string open;
@@ -50,10 +51,11 @@ class LinkSearch {
       const std::string& reason =
           is_in_doubt || answer.reason.empty() ? owner.doubt : answer.reason;
       (is_missing ? missing : open) +=
-          "\n  " + text::printable(
-                       joined({owner.address, owner.origin, reason.empty() ? "" : ": ", reason}));
+          "\n  " +
+          text::printable(joined({owner.address, owner.origin, is_missing ? owner.locate() : "",
+                                  reason.empty() ? "" : ": ", reason}));
     }
-    const std::string gap = open.empty() ? owners_.left_out() : any_owner_;
+    const std::string gap = open.empty() ? owners_.left_out({}) : any_owner_;
     if (!gap.empty()) open += "\n  " + gap;
     const std::string claim =
         joined({"each ", owners_.description(), " has a matching ", partners_.description(),
@@ -67,6 +69,9 @@ class LinkSearch {
   }
 
  private:
+  /// Starts the key of an unknown string. No UTF-8 text has this byte.
+  static constexpr char unknown_mark = '\xFF';
+
   enum class Strength : std::uint8_t { none, possible, certain };
   /// Whether an owner has a partner, and if not certainly, why.
   struct Answer {
@@ -109,7 +114,11 @@ class LinkSearch {
   static std::optional<std::string> key_of(const TestedValue& value) {
     if (value.form() == Found::number) return value.primitive().as_number().text();
     if (value.form() == Found::text) return value.primitive().as_string();
-    return std::nullopt;
+    // All copies of an unknown string share its parts.
+    const EvaluatedValue text = value.value() ? value.partial_text() : EvaluatedValue();
+    if (text.text_parts() == nullptr) return std::nullopt;
+    return unknown_mark +
+           std::to_string(std::bit_cast<std::uintptr_t>(text.text_parts()->elements().data()));
   }
 
   static Answer compared(const Candidate& partner,
@@ -134,7 +143,11 @@ class LinkSearch {
     has_partner_ = has_partner_ || answer.strength != Strength::none;
     for (const TestedValue& one :
          link.form() == Found::list ? link.elements() : std::vector{link}) {
-      if (const std::optional<std::string> key = key_of(one)) {
+      const std::optional<std::string> key = key_of(one);
+      const bool names_owner = key && by_key_.contains(*key) && !by_key_[*key].owners.empty();
+      if (key && (names_owner || !key->starts_with(unknown_mark))) {
+        has_stray_partner_ =
+            has_stray_partner_ || (!names_owner && answer.strength != Strength::none);
         Answer& best = by_key_[*key].best_partner[partner.origin];
         if (answer.strength >= best.strength) best = answer;
       } else if (answer.strength != Strength::none) {
@@ -158,6 +171,15 @@ class LinkSearch {
     for (const auto& [root, answer] : linked.best_partner)
       if ((root == owner.origin || linked.owners.size() == 1) && answer.strength >= best.strength)
         best = answer;
+    // No literal names what the provider has yet to choose.
+    if (best.strength == Strength::none && has_stray_partner_ && key->starts_with(unknown_mark) &&
+        !at(owner, link_.attribute)
+             .partial_text()
+             .text_parts()
+             ->elements()[1]
+             .is_left_to_provider())
+      return {Strength::possible,
+              joined({"its ", link_.attribute, " is unknown, and a partner may name it"})};
     if (best.strength == Strength::none)
       return any_owner_.empty() ? best : Answer{Strength::possible, "no known partner matches"};
     return linked.owners.at(owner.origin) == 1 ? best : unidentified("that of another object too");
@@ -169,6 +191,8 @@ class LinkSearch {
   std::map<std::string, Linked> by_key_{};
   /// Whether any partner may meet the expectations.
   bool has_partner_ = false;
+  /// Whether such a partner has a known link that no owner is known to have.
+  bool has_stray_partner_ = false;
   /// Why any owner may have a partner, or an empty string.
   std::string any_owner_{};
 };

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/printable.hpp>
+#include <tfpp/impl/check/testing/narrowing.hpp>
 #include <tfpp/impl/check/testing/subject_search.hpp>
 #include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/impl/project/predicates/state_comparison.hpp>
@@ -72,6 +73,8 @@ TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
         "directory as the later version.";
   if (!message.empty())
     return losses.is_certain ? Verdict(false, message) : Verdict::cannot_tell(message);
+  if (losses.selected == 0 && !narrowed.excluded.empty())
+    return {false, detail::nothing_meets_conditions(what + " in the earlier version")};
   if (losses.selected == 0)
     return {false, detail::joined({"there is no ", what, " in the earlier version"})};
   return {true, detail::joined({what, ": all ", std::to_string(losses.selected), " are kept",

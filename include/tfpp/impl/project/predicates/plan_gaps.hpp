@@ -5,6 +5,7 @@
 #include <tfpp/impl/check/testing/match_record.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
+#include <tfpp/impl/project/plan/plan_origin.hpp>
 #include <tfpp/impl/project/predicates/changed_object.hpp>
 #include <tfpp/predicates/plans.hpp>
 
@@ -14,6 +15,7 @@
 #include <initializer_list>
 #include <set>
 #include <string>
+#include <tuple>
 #include <vector>
 
 /// Says what a plan does not tell.
@@ -39,6 +41,21 @@ inline bool lacks_attribute(const Plan& plan, std::string_view address,
   const std::string_view name = parsed->steps.back().name;
   const SchemaItem schema = plan.schemas.find(SchemaKind::resource, name.substr(0, name.find('.')));
   return schema && !schema[attribute];
+}
+
+using ObjectTest = FunctionRef<bool(const ResourceChange&)>;
+
+/// Returns whether the block at `address`, which the plan leaves out, may have an object that
+/// `matters`.
+inline bool may_hold(const Plan& plan, std::string_view address, ObjectTest matters) {
+  bool is_examined = false;
+  for (const Shared<PlanOrigin>& origin : plan.origins) {
+    const auto gap = origin->gaps.find(address);
+    if (gap == origin->gaps.end()) continue;
+    if (!gap->second.is_whole || std::ranges::any_of(gap->second.objects, matters)) return true;
+    is_examined = true;
+  }
+  return !is_examined;
 }
 
 /// Says what an incomplete plan leaves out. Returns an empty string if none of it `is_relevant`.
@@ -73,7 +90,7 @@ inline std::string left_out_text(const Plan& plan, FunctionRef<bool(std::string_
 
 /// Says what the plan leaves out that `selector` might select. Returns an empty string if nothing.
 inline std::string left_out_changes(const Plan& plan, const testing::ChangeSelector& selector,
-                                    std::string_view root = {}) {
+                                    ObjectTest matters, std::string_view root = {}) {
   const AddressPattern pattern(selector.pattern);
   // Only offline plans name what they leave out. They have all outputs, and only create.
   return left_out_text(
@@ -81,16 +98,18 @@ inline std::string left_out_changes(const Plan& plan, const testing::ChangeSelec
       [&](std::string_view address) {
         return !selector.selects_outputs && selector.action == ChangeAction::create &&
                pattern.may_select_in(address) &&
-               !lacks_attribute(plan, address, selector.attribute);
+               !lacks_attribute(plan, address, selector.attribute) &&
+               may_hold(plan, address, matters);
       },
       root);
 }
 
-/// Says which modules the plan leaves out. Returns an empty string if none.
-inline std::string left_out_modules(const Plan& plan) {
-  return left_out_text(plan, [](std::string_view address) {
+/// Says which modules the plan leaves out that may have an object that `matters`. Returns an empty
+/// string if none.
+inline std::string left_out_modules(const Plan& plan, ObjectTest matters) {
+  return left_out_text(plan, [&](std::string_view address) {
     const auto parsed = InstanceAddress::parse(address);
-    return !parsed || parsed->is_module();
+    return !parsed || (parsed->is_module() && may_hold(plan, address, matters));
   });
 }
 
@@ -147,8 +166,21 @@ inline std::string failure_of(const Plan& plan) {
   if (plan && !unread.empty())
     return joined({"cannot tell, because a file was not read: ", first_few(unread),
                    "; set the target in both LoadOptions and OfflineOptions"});
-  std::string message = plan ? "" : result_text("the plan failed", plan.diagnostics);
+  if (plan) return {};
+  // Each instance of a block has the same error at the same place.
+  std::set<std::tuple<std::string_view, std::size_t, std::string_view>> places;
+  Diagnostics errors;
+  for (const Diagnostic& one : plan.diagnostics)
+    if (one.severity == Severity::error &&
+        (one.range.file.empty() ||
+         places.emplace(one.range.file, one.range.start.offset, one.summary).second))
+      errors.add(one);
+  std::string message = result_text("the plan failed", errors.empty() ? plan.diagnostics : errors);
   if (message.ends_with('\n')) message.pop_back();
+  if (!errors.empty() && errors.size() != plan.diagnostics.size())
+    message +=
+        joined({"\nIts diagnostics have ", std::to_string(plan.diagnostics.size() - errors.size()),
+                " more, which are warnings or repetitions."});
   return message;
 }
 

@@ -31,13 +31,21 @@ class PlanSecrets {
           return no_nodes_;
         },
         [this](std::string_view text) {
-          return marked_.appear_in(text) || std::ranges::any_of(written_, [&](const auto& one) {
-                   return one->strings.appear_in(text);
+          return appear_in(text) || is_encoded_secret(text, [this](std::string_view decoded) {
+                   std::string shown;
+                   text::append_quoted(shown, decoded);
+                   return appear_in(shown);
                  });
         });
   }
 
  private:
+  [[nodiscard]] bool appear_in(std::string_view text) const {
+    return marked_.appear_in(text) || std::ranges::any_of(written_, [&](const auto& one) {
+             return one->strings.appear_in(text);
+           });
+  }
+
   /// The secrets in what one root was planned from.
   struct Written {
     explicit Written(const PlanOrigin& origin) {

@@ -74,6 +74,17 @@ TFPP_INLINE Verdict has_diagnostic(const detail::TestedPlans& plan, std::string_
   return has_diagnostic(found, rule, address);
 }
 
+TFPP_INLINE std::size_t exempt(Plan& plan, std::string_view pattern) {
+  const detail::AddressPattern exempted(pattern);
+  const auto is_exempt = [&](const auto& one) { return exempted.selects(one.address, one.type); };
+  const std::size_t gaps = std::erase_if(
+      plan.left_out, [&](const std::string& address) { return exempted.selects(address, {}); });
+  if (gaps != 0 && plan.left_out.empty()) plan.is_complete = true;
+  return gaps + std::erase_if(plan.changes, is_exempt) + std::erase_if(plan.reads, is_exempt) +
+         std::erase_if(plan.prior_state.resources,
+                       [&](const StateResource& one) { return one.is_data && is_exempt(one); });
+}
+
 TFPP_INLINE Verdict is_no_op(const Plan& plan) {
   if (std::string failure = detail::failure_of(plan); !failure.empty())
     return Verdict::cannot_tell(std::move(failure));
@@ -81,13 +92,14 @@ TFPP_INLINE Verdict is_no_op(const Plan& plan) {
   if (!changes.empty()) return {false, detail::joined({"expected no changes, found ", changes})};
   if (plan.has_changes && !detail::has_moves(plan))
     return {false, "expected no changes, but Terraform says that there is something to apply"};
-  const std::string left_out = detail::left_out_changes(plan, creates());
+  const std::string left_out = detail::left_out_changes(
+      plan, creates(), [](const ResourceChange& one) { return !one.is_data; });
   if (left_out.empty()) return {true, "the plan has no changes"};
   return Verdict::cannot_tell("cannot tell whether there are changes:\n  " + left_out);
 }
 
 TFPP_INLINE ChangeSelector ChangeSelector::having(std::string_view name) const {
-  return {action, pattern, selects_outputs, std::string(name), conditions};
+  return {action, pattern, selects_outputs, std::string(name), conditions, provider_conditions};
 }
 
 TFPP_INLINE ChangeSelector creates(std::string_view pattern) {
