@@ -68,7 +68,7 @@ target_link_libraries(unit_tested
 add_test(NAME examples/unit_tested COMMAND unit_tested)
 
 # Ten guards on offline plans.
-add_executable(guards guards/guards.test.cpp)
+add_executable(guards guards/guards.test.cpp guards/deployment.test.cpp)
 target_compile_definitions(guards
   PRIVATE BOOST_TEST_DYN_LINK GUARD_SCHEMAS="${CMAKE_CURRENT_SOURCE_DIR}/guards/aws.json")
 target_link_libraries(guards PRIVATE tfpp::compiled tfpp_developer_warnings Boost::unit_test_framework)

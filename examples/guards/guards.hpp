@@ -8,6 +8,7 @@
 #include <tfpp/plan.hpp>
 #include <tfpp/testing.hpp>
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -23,8 +24,37 @@ inline Verdict require(const std::string& rule, const std::vector<Verdict>& part
     if (!part && text.find(part.message()) == std::string::npos) text += "\n" + part.message();
   }
   if (!failures.empty()) return {false, "expected that " + rule + failures};
+  const std::string advice =
+      "\nPass the account to planned, as in Deployment{.account = \"123456789012\"}.";
+  if (doubts.find("aws_caller_identity") != std::string::npos && !doubts.ends_with(advice))
+    doubts += advice;
   return doubts.empty() ? Verdict(true, rule)
                         : Verdict::cannot_tell("cannot tell whether " + rule + doubts);
+}
+
+/// Objects that may break a rule.
+struct Exemption {
+  /// An address, or a pattern as for `creates`.
+  std::string address;
+  std::string reason;
+};
+
+/// Runs a guard without the exempt objects. It fails if an exemption has no reason or matches
+/// nothing, so that the list cannot outlive its objects.
+///
+///     with_exemptions(ssh_is_closed, stack, {{"aws_security_group.bastion", "It is the way in."}})
+inline Verdict with_exemptions(Verdict (*guard)(const Stack&), Stack stack,
+                               const std::vector<Exemption>& exemptions) {
+  std::string mistakes;
+  for (const auto& [address, reason] : exemptions) {
+    for (auto& root : stack.roots) exempt(root.second, address);
+    if (exempt(stack.plan, address) == 0 && stack.plan)
+      mistakes += "\nthe exemption of " + address + " matches nothing; correct or remove it";
+    if (reason.empty()) mistakes += "\nthe exemption of " + address + " needs a reason";
+  }
+  const Verdict verdict = guard(stack);
+  if (mistakes.empty()) return verdict;
+  return {false, verdict ? mistakes.substr(1) : verdict.message() + mistakes};
 }
 
 /// Runs a guard on each root by itself, for a rule in which one block covers its whole root.
@@ -79,6 +109,8 @@ inline Verdict no_role_trusts_everyone(const Stack& stack) {
 
 /// Covers inline rules and both rule resources, for IPv4 and IPv6, with TCP or all protocols.
 /// It does not cover prefix lists, network ACLs, or ranges that only add up to the whole internet.
+/// Nor does it cover the rules that AWS adds itself, as it opens port 22 for an EKS node group with
+/// `remote_access` and no `source_security_group_ids`.
 inline Verdict ssh_is_closed(const Stack& stack) {
   const Matcher internet = one_of("0.0.0.0/0", "::/0", "::0/0");
   const Matcher tcp = regex("(?i)^(tcp|6)$");
@@ -110,7 +142,9 @@ inline Verdict databases_are_encrypted(const Stack& stack) {
   const Expectation plain = with("storage_encrypted", off());
   return require(
       "each database has storage_encrypted",
-      {none(stack.plan, creates("aws_db_instance").where(without("replicate_source_db")), plain),
+      {none(stack.plan,
+            creates("aws_db_instance").where(with("replicate_source_db", one_of(absent(), ""))),
+            plain),
        none(stack.plan, creates("aws_db_instance"), with("storage_encrypted", set_to(false))),
        none(stack.plan, creates("aws_rds_cluster"), plain),
        none(stack.plan, creates("aws_docdb_cluster"), plain),
@@ -138,35 +172,44 @@ inline Verdict databases_are_private(const Stack& stack) {
   return require("no database is publicly_accessible", parts);
 }
 
-/// Requires a public access block for each bucket, or for the account in the same root.
-/// It does not cover ACLs and policies that existed before the block, or access points.
+/// Requires a public access block for each bucket, or for its account in the same root. Two
+/// provider configurations count as one account only if neither has credentials of its own. It does
+/// not cover ACLs and policies that existed before the block, or access points.
 inline Verdict buckets_are_private(const Stack& stack) {
   return in_each_root(stack, [](const Plan& plan) {
     const Expectation acls = with("block_public_acls", set_to(true));
     const Expectation policy = with("block_public_policy", set_to(true));
-    Verdict account = has(plan, creates("aws_s3_account_public_access_block"), acls, policy);
-    if (account) return account;
-    return each_has(plan, creates("aws_s3_bucket"), creates("aws_s3_bucket_public_access_block"),
+    const auto account_of = [&](const ResourceChange& one) {
+      const ChangeSelector in_usual_account =
+          creates(one.address)
+              .where_provider(without("assume_role"), without("assume_role_with_web_identity"),
+                              without("profile"), without("access_key"));
+      return has(plan, in_usual_account) ? "" : one.provider;
+    };
+    std::set<std::string> closed;
+    for (const ResourceChange& one : plan.changes)
+      if (one.type == "aws_s3_account_public_access_block" &&
+          has(plan, creates(one.address), acls, policy))
+        closed.insert(account_of(one));
+    Plan rest = plan;
+    for (const ResourceChange& one : plan.changes)
+      if (one.type == "aws_s3_bucket" && !closed.empty() && closed.contains(account_of(one)))
+        exempt(rest, one.address);
+    return each_has(rest, creates("aws_s3_bucket"), creates("aws_s3_bucket_public_access_block"),
                     {"bucket"}, acls, policy);
   });
 }
 
-/// Requires the tag `Owner` in the `default_tags` of every provider configuration, or else on every
-/// resource that has tags. It does not cover what AWS launches itself, such as volumes.
+/// Requires the tag `Owner` on every resource that has tags, or in the `default_tags` of its
+/// provider configuration. It does not cover what AWS launches itself, such as volumes.
 inline Verdict everything_has_an_owner(const Stack& stack) {
-  return in_each_root(stack, [](const Plan& plan) {
-    const std::string rule = "each resource has the tag Owner";
-    // Default tags do not reach an Auto Scaling group.
-    const Verdict groups = none(plan, creates("aws_autoscaling_group"),
-                                with("tag", not_(contains(superset({{"key", "Owner"}})))));
-    const Expectation by_default = with("default_tags.tags.Owner");
-    const Verdict all_providers = all(plan, providers("aws"), by_default);
-    const Verdict resources = none(plan, creates("aws_*").having("tags"), without("tags.Owner"));
-    if (all_providers || resources) return require(rule, {groups});
-    // A plan does not say which configuration a resource uses.
-    const bool may_have_defaults = !none(plan, providers("aws"), by_default);
-    return require(rule, {groups, may_have_defaults ? all_providers : resources});
-  });
+  const ChangeSelector without_default =
+      creates("aws_*").having("tags").where_provider(without("default_tags.tags.Owner"));
+  return require("each resource has the tag Owner",
+                 {none(stack.plan, without_default, without("tags.Owner")),
+                  // Default tags do not reach an Auto Scaling group.
+                  none(stack.plan, creates("aws_autoscaling_group"),
+                       with("tag", not_(contains(superset({{"key", "Owner"}})))))});
 }
 
 /// Covers instances, spot requests, launch templates and launch configurations that have a metadata
@@ -190,8 +233,10 @@ inline Verdict instances_require_tokens(const Stack& stack) {
 /// Covers searches for images, which must be limited to the own account.
 /// It does not cover an image whose id is written out, or read from a parameter.
 inline Verdict images_are_our_own(const Stack& stack) {
-  const Expectation foreign =
-      with("owners", one_of(absent(), contains(not_(one_of("self", own_account)))));
+  const Expectation foreign = with(
+      "owners",
+      one_of(absent(),
+             contains(not_(one_of("self", stack.account.empty() ? own_account : stack.account)))));
   return require("each search for images has the owner \"self\"",
                  {none(stack.plan, data_sources("aws_ami"), foreign),
                   none(stack.plan, data_sources("aws_ami_ids"), foreign)});

@@ -5,9 +5,12 @@
 #include <tfpp/plan.hpp>
 #include <tfpp/project.hpp>
 #include <tfpp/testing.hpp>
+#include <tfpp/tfpp.hpp>
 
+#include <concepts>
 #include <map>
 #include <string>
+#include <vector>
 
 namespace guards {
 
@@ -21,38 +24,47 @@ struct Stack {
   Plan plan;
   /// For a project, the plan of each root.
   std::map<std::string, Plan> roots{};
+  /// The id of the AWS account, if it was given.
+  std::string account{};
 };
 
-/// The account in which the plan pretends to run.
+/// An id that no account has, for a test that needs any: `Deployment{.account = own_account}`.
 inline constexpr const char* own_account = "000000000000";
 
-/// Returns the policies, ids and ARNs that the provider would compute.
+/// Returns the policies that the provider would compute, and what is certain about its ids and
+/// ARNs. The rest of those stays unknown, so no guard passes and no validation fails because of it.
 inline Mocks shared_mocks() {
-  const auto arn_of = [](const MockedInstance& it) {
-    return std::string("arn:aws:mock:mock:") + own_account + ":" + it.type + "/" + it.address;
+  const auto identity = [](const MockedInstance&) {
+    return Object{{"id", expr("self.id")}, {"arn", tmpl("arn:{}", expr("self.arn"))}};
   };
-  const auto identity = [=](const MockedInstance& it) {
-    return Object{{"id", it.address}, {"arn", arn_of(it)}};
+  const auto lookup = [](const MockedInstance&) {
+    return Object{{"arn", tmpl("arn:{}", expr("self.arn"))}};
   };
   // The name of a bucket is also its id, and that of its policy and its other settings. Resources
   // refer to it by any of these.
-  const auto bucket = [](const MockedInstance& it) {
-    const std::string name = it.arguments["bucket"].try_as<std::string>().value_or(it.address);
-    return Object{{"id", name}, {"bucket", name}};
+  const auto bucket = [](const MockedInstance&) {
+    return Object{{"id", expr("self.bucket")}, {"bucket", expr("self.bucket")}};
   };
   Mocks mocks = with_iam_policy_documents();
   mocks.resource("aws_*", identity).optional();
   mocks.resource("aws_s3_bucket*", bucket).optional();
-  mocks.data("aws_*",
-             [=](const MockedInstance& it) {
-               return Object{{"arn", arn_of(it)}};
-             })
-      .optional();
-  mocks.data("aws_caller_identity", {{"account_id", own_account}}).optional();
-  // No VPC has the whole internet as its range.
-  mocks.data("aws_vpc", {{"cidr_block", "10.0.0.0/16"}}).optional();
+  mocks.data("aws_*", lookup).optional();
+  // This is the only value that is made up. No VPC has the whole internet as its range, and this
+  // one is reserved, so no configuration compares with it.
+  mocks.data("aws_vpc", {{"cidr_block", "240.0.0.0/16"}}).optional();
   return mocks;
 }
+
+/// Where a root is deployed, and with which values. What you leave out is unknown.
+struct Deployment {
+  /// The id of the AWS account.
+  std::string account{};
+  std::string workspace{};
+  /// The paths that you pass to Terraform with `-var-file`.
+  std::vector<std::string> variable_files{};
+  Object variables{};
+  Mocks mocks = shared_mocks();
+};
 
 /// Returns the options for `planned`. A deployed root may work only with its state, so the plan
 /// leaves out what needs one. It creates the imported resources too, so that the guards test them.
@@ -62,26 +74,42 @@ inline OfflineOptions options_for(const Schemas& schemas, const Object& variable
           .variables = variables,
           .mocks = mocks,
           .allow_deferral = true,
-          .ignore_imports = true};
+          .ignore_imports = true,
+          .unknown_workspace = true,
+          .allow_missing_files = true};
 }
 
-/// Plans a document. Its module calls are left out.
-inline Stack planned(const Document& document, const Schemas& schemas, const Object& variables = {},
-                     const Mocks& mocks = shared_mocks()) {
-  return {document, plan_offline(document, options_for(schemas, variables, mocks))};
+/// Plans a document, whose module calls are left out; or `load_directory(path)`, with its variable
+/// files and its local and installed modules; or each root of a project, for whose installed
+/// modules you call `Project::laid_over` first.
+///
+///     planned(load_directory("app"), schemas, Deployment{.workspace = "prod"})
+template <class Subject, std::same_as<Deployment> Given>
+Stack planned(const Subject& subject, const Schemas& schemas, const Given& deployment) {
+  OfflineOptions options = options_for(schemas, deployment.variables, deployment.mocks);
+  options.variable_files = deployment.variable_files;
+  options.unknown_workspace = deployment.workspace.empty();
+  if (!deployment.workspace.empty()) options.workspace = deployment.workspace;
+  if (!deployment.account.empty())
+    options.mocks
+        .data("aws_caller_identity",
+              {{"account_id", deployment.account}, {"id", deployment.account}})
+        .optional();
+  const auto plan = plan_offline(subject, options);
+  if constexpr (std::derived_from<decltype(plan), ProjectPlans>) {
+    return {Document(), plan, plan, deployment.account};
+  } else if constexpr (std::same_as<Subject, LoadedDirectory>) {
+    return {*subject, plan, {}, deployment.account};
+  } else {
+    return {subject, plan, {}, deployment.account};
+  }
 }
 
-/// Plans `load_directory(path)`, with its variable files and its local and installed modules.
-inline Stack planned(const LoadedDirectory& root, const Schemas& schemas,
-                     const Object& variables = {}, const Mocks& mocks = shared_mocks()) {
-  return {*root, plan_offline(root, options_for(schemas, variables, mocks))};
-}
-
-/// Plans each root of a project. For its installed modules, call `Project::saved_in` first.
-inline Stack planned(const Project& project, const Schemas& schemas, const Object& variables = {},
-                     const Mocks& mocks = shared_mocks()) {
-  const ProjectPlans plans = plan_offline(project, options_for(schemas, variables, mocks));
-  return {Document(), plans, plans};
+/// Plans with only variables and mocks, so the account and the workspace are unknown.
+template <class Subject>
+Stack planned(const Subject& subject, const Schemas& schemas, const Object& variables = {},
+              const Mocks& mocks = shared_mocks()) {
+  return planned(subject, schemas, Deployment{.variables = variables, .mocks = mocks});
 }
 
 }  // namespace guards
