@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: BSL-1.0
-"""Writes the repositories of roots.json to CHECKOUTS/OWNER/NAME, and installs the remote modules of their roots.
+"""Writes the repositories of both lists of roots to CHECKOUTS/OWNER/NAME, and installs their remote modules.
 
     benchmarks/policies/check_out.py CLONES CHECKOUTS
 
@@ -23,7 +23,8 @@ def main() -> int:
     folder, checkouts = (Path(argument).resolve() for argument in sys.argv[1:])
     if any(checkouts.glob("*")):
         sys.exit(f"{checkouts} is not empty; remove it, or name a new folder")
-    listed = read_json(Path(__file__).resolve().with_name("roots.json"))
+    here = Path(__file__).resolve().parent
+    listed = read_json(here / "roots.json") + read_json(here / "more_roots.json")["repositories"]
     clones = Checkouts(folder, {each["repository"]: each["commit"] for each in listed})
     for each in listed:
         repository = each["repository"]

@@ -12,6 +12,7 @@ import sys
 import tempfile
 from collections import Counter
 from pathlib import Path
+from typing import Any
 
 ACTIONS = r'(\b(?:Action|actions)"?\s*[=:]\s*)'
 # These make every statement allow "*" to everyone, and remove every owner.
@@ -39,6 +40,7 @@ BREAKS = [("no_wildcard_actions", r"aws_iam_(\w+_)?(?<!password_)policy", ""),
           ("instances_require_tokens", "aws_(instance|launch_template|launch_configuration)",
            'metadata_options {\nhttp_tokens = "optional"\n}'),
           ("images_are_our_own", r"data\.aws_ami", 'owners = ["amazon"]')]
+GUARDS = {guard for guard, _, _ in BREAKS}
 DECIDED = ("passes", "fails")
 Results = dict[tuple[str, str], str]
 
@@ -88,30 +90,69 @@ def break_rules(folder: Path, before: Results) -> set[tuple[str, str]]:
     return broken
 
 
+def arguments_of(root: str, inputs: dict[str, str]) -> list[str]:
+    workspace = [f"--workspace={inputs['workspace']}"] if "workspace" in inputs else []
+    return [*workspace, *([f"--var-file={root}/{inputs['variable_file']}"] if "variable_file" in inputs else []), root]
+
+
+def lucky_passes(judge: list[str], checkouts: Path, roots: dict[str, dict[str, str]]) -> list[str]:
+    """Returns the verdicts that pass without an account and a workspace, and fail with one that the root names."""
+    lucky = []
+    for root, inputs in roots.items():
+        plain = arguments_of(root, {name: value for name, value in inputs.items() if name != "workspace"})
+        text = "".join(file.read_text("utf-8", "replace") for file in sorted((checkouts / root).glob("*.tf*"))
+                       if file.is_file())
+        options = [f"--account={account}" for account in sorted({"111122223333", *re.findall(r'"(\d{12})"', text)})[:3]]
+        if "terraform.workspace" in text or "workspace" in inputs:
+            options += [f"--workspace={name}" for name in sorted({"default", inputs.get("workspace", "prod")})]
+        unknown = results([*judge, *plain], checkouts)
+        for option in options:
+            lucky += [f"in {root}, {key[1]} passes, but fails with {option}"
+                      for key, result in results([*judge, option, *plain], checkouts).items()
+                      if result == "fails" and unknown.get(key) == "passes"]
+    return lucky
+
+
+def holds(judge: list[str], checkouts: Path, entries: list[dict[str, Any]]) -> bool:
+    roots = {str(Path(entry["repository"], root)): entry.get("inputs", {}).get(root, {})
+             for entry in entries for root in entry["roots"]}
+    command = [*judge, *(word for root, inputs in roots.items() for word in arguments_of(root, inputs))]
+    before = results(command, checkouts)
+    with tempfile.TemporaryDirectory() as scratch:
+        for entry in entries:
+            if entry["roots"]:
+                shutil.copytree(checkouts / entry["repository"], Path(scratch, entry["repository"]), symlinks=True)
+        broken = break_rules(Path(scratch), before)
+        after = results(command, Path(scratch))
+
+    count = Counter(before.values())
+    valid = len(roots) - count["invalid"]
+    answered = sum(all(before.get((root, guard)) in DECIDED for guard in GUARDS) for root in roots)
+    policies = [key for key, result in before.items() if "." in key[1] and result != "planned"]
+    decided = [key for key in policies if before[key] in DECIDED]
+    print(f"the guards run on {valid - count['no plan']} of {valid} valid roots, of {len(roots)}")
+    print(f"all ten guards answer on {answered} roots")
+    print(f"the wildcard guard decides {len(decided)} of {len(policies)} policies")
+    print(f"{len(broken)} broken rules: {dict(Counter(after.get(key, 'no plan') for key in broken))}")
+    wrong = [f"in {root}, {subject} passes or has no plan although it is broken"
+             for root, subject in [*decided, *sorted(broken)] if after.get((root, subject), "passes") == "passes"]
+    wrong += lucky_passes(judge, checkouts, roots)
+    print(*wrong, f"{len(wrong)} wrong passes", sep="\n", flush=True)
+    return (count["no plan"] <= 0.1 * valid and answered >= 0.75 * valid and bool(policies)
+            and len(decided) >= 0.97 * len(policies) and not wrong)
+
+
 def main() -> int:
     if len(sys.argv) != 4:
         sys.exit(__doc__)
     program, schemas, checkouts = (Path(argument).resolve() for argument in sys.argv[1:])
-    entries = json.loads(Path(__file__).with_name("roots.json").read_text("utf-8"))
-    roots = [str(Path(entry["repository"], root)) for entry in entries for root in entry["roots"]]
-    command = [str(program), str(schemas), *roots]
-    before = results(command, checkouts)
-    with tempfile.TemporaryDirectory() as scratch:
-        copy = Path(shutil.copytree(checkouts, Path(scratch, "copy"), symlinks=True))
-        broken = break_rules(copy, before)
-        after = results(command, copy)
-
-    count = Counter(before.values())
-    valid = len(roots) - count["invalid"]
-    policies = [key for key, result in before.items() if "." in key[1] and result != "planned"]
-    decided = [key for key in policies if before[key] in DECIDED]
-    print(f"the guards run on {valid - count['no plan']} of {valid} valid roots, of {len(roots)}")
-    print(f"the wildcard guard decides {len(decided)} of {len(policies)} policies")
-    print(f"{len(broken)} broken rules: {dict(Counter(after.get(key, 'no plan') for key in broken))}")
-    missed = [key for key in [*decided, *sorted(broken)] if after.get(key, "passes") == "passes"]
-    for root, subject in missed:
-        print(f"in {root}, {subject} passes or has no plan although it is broken")
-    return int(count["no plan"] > 0.1 * valid or len(decided) < 0.97 * len(policies) or not policies or bool(missed))
+    passed = True
+    for name in ("more_roots.json", "roots.json"):
+        print(f"== {name}")
+        listed = json.loads(Path(__file__).with_name(name).read_text("utf-8"))
+        entries = listed["repositories"] if isinstance(listed, dict) else listed
+        passed = holds([str(program), str(schemas)], checkouts, entries) and passed
+    return int(not passed)
 
 
 if __name__ == "__main__":

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
-// judge_policies SCHEMAS ROOT...: plans each root as examples/guards does, and runs its guards.
-// Each line has a result, the root, and a guard or an address, with tabs between them. An IAM
-// policy gets the result of the wildcard guard, and any other object gets `planned`.
+// judge_policies SCHEMAS [--account=ID] [--workspace=NAME] [--var-file=PATH] ROOT...: plans each
+// root as examples/guards does, with the options before it, and runs its guards. Each line has a
+// result, the root, and a guard or an address, with tabs between them. An IAM policy gets the
+// result of the wildcard guard, and any other object gets `planned`.
 #include "../../examples/guards/guards.hpp"
 #include <tfpp/check.hpp>
 #include <tfpp/load.hpp>
@@ -35,9 +36,9 @@ void print(const Verdict& verdict, std::string_view root, std::string_view subje
   if (!verdict) std::cerr << "== " << root << ": " << subject << '\n' << verdict << '\n';
 }
 
-void judge(const std::string& root, const Schemas& schemas) {
+void judge(const std::string& root, const Schemas& schemas, const Deployment& deployment) {
   const LoadedDirectory loaded = load_directory(root);
-  const Stack stack = planned(loaded, schemas);
+  const Stack stack = planned(loaded, schemas, deployment);
   if (!stack.plan) {
     CheckOptions options{.schemas = &schemas};
     options.disabled = {"planned-value"};
@@ -63,10 +64,23 @@ void judge(const std::string& root, const Schemas& schemas) {
 }  // namespace
 
 int main(int argc, char** argv) try {
-  if (argc < 3) throw Error("usage: judge_policies SCHEMAS ROOT...");
+  if (argc < 3) throw Error("usage: judge_policies SCHEMAS [OPTION]... ROOT...");
   const auto schemas = load_schemas(argv[1]);
   if (!schemas) throw Error(schemas.diagnostics().text());
-  for (int i = 2; i < argc; ++i) judge(argv[i], *schemas);
+  Deployment next;
+  for (int i = 2; i < argc; ++i) {
+    const std::string word = argv[i];
+    const std::string value = word.substr(word.find('=') + 1);
+    if (word.starts_with("--account=")) {
+      next.account = value;
+    } else if (word.starts_with("--workspace=")) {
+      next.workspace = value;
+    } else if (word.starts_with("--var-file=")) {
+      next.variable_files.push_back(value);
+    } else {
+      judge(word, *schemas, std::exchange(next, {}));
+    }
+  }
 } catch (const std::exception& error) {
   std::cerr << error.what() << '\n';
   return 1;
