@@ -205,7 +205,7 @@ inline Verdict buckets_are_private(const Stack& stack) {
 inline Verdict everything_has_an_owner(const Stack& stack) {
   const ChangeSelector without_default =
       creates("aws_*").having("tags").where_provider(without("default_tags.tags.Owner"));
-  return require("each resource has the tag Owner",
+  return require("each resource has the tag Owner, itself or in the default_tags of its provider",
                  {none(stack.plan, without_default, without("tags.Owner")),
                   // Default tags do not reach an Auto Scaling group.
                   none(stack.plan, creates("aws_autoscaling_group"),

@@ -55,7 +55,8 @@ inline Mocks shared_mocks() {
   return mocks;
 }
 
-/// Where a root is deployed, and with which values. What you leave out is unknown.
+/// Where a root is deployed, and with which values. What you leave out is unknown, but a variable
+/// that has a default takes that.
 struct Deployment {
   /// The id of the AWS account.
   std::string account{};

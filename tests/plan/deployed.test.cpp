@@ -49,15 +49,15 @@ BOOST_AUTO_TEST_SUITE(plan_deployed)
 
 BOOST_AUTO_TEST_CASE(variable_files_lie_between_the_automatic_ones_and_the_options) {
   const tfpp_test::ScratchDirectory folder;
-  folder.write({{"prod.tfvars", "a = \"file\"\nb = \"file\"\nother = 1\n"}});
+  folder.write({{"prod.vars", "a = \"file\"\nb = \"file\"\nother = 1\n"}});
   const auto planned = [&](const char* name) {
     return plan_of(
         {{"main.tf", "variable a {}\nvariable b {}\noutput o { value = [var.a, var.b] }"},
          {"terraform.tfvars", "a = \"auto\""}},
         {.variables = {{"b", "option"}}, .variable_files = {(folder.path() / name).string()}});
   };
-  BOOST_TEST(output_is(planned("prod.tfvars"), "o", List{"file", "option"}));
-  BOOST_TEST(has_diagnostic(planned("prod.tfvars"), "undeclared-variable-value"));
+  BOOST_TEST(output_is(planned("prod.vars"), "o", List{"file", "option"}));
+  BOOST_TEST(has_diagnostic(planned("prod.vars"), "undeclared-variable-value"));
   BOOST_TEST(!planned("none.tfvars"));
 }
 
@@ -123,6 +123,12 @@ BOOST_AUTO_TEST_CASE(what_is_left_out_matters_only_if_it_could_match) {
   BOOST_TEST(all(plan, creates("terraform_data"), with("input", "egress")).undecided());
   BOOST_TEST(count_is(plan, creates("terraform_data"), 0).undecided());
   BOOST_TEST(none(plan, creates("terraform_dta")).undecided());
+  Plan rest = plan;
+  BOOST_TEST(exempt(rest, "module.m[0].terraform_data.a") == 1U);
+  BOOST_TEST(exempt(rest, "module.m[0].terraform_data.b") == 0U);
+  BOOST_TEST(none(rest, creates()).undecided());
+  BOOST_TEST(exempt(rest, "module.m") == 1U);
+  BOOST_TEST(none(rest, creates()));
   BOOST_TEST(none(planned("module r { source = \"acme/r/aws\" }"), creates("aws_db_instance"))
                  .undecided());
 }

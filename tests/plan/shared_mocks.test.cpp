@@ -52,7 +52,7 @@ BOOST_AUTO_TEST_CASE(a_deferring_plan_goes_on_where_the_empty_state_stops_terraf
   const Plan plan = plan_of(needs_state, {.allow_deferral = true});
   BOOST_TEST(says(plan.diagnostics.text(), {"while the state is empty"}));
   BOOST_TEST(result_of(none(plan, creates("terraform_data"), with("input", "*"))) == "fails");
-  BOOST_TEST(result_of(none(plan, creates("terraform_data"), without("input"))) == "cannot tell");
+  BOOST_TEST(result_of(none(plan, creates("terraform_data.late"))) == "cannot tell");
   BOOST_TEST(none(plan, creates("terraform_data.open"), with("input", "x")));
   BOOST_TEST(!plan_of("resource terraform_data a { count = -1 }", {.allow_deferral = true}).ok);
 }

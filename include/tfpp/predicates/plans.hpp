@@ -333,7 +333,8 @@ Verdict each_has(const detail::TestedPlans& plan, const ChangeSelector& owners,
 }
 
 /// Takes the resources and data sources that `pattern` selects out of `plan`, so that no predicate
-/// sees them, and returns their number. That includes the blocks that the plan leaves out.
+/// sees them, and returns their number. That includes the blocks that the plan leaves out. An
+/// object that may lie inside one of those is counted, but stays possible.
 ///
 ///     BOOST_TEST(exempt(plan, "aws_security_group.bastion") == 1U);
 std::size_t exempt(Plan& plan, std::string_view pattern);

@@ -46,6 +46,9 @@ class BlockSearch {
   [[nodiscard]] testing::Verdict judge(Quantifier quantifier, std::size_t count,
                                        const GuardCheck& check) const;
 
+  /// The number of objects whose places a failure names.
+  static constexpr std::size_t most_located = 200;
+
   /// Names the first few blocks.
   static std::string list(const std::vector<const Candidate*>& blocks);
 

@@ -207,7 +207,6 @@ TFPP_INLINE std::string BlockSearch::details(const std::vector<Outcome>& outcome
 }
 
 TFPP_INLINE std::string BlockSearch::matched_parts(const std::vector<Outcome>& outcomes) const {
-  constexpr std::size_t most_located = 200;
   std::string out;
   for (std::size_t i = 0; i < outcomes.size() && i < most_located; ++i) {
     const Candidate& candidate = *outcomes[i].candidate;

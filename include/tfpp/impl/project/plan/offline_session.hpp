@@ -44,7 +44,10 @@ class OfflineSession {
                 options.unknown_workspace,
                 options.allow_missing_files} {
     for (const std::string& path : options.variable_files) {
-      const Loaded file = load_file(path, {.kind = FileKind::variables, .target = options.target});
+      // Terraform takes any name for such a file.
+      const Syntax syntax = path.ends_with(".json") ? Syntax::json : Syntax::native;
+      const Loaded file = load_file(
+          path, {.kind = FileKind::variables, .target = options.target, .syntax = syntax});
       for (const Diagnostic& problem : file.diagnostics()) file_problems_.add(problem);
       for (const ArgumentView& value :
            DocumentAccess::header(files_.emplace_back(*file)).arguments())

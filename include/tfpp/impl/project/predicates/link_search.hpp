@@ -43,6 +43,7 @@ class LinkSearch {
     const std::vector<Candidate> owners = Narrowing(owners_.selector_.conditions).kept(all_owners);
     std::string missing;
     std::string open;
+    std::size_t count = 0;
     for (const Candidate& owner : owners) {
       const Answer answer = answer_for(owner);
       if (answer.strength == Strength::certain) continue;
@@ -50,9 +51,11 @@ class LinkSearch {
       const bool is_in_doubt = answer.strength == Strength::none && !owner.doubt.empty();
       const std::string& reason =
           is_in_doubt || answer.reason.empty() ? owner.doubt : answer.reason;
+      // Finding a place takes a search of its file.
+      const bool is_located = is_missing && ++count <= BlockSearch::most_located;
       (is_missing ? missing : open) +=
           "\n  " +
-          text::printable(joined({owner.address, owner.origin, is_missing ? owner.locate() : "",
+          text::printable(joined({owner.address, owner.origin, is_located ? owner.locate() : "",
                                   reason.empty() ? "" : ": ", reason}));
     }
     const std::string gap = open.empty() ? owners_.left_out({}) : any_owner_;

@@ -80,7 +80,16 @@ TFPP_INLINE std::size_t exempt(Plan& plan, std::string_view pattern) {
   const std::size_t gaps = std::erase_if(
       plan.left_out, [&](const std::string& address) { return exempted.selects(address, {}); });
   if (gaps != 0 && plan.left_out.empty()) plan.is_complete = true;
-  return gaps + std::erase_if(plan.changes, is_exempt) + std::erase_if(plan.reads, is_exempt) +
+  // The pattern may be right for an object whose key is not known.
+  const detail::AddressPattern blocks(detail::block_address_of(std::string(pattern)));
+  std::size_t possible = 0;
+  for (const detail::Shared<detail::PlanOrigin>& origin : plan.origins)
+    for (const std::string& address : plan.left_out)
+      if (const auto gap = origin->gaps.find(address); gap != origin->gaps.end())
+        for (const ResourceChange& one : gap->second.objects)
+          possible += blocks.selects(detail::block_address_of(one.address), one.type) ? 1U : 0U;
+  return gaps + possible + std::erase_if(plan.changes, is_exempt) +
+         std::erase_if(plan.reads, is_exempt) +
          std::erase_if(plan.prior_state.resources,
                        [&](const StateResource& one) { return one.is_data && is_exempt(one); });
 }
