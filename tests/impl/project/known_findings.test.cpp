@@ -50,7 +50,7 @@ BOOST_AUTO_TEST_CASE(a_line_excuses_only_its_own_finding) {
 
 BOOST_AUTO_TEST_CASE(a_line_of_release_0_6_keeps_its_effect) {
   BOOST_TEST(without(findings("spare = 2\nidle = 1", "dsik = 1, ram = 2"),
-                     "# A comment.\r\napp/terraform.tfvars:::ignored-attribute\r\n"
+                     "# A comment.\r\napp/terraform.tfvars:::ignored-attribute \r"
                      "app/main.tf:locals::unused-local")
                  .empty());
 }

@@ -4,7 +4,6 @@
 #include <tfpp/check/known_findings.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/read_file.hpp>
-#include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/check/held_files.hpp>
 
 #include <algorithm>
@@ -49,8 +48,11 @@ TFPP_INLINE Diagnostics without_known_findings(const Diagnostics& found, const P
   const std::string listed = read_file(file, error, Content::text);
   if (error != 0) fail({"cannot read the known findings in ", file, ": ", read_error_text(error)});
   std::set<std::string_view> known;
-  for (const std::string_view line : text::lines_of(listed))
-    known.insert(line.substr(0, line.find_first_of("\r\n")));
+  for (std::size_t at = 0, end = 0; at < listed.size(); at = end + 1) {
+    end = (std::min)(listed.find_first_of("\r\n", at), listed.size());
+    const std::string_view line = std::string_view(listed).substr(at, end - at);
+    known.insert(line.substr(0, line.find_last_not_of(" \t") + 1));
+  }
   Diagnostics out;
   for (Diagnostic finding : found.with_notes()) {
     const std::string line = line_of_finding(finding);
