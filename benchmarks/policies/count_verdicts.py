@@ -21,6 +21,7 @@ EDITS = [(ACTIONS + r'\[(?!\s*for )', r'\1["*",'), (ACTIONS + r'"[^"]*"', r'\1"*
          (r'(\bPrincipal"?\s*[=:]\s*)\{', r'\1"*", "Former": {'),
          (r'(?m)^\s*(dynamic "principals"|principals) \{', r'principals {\ntype = "AWS"\nidentifiers = ["*"]\n}\n\1 {'),
          (r'\bOwner\b', 'Team0')]
+EDITED = (".tf", ".tfvars", ".json", ".tpl", ".tftpl")
 PORTS = 'from_port = 22\nto_port = 22\n'
 RULE = PORTS + 'protocol = "tcp"\ncidr_blocks = ["0.0.0.0/0"]\n'
 DATABASE = "aws_(db_instance|(rds|docdb|neptune)_cluster)"
@@ -54,7 +55,7 @@ def results(command: list[str], folder: Path) -> Results:
 
 def edit_texts(folder: Path) -> None:
     for file in folder.rglob("*"):
-        if file.suffix in (".tf", ".json", ".tpl", ".tftpl") and file.is_file() and not file.is_symlink():
+        if file.suffix in EDITED and file.is_file() and not file.is_symlink():
             text = file.read_text("utf-8", "replace")
             for pattern, replacement in EDITS:
                 text = re.sub(pattern, replacement, text)
@@ -79,6 +80,10 @@ def break_rules(folder: Path, before: Results) -> set[tuple[str, str]]:
     """Breaks each rule once in each root that has its subject. Returns those roots and guards."""
     edit_texts(folder)
     broken = set()
+    # This block would make up for that of a bucket.
+    for root, address in before:
+        if re.search(r"(^|\.)aws_s3_account_public_access_block\.", address):
+            override(folder / root, address, "block_public_acls = false")
     # The rule resources come last in the table, and are the better sign of a root's style.
     for guard, types, body in reversed(BREAKS):
         pattern = re.compile(rf"(module\.[^.\[]+(\[.*?\])?\.)*{types}\.")
