@@ -199,9 +199,9 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
 [[nodiscard]] Project conform(const Project& project, const Schemas& schemas);
 
 /// Saves `project` as the `main` of a generator does: in the folder that `Project::laid_over` or
-/// `Project::saved_in` has named. The only argument, `--overwrite-edits`, sets the option of that
-/// name. Prints the report or the error, and returns the exit status: 0, 1 for an error, or 2 for
-/// another argument.
+/// `Project::saved_in` has named, and with `options`. In `argc` and `argv`, the only argument is
+/// `--overwrite-edits`, which sets the option of that name. Prints the report or the error, and
+/// returns the exit status: 0, 1 for an error, or 2 for another argument.
 ///
 ///     int main(int argc, char** argv) { return save_as_command(project(), {}, argc, argv); }
 [[nodiscard]] int save_as_command(const Project& project, ProjectOptions options, int argc,
