@@ -52,7 +52,7 @@ inline Verdict with_exemptions(Verdict (*guard)(const Stack&), Stack stack,
       mistakes += "\nthe exemption of " + address + " matches nothing; correct or remove it";
     if (reason.empty()) mistakes += "\nthe exemption of " + address + " needs a reason";
   }
-  const Verdict verdict = guard(stack);
+  Verdict verdict = guard(stack);
   if (mistakes.empty()) return verdict;
   return {false, verdict ? mistakes.substr(1) : verdict.message() + mistakes};
 }

@@ -222,7 +222,7 @@ void try_branches(Random& random, std::size_t round, Tally& tally) {
   Program result = merged(base, programs["main"], programs["theirs"], random);
   const std::array<std::string, 3> commands{"merge theirs", "rebase main theirs",
                                             "cherry-pick base..theirs"};
-  const std::string command = commands.at(round % commands.size());
+  const std::string& command = commands.at(round % commands.size());
   const std::string verb = command.substr(0, command.find(' '));
   bool is_done = repository.git(command);
   for (int stops = 0; !is_done; ++stops) {

@@ -281,6 +281,7 @@ void add_steps_for_git(const ConvertedTree& converted, const ProjectContents& co
                                         : tfpp::detail::moved_scopes_file));
   }
   std::vector<std::string> written;
+  written.reserve(contents.texts.size() + contents.copies.size());
   for (const auto& entry : contents.texts) written.push_back(entry.first);
   for (const auto& entry : contents.copies) written.push_back(entry.first);
   if (!contents.schemas.providers().empty()) written.emplace_back(project_schemas_file);

@@ -175,14 +175,15 @@ class Assembly {
     };
     add(documents_, folder.documents);
     add(files_, folder.files);
-    for (auto& [name, file] : hand_written_ ? hand_written_->in(folder.path) : FileContents()) {
+    for (const auto& [name, file] :
+         hand_written_ ? hand_written_->in(folder.path) : FileContents()) {
       if (find_document(folder, name) != nullptr || folder.files.contains(name)) continue;
       // A link to a generated file shows the project's version of it.
       const std::string real = hand_written_->reader().without_links(start + name);
       if (const auto built = documents_.find(real); built != documents_.end()) {
         folder.documents.insert_or_assign(name, built->second);
       } else {
-        folder.files.emplace(name, files_.contains(real) ? files_.at(real) : std::move(file));
+        folder.files.emplace(name, files_.contains(real) ? files_.at(real) : file);
       }
     }
     return folder;

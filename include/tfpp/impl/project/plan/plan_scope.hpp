@@ -293,7 +293,7 @@ class PlanScope final : public InstanceScope {
       if (problem.cause == Cause::missing_file && plan_.inputs.allows_missing_files) {
         result.causes.add(plan_.inputs.notes.offline(
             site().address() + " reads a file that does not exist (build it first)"));
-        Finding warning = problem;
+        Finding warning = problem.finding();
         warning.severity = Severity::warning;
         warning.detail += " The result is unknown.";
         report(std::move(warning), value);

@@ -421,6 +421,7 @@ class PlannedBody {
     }
     if (found.is_known) return out;
     std::vector<EvaluatedValue> certain;
+    certain.reserve(found.shown.size());
     for (EvaluatedValue::Member& block : found.shown) certain.push_back(std::move(block.value));
     out.shown = OpenParts::with_elements(out.shown, std::move(certain)).with_marks(found.marks);
     return out;

@@ -118,6 +118,7 @@ class EditRecorder {
     std::vector<Traits> before;
     std::vector<Traits> after;
     std::vector<std::string> added;
+    before.reserve(gone.size());
     for (const MoveWarning& object : gone) before.push_back(traits_of(object.address));
     for (const auto& [block, digest] : now)
       if (!recorded.contains(block)) after.push_back(traits_of(added.emplace_back(block)));
