@@ -70,7 +70,7 @@ if [[ $program == terraform ]]; then
   echo '== the scripts of docs/recipes/ci.md'
   split_fences "$source_dir/docs/recipes/ci.md" "$work"
   sh "$work/01.sh"
-  sh "$work/02.sh" dev
+  sh "$work/03.sh" dev
   git rm -q --cached terraform/dev/main.tf.json && git commit -qm 'forget a file'
   ! sh "$work/01.sh" >/dev/null || fail 'the pipeline misses a file that was not committed'
   commit 'add the file'
