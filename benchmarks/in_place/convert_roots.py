@@ -96,7 +96,8 @@ def convert_all(arguments: argparse.Namespace, entries: list[dict[str, str]], sc
 
 def time_large(arguments: argparse.Namespace, entry: dict[str, str], scratch: Path) -> bool:
     seconds = []
-    for name, options in (("one", ["--only", entry["root"]]), ("all", [])):
+    runs: dict[str, list[str]] = {"one": ["--only", entry["root"]], "all": []}
+    for name, options in runs.items():
         check_out(arguments.clones.resolve(), entry, scratch / name / "work")
         start = time.monotonic()
         (scratch / name / "init.txt").write_text(init(arguments, scratch / name / "work", *options), "utf-8")
