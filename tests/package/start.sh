@@ -16,9 +16,9 @@ sed -n '/^## With real providers/,/^## Next/{s/ --provider .*//;s/^    //p}' "$r
 bash -e commands 2>&1 | tee log
 shown=$(cat ./*.hcl)
 [[ $(<log) == *"$shown"* ]] || { echo 'docs/start.md shows another configuration'; exit 1; }
-grep -q 'configuration.cpp:[0-9]*: error' log
+grep -A5 'error: .*undeclared-local' log | grep 'configuration.cpp:[0-9]*: built here'
 grep -q 'Did you mean "prefix"?' log
-grep -q 'configuration.cpp:[0-9]*: warning: .*reference-in-text' log
+grep -A5 'warning: .*reference-in-text' log | grep 'configuration.cpp:[0-9]*: built here'
 [[ $(grep -c '^100% tests passed' log) == 2 ]] || { echo 'docs/start.md does not end with passing tests'; exit 1; }
 infra/build/tests
 projects=(./*/configuration.cpp)
