@@ -61,6 +61,14 @@ BOOST_AUTO_TEST_CASE(variable_files_lie_between_the_automatic_ones_and_the_optio
   BOOST_TEST(!planned("none.tfvars"));
 }
 
+BOOST_AUTO_TEST_CASE(a_named_workspace_wins_over_the_unknown_one) {
+  const std::string input = "terraform.workspace";
+  BOOST_TEST(creates(plan_with(input, {.unknown_workspace = true}), "terraform_data.x",
+                     with("input", unknown())));
+  BOOST_TEST(creates(plan_with(input, {.workspace = "prod", .unknown_workspace = true}),
+                     "terraform_data.x", with("input", "prod")));
+}
+
 BOOST_AUTO_TEST_CASE(a_missing_file_is_unknown_only_with_the_option_or_a_writer) {
   const std::string hash = R"(filemd5("dist/job.zip"))";
   BOOST_TEST(!plan_with(hash));

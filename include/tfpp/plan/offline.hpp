@@ -36,8 +36,8 @@ struct OfflineOptions {
   /// Whether to plan the targets of `import` blocks as new resources, so that a guard on `creates`
   /// tests their arguments too.
   bool ignore_imports = false;
-  /// Whether `terraform.workspace` is unknown instead of `workspace`, so that no verdict holds for
-  /// only one workspace.
+  /// Whether `terraform.workspace` is unknown instead of `default`, so that no verdict holds for
+  /// only that workspace. Any other name in `workspace` wins.
   bool unknown_workspace = false;
   /// Whether reading a file that does not exist gives an unknown value and a warning, instead of
   /// failing the plan. A test often runs before the build that writes such a file.

@@ -41,7 +41,7 @@ class OfflineSession {
                 &options.mocks.settings(),
                 options.allow_deferral,
                 options.ignore_imports,
-                options.unknown_workspace,
+                options.unknown_workspace && options.workspace == OfflineOptions().workspace,
                 options.allow_missing_files} {
     for (const std::string& path : options.variable_files) {
       // Terraform takes any name for such a file.
