@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/address_words.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/meaning/evaluate/text_parts.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
@@ -45,7 +46,7 @@ inline bool computes_values(const Mock& mock) noexcept {
 struct MockScope final : EvaluationScope {
   ReferencedValue value_of(const SyntaxNode& reference) override {
     const ReferenceSteps steps(reference);
-    if (arguments == nullptr || steps[0] != "self" || !steps.is_name(1)) {
+    if (arguments == nullptr || root_kind(steps[0]) != AddressKind::self_ || !steps.is_name(1)) {
       has_reference = true;
       return {};
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/impl/project/plan/plan_writer.hpp>
 #include <tfpp/impl/project/plan/planned_body.hpp>
 
@@ -28,7 +29,7 @@ class PlanProviders {
     add_module(plan_.root());
     std::vector<ResourceChange> out = writer_.written().changes;
     out.insert(out.end(), uncounted_.begin(), uncounted_.end());
-    std::set<std::string> known{"", "terraform"};
+    std::set<std::string> known{"", std::string(grammar::built_in_provider)};
     for (const ResourceChange& one : out) known.insert(one.provider);
     for (const auto* objects : {&plan.changes, &plan.reads}) {
       for (const ResourceChange& object : *objects) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/impl/project/predicates/change_search.hpp>
 #include <tfpp/impl/project/predicates/object_context.hpp>
 
@@ -115,7 +116,7 @@ class DataSearch {
       if (selects_providers())
         return std::ranges::count(plan.providers, possible.provider, &ResourceChange::provider) ==
                    0 &&
-               possible.provider != "terraform";
+               possible.provider != grammar::built_in_provider;
       return possible.is_data &&
              selector_.selects(std::vector<std::string_view>{possible.type, possible.name}) &&
              terms.concern(plan, possible);
