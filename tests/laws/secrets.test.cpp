@@ -690,6 +690,35 @@ BOOST_AUTO_TEST_CASE(a_key_that_is_mistaken_for_its_path_is_not_quoted) {
   BOOST_TEST((has(all, "looks like the contents") && !has(all, mark)), all);
 }
 
+BOOST_AUTO_TEST_CASE(an_error_keeps_its_reason_and_quotes_only_a_value_that_is_no_secret) {
+  constexpr std::pair<const char*, const char*> cases[] = {
+      {R"(parseint("hunter", 10))", "is not a whole number in this base"},
+      {R"(cidrsubnet("hunter: \"\n", 1, 1))", "10.0.0.0/16"},
+      {R"({ for k in ["hunter", "hunter"] : k => 1 })", "Make the keys unique"},
+      {R"({ a = 1 }[lower("hunter")])", "There is no"},
+      {R"(true ? { hunter = [] } : { a = 1 })", "no type in common"},
+      {R"(transpose({ hunter = 1 }))", "is invalid"},
+      {R"(templatefile("t.txt", { v = "hunter" }))", "is not a whole number in this base"}};
+  for (const auto& [value, reason] : cases) {
+    for (const std::string name : {"password", "size"}) {
+      const Files files{{"a.tf", "locals {\n " + name + " = " + value + "\n}\n"},
+                        {"t.txt", "${parseint(v, 10)}"}};
+      const std::string found = check(project_of(files)).text();
+      BOOST_TEST((has(found, reason) && has(found, mark) == (name == "size")), found);
+    }
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_failed_validation_does_not_repeat_a_secret) {
+  const std::string found =
+      check(project_of({{"a.tf", "module m {\n source = \"./m\"\n url = \"pg://u:hunter@h\"\n}\n"},
+                        {"m/a.tf",
+                         "variable url {\n validation {\n condition = var.url == \"\"\n"
+                         " error_message = \"Not ${var.url}.\"\n}\n}\n"}}))
+          .text();
+  BOOST_TEST((has(found, "fails a validation") && !has(found, mark)), found);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace laws_secrets_tests

@@ -22,6 +22,7 @@ namespace detail {
 
 /// What code needs to know about a finding beyond its rule. The wording of a message may change.
 enum class Cause : std::uint8_t;
+struct SecretWording;
 
 }  // namespace detail
 
@@ -64,6 +65,12 @@ struct Finding {
   Severity severity = Severity::error;
   /// Internal: see `detail::Cause`.
   v1::detail::Cause cause{};
+
+ private:
+  friend struct v1::detail::SecretWording;
+  /// The part of `detail` that quotes values, if any, and its wording without them.
+  std::string shown_{};
+  std::string hidden_{};
 };
 
 }  // namespace v1

@@ -12,6 +12,7 @@
 #include <tfpp/impl/files/places/secret_excerpts.hpp>
 #include <tfpp/impl/files/places/secret_templates.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
+#include <tfpp/impl/language/diagnostic/secret_wording.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
 #include <tfpp/rules.hpp>
 
@@ -58,17 +59,6 @@ inline CheckPhase phase_of(const Finding& finding) noexcept {
       finding.violates(rules::unknown_output, rules::argument_type))
     return CheckPhase::evaluation;
   return CheckPhase::any;
-}
-
-/// Returns the reason why an evaluation fails without the values that it quotes. Those follow the
-/// colon, if there is one.
-inline std::string without_quoted_values(std::string_view detail) {
-  const std::string_view line = detail.substr(0, detail.find('\n'));
-  const std::string_view start = line.substr(0, line.find(": "));
-  const bool has_start = start.size() != line.size() && std::ranges::count(start, '"') % 2 == 0;
-  const std::size_t first = line.find('"', has_start ? start.size() : 0);
-  if (first == std::string_view::npos) return std::string(detail);
-  return joined({line.substr(0, first), hidden_text, detail.substr(line.rfind('"') + 1)});
 }
 
 /// Converts problems to diagnostics: filters, locates and sorts them.
@@ -227,10 +217,7 @@ class CheckDiagnostics {
     if (document == nullptr || quotes_only_header(diagnostic))
       return screen_excerpt(diagnostic, problem.hides_source);
     if (!unread_.empty()) find_secrets();
-    if (secret_.are_in(problem.part.node) &&
-        problem.violates(rules::invalid_function_argument, rules::function_error,
-                         rules::duplicate_object_key, rules::planned_value))
-      diagnostic.detail = without_quoted_values(diagnostic.detail);
+    if (secret_.are_in(problem.part.node)) SecretWording::of(problem).hide_in(diagnostic.detail);
     const bool may_be_misnamed = (has_marks_ && problem.violates(rules::unknown_module_argument)) ||
                                  (lacks_local_ && problem.violates(rules::unused_local));
     const DocumentPlaces& places = places_.at(document);

@@ -103,7 +103,7 @@ class CallFlowCheck final : private CertainValues {
       if (!fails(site, validation)) continue;
       const bool is_secret = result.value.deep_marks() != EvaluatedMarks::none;
       reject(site,
-             failed_validation(site.block,
+             failed_validation(site.block, validation,
                                is_secret ? EvaluatedValue() : message_of(site, validation)),
              {});
       return {};

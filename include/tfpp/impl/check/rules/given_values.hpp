@@ -7,6 +7,7 @@
 #include <tfpp/impl/check/module/value_problem.hpp>
 #include <tfpp/impl/check/rules/conditions.hpp>
 #include <tfpp/impl/check/rules/missing_library.hpp>
+#include <tfpp/impl/language/diagnostic/secret_wording.hpp>
 #include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
 #include <tfpp/impl/meaning/evaluate/forwarding_scope.hpp>
 
@@ -49,9 +50,13 @@ inline std::string with_error_message(const EvaluatedValue& message) {
   return is_shown ? joined({": ", message.as_string()}) : ".";
 }
 
-inline Finding failed_validation(const BlockView& variable, const EvaluatedValue& message) {
-  return {rules::failed_validation, joined({"The value fails a validation of ", variable.address(),
-                                            with_error_message(message)})};
+inline Finding failed_validation(const BlockView& variable, const BlockView& validation,
+                                 const EvaluatedValue& message) {
+  const std::string start = "The value fails a validation of " + variable.address();
+  Finding finding(rules::failed_validation, start + with_error_message(message));
+  if (const ValueReader text = validation.get("error_message"); text && refers_to_anything(text))
+    SecretWording{finding.detail, start + '.'}.attach_to(finding);
+  return finding;
 }
 
 /// Returns whether the result of a condition is known to be false.
@@ -163,8 +168,8 @@ class GivenValues {
                              [&] { return evaluate_value(condition, scope, scope_.budget()); });
       if (const bool is_false = report_condition(condition, result, problems); !is_false) continue;
       problems.add_at_value(
-          failed_validation(variable.block, message_of(validation, variable, value)), part,
-          variable.is_secret);
+          failed_validation(variable.block, validation, message_of(validation, variable, value)),
+          part, variable.is_secret);
     }
   }
 

@@ -216,11 +216,14 @@ class CallEvaluator {
     // Terraform does not look at an unknown value.
     if (!given.is_known())
       return EvaluatedValue::unknown(wanted->type().without_optional()).with_marks(given.marks());
-    const Converted result =
-        wanted->convert(given.with_marks(evaluator_.secrecy()), evaluator_.budget());
+    const Converted result = wanted->convert(given, evaluator_.budget());
     if (result.has_unread_number) note_unread_number(evaluator_.scope());
     if (result.ok()) return result.value.deeply_unmarked().with_marks(given.deep_marks());
-    fail_argument(arguments_.front(), signature.parameter(0), result.problem->text());
+    const Converted hidden =
+        wanted->convert(given.with_marks(EvaluatedMarks::sensitive), evaluator_.budget());
+    if (hidden.ok()) return {};
+    fail_argument(arguments_.front(), signature.parameter(0),
+                  evaluator_.worded({result.problem->text(), hidden.problem->text()}));
     return {};
   }
 

@@ -50,9 +50,12 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::conditional(const SyntaxNode& node) {
   const Outcome no = attempt(if_not);
   const CommonType common = common_type(yes, no);
   if (!common.exists) {
+    const auto reason = [&](EvaluatedMarks marks) {
+      return conditional_mismatch(yes.value.type(), no.value.type(), marks);
+    };
     report({places_.whole(if_so).begin, places_.whole(if_not).end}, rules::inconsistent_conditional,
            joined({"The two results have no type in common: ",
-                   conditional_mismatch(yes.value.type(), no.value.type(), secrecy()),
+                   worded({reason(EvaluatedMarks::none), reason(EvaluatedMarks::sensitive)}),
                    ". Convert one of them."}));
     return {};
   }

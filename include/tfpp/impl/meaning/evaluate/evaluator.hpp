@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/evaluate/scope.hpp>
+#include <tfpp/impl/language/diagnostic/secret_wording.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/impl/meaning/evaluate/syntax_place.hpp>
 
@@ -101,6 +102,11 @@ class TreeEvaluator {
   [[nodiscard]] std::size_t problem_count() const noexcept { return problems_.size(); }
   /// Counts the results of which nothing is known. Only an expression with one can fail later.
   [[nodiscard]] std::size_t open_results() const noexcept { return open_results_; }
+
+  /// Returns the words that the next problem may use, and lets it keep those for a secret.
+  std::string worded(SecretWording wording);
+  /// Quotes a part of a value for the next problem.
+  std::string shown(std::string_view text);
 
   /// Converts a value. The message of a failure respects `secrecy`.
   Converted converted(const EvaluatedValue& value, const EvaluatedType& type);
@@ -208,6 +214,8 @@ class TreeEvaluator {
   Problems latent_{};
   /// Whether a sensitive or ephemeral value has been computed. Its parts lose the mark in loops.
   bool has_secret_;
+  /// What `worded` has returned since the last problem.
+  std::vector<SecretWording> wordings_{};
   bool checks_versions_ = false;
   std::vector<Variable> variables_{};
   std::size_t depth_ = 0;

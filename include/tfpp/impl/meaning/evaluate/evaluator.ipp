@@ -176,7 +176,21 @@ TFPP_INLINE EvaluationProblem& TreeEvaluator::report(SyntaxPlace place, const Ru
   // Errors use memory, so they count against the budget.
   budget_.spend(16 + detail.size() / 8);
   problems_.push_back({{rule, std::move(detail)}, place.begin, place.end});
-  return problems_.back();
+  EvaluationProblem& problem = problems_.back();
+  if (wordings_.empty()) return problem;
+  SecretWording whole{problem.detail, problem.detail};
+  for (const SecretWording& part : std::exchange(wordings_, {})) part.hide_in(whole.hidden);
+  std::move(whole).attach_to(problem);
+  return problem;
+}
+
+TFPP_INLINE std::string TreeEvaluator::worded(SecretWording wording) {
+  if (has_secret_ || wording.shown == wording.hidden) return std::move(wording.hidden);
+  return wordings_.emplace_back(std::move(wording)).shown;
+}
+
+TFPP_INLINE std::string TreeEvaluator::shown(std::string_view text) {
+  return worded({quoted_text(text), std::string(hidden_text)});
 }
 
 TFPP_INLINE void TreeEvaluator::report(Problems problems) {
@@ -188,9 +202,12 @@ TFPP_INLINE Converted TreeEvaluator::converted(const EvaluatedValue& value,
                                                const EvaluatedType& type) {
   Converted result = convert(value, type, budget_);
   if (result.has_unread_number) note_unread_number(scope_);
-  if (result.ok() || !has_secret_) return result;
+  if (result.ok()) return result;
   // The converter words its message by the marks of the value.
-  return convert(value.with_marks(secrecy()), type, budget_);
+  Converted hidden = convert(value.with_marks(EvaluatedMarks::sensitive), type, budget_);
+  if (has_secret_ || hidden.ok()) return hidden;
+  worded({result.problem->text(), hidden.problem->text()});
+  return result;
 }
 
 }  // namespace detail

@@ -5,7 +5,6 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/meaning/evaluate/evaluator.hpp>
 #include <tfpp/impl/meaning/evaluate/mismatch.hpp>
-#include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -186,7 +185,7 @@ class LoopEvaluator {
     }
     evaluator_.report(
         *key_, rules::duplicate_object_key,
-        joined({"The key ", shown_text(name, evaluator_.secrecy()),
+        joined({"The key ", evaluator_.shown(name),
                 " appears more than once. Make the keys unique, or write ... after the value to "
                 "group the values by key."}));
   }

@@ -270,8 +270,9 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::fail_index(const SyntaxNode& step, std
 TFPP_INLINE EvaluatedValue TreeEvaluator::fail_missing_element(const SyntaxNode& step,
                                                                EvaluatedMarks marks,
                                                                std::string detail) {
-  const bool is_public = marks == EvaluatedMarks::none && !has_secret_;
-  return fail_index(step, is_public ? std::move(detail) : "There is no such element.");
+  const std::string hidden = "There is no such element.";
+  const bool is_public = marks == EvaluatedMarks::none;
+  return fail_index(step, is_public ? worded({std::move(detail), hidden}) : hidden);
 }
 
 // ---- splats

@@ -46,9 +46,7 @@ struct FunctionCall {
     return evaluator.converted(value, type).problem.value_or(ConversionProblem()).text();
   }
   /// Quotes a part of an argument for a message.
-  [[nodiscard]] std::string shown(std::string_view text) const {
-    return shown_text(text, evaluator.secrecy());
-  }
+  [[nodiscard]] std::string shown(std::string_view text) const { return evaluator.shown(text); }
 };
 
 /// An error in one argument of a call, or in the call as a whole.

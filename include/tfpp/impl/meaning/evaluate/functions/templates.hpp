@@ -113,6 +113,7 @@ inline CallResult render(const FunctionCall& call, const Template& given) {
     const EvaluationProblem& first = result.TFPP_RENAMED(problems, faults).front();
     // The detail quotes names from the template.
     const bool is_public = call[0].marks() == EvaluatedMarks::none;
+    call.evaluator.worded(SecretWording::of(first));
     return given.fail_at(first.begin, first.summary,
                          is_public ? std::string_view(first.detail) : hidden_text,
                          CallProblem::no_argument);
