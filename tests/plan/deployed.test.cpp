@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // What lets a guard answer for a deployed root, and what its failure says.
+#include "support/linked_libraries.hpp"
 #include "support/scratch_directory.hpp"
 #include "support/written.hpp"
 #include <tfpp/load.hpp>
@@ -93,6 +94,19 @@ BOOST_AUTO_TEST_CASE(try_and_coalesce_keep_the_known_parts_of_a_text) {
   // This index may fail, so the fallback may apply.
   const Plan open = plan_with(R"(try("a${split("", var.u)[3]}", "*"))", {.allow_deferral = true});
   BOOST_TEST(none(open, creates("terraform_data.x"), with("input", "*")).undecided());
+}
+
+BOOST_AUTO_TEST_CASE(yamldecode_keeps_the_known_parts_of_a_deployed_root,
+                     *tfpp_test::needs_linked_libraries()) {
+  const auto guard = [](const std::string& action, bool is_deployed) {
+    const std::string yaml = "Statement:\\n- Action: " + action + "\\n  Resource: arn:${var.u}\\n";
+    return outcome(has_no_star(
+        plan_with("jsonencode(yamldecode(\"" + yaml + "\"))", {.allow_deferral = is_deployed})));
+  };
+  BOOST_TEST(guard("'*'", true) == "fails");
+  BOOST_TEST(guard("get", true) == "passes");
+  BOOST_TEST(guard("${var.u}", true) == "cannot tell");
+  BOOST_TEST(guard("get", false) == "cannot tell");
 }
 
 BOOST_AUTO_TEST_CASE(a_known_violation_fails_beside_an_optional_statement) {
