@@ -28,10 +28,10 @@ bool says(const Verdict& verdict, const char* part) {
   return verdict.message().find(part) != std::string::npos;
 }
 
-std::string open_group(const std::string& count) {
+std::string open_group(const std::string& count, const std::string& range = R"("0.0.0.0/0")") {
   return "resource aws_security_group g {\ncount = " + count +
-         "\ningress {\nfrom_port = 22\nto_port = 22\nprotocol = \"tcp\"\n"
-         "cidr_blocks = [\"0.0.0.0/0\"]\n}\n}\n";
+         "\ningress {\nfrom_port = 22\nto_port = 22\nprotocol = \"tcp\"\ncidr_blocks = [" + range +
+         "]\n}\n}\n";
 }
 
 }  // namespace
@@ -112,6 +112,49 @@ BOOST_AUTO_TEST_CASE(each_object_counts_with_its_own_provider) {
     BOOST_TEST(fails(guard(apart)));
     BOOST_TEST(guard(together));
   }
+}
+
+BOOST_AUTO_TEST_CASE(a_closed_account_covers_the_buckets_that_are_left_out) {
+  const std::string text = R"(
+    variable names { type = set(string) }
+    resource aws_s3_bucket b { for_each = var.names }
+    resource aws_s3_account_public_access_block all {
+      block_public_acls   = true
+      block_public_policy = true
+    }
+  )";
+  BOOST_TEST(buckets_are_private(stack_of(text)));
+  BOOST_TEST(buckets_are_private(stack_of(text + "provider aws { profile = \"shop\" }")));
+  BOOST_TEST(buckets_are_private(stack_of(text + "provider aws { alias = \"west\" }")));
+  BOOST_TEST(!buckets_are_private(stack_of(text + R"(
+    provider aws {
+      alias   = "audit"
+      profile = "audit"
+    }
+    resource aws_s3_bucket other {
+      provider = aws.audit
+      for_each = var.names
+    })")));
+}
+
+BOOST_AUTO_TEST_CASE(the_range_of_a_vpc_is_not_the_internet_and_decides_nothing_else) {
+  const std::string vpc = "data aws_vpc v {}\n";
+  const std::string range = "data.aws_vpc.v.cidr_block";
+  BOOST_TEST(ssh_is_closed(stack_of(vpc + open_group("1", range))));
+  BOOST_TEST(ssh_is_closed(stack_of("data aws_vpc v { cidr_block = \"10.0.0.0/20\" }\n" +
+                                    open_group(range + R"( == "10.0.0.0/20" ? 0 : 1)"))));
+  for (const std::string& condition :
+       {range + R"( == "10.0.0.0/20")", "endswith(" + range + R"(, "/20"))",
+        "contains([\"10.0.0.0/20\"], " + range + ")", "split(\"/\", " + range + ")[1] > 16"}) {
+    const Verdict verdict = ssh_is_closed(stack_of(vpc + open_group(condition + " ? 1 : 0")));
+    BOOST_TEST((verdict.undecided() && says(verdict, "data.aws_vpc.v")), verdict);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(no_owner_of_images_is_our_own_without_an_account) {
+  const std::string text = R"(data aws_ami a { owners = ["000000000000"] })";
+  BOOST_TEST(fails(images_are_our_own(stack_of(text))));
+  BOOST_TEST(images_are_our_own(stack_of(text, {.account = own_account})));
 }
 
 BOOST_AUTO_TEST_CASE(an_empty_source_makes_no_replica) {

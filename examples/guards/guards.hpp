@@ -179,18 +179,23 @@ inline Verdict buckets_are_private(const Stack& stack) {
   return in_each_root(stack, [](const Plan& plan) {
     const Expectation acls = with("block_public_acls", set_to(true));
     const Expectation policy = with("block_public_policy", set_to(true));
+    const Expectation in_usual_account =
+        with("", superset({{"assume_role", absent()},
+                           {"assume_role_with_web_identity", absent()},
+                           {"profile", absent()},
+                           {"access_key", absent()}}));
     const auto account_of = [&](const ResourceChange& one) {
-      const ChangeSelector in_usual_account =
-          creates(one.address)
-              .where_provider(without("assume_role"), without("assume_role_with_web_identity"),
-                              without("profile"), without("access_key"));
-      return has(plan, in_usual_account) ? "" : one.provider;
+      return has(plan, creates(one.address).where_provider(in_usual_account)) ? "" : one.provider;
     };
     std::set<std::string> closed;
     for (const ResourceChange& one : plan.changes)
       if (one.type == "aws_s3_account_public_access_block" &&
           has(plan, creates(one.address), acls, policy))
         closed.insert(account_of(one));
+    // With a single account, this also covers the buckets that the plan leaves out.
+    if (!closed.empty() &&
+        (count_is(plan, providers("aws"), 1) || all(plan, providers("aws"), in_usual_account)))
+      return Verdict(true, "the account has a public access block");
     Plan rest = plan;
     for (const ResourceChange& one : plan.changes)
       if (one.type == "aws_s3_bucket" && !closed.empty() && closed.contains(account_of(one)))
@@ -233,11 +238,9 @@ inline Verdict instances_require_tokens(const Stack& stack) {
 /// Covers searches for images, which must be limited to the own account.
 /// It does not cover an image whose id is written out, or read from a parameter.
 inline Verdict images_are_our_own(const Stack& stack) {
-  const Expectation foreign = with(
-      "owners",
-      one_of(absent(),
-             contains(not_(one_of("self", stack.account.empty() ? own_account : stack.account)))));
-  return require("each search for images has the owner \"self\"",
+  const Matcher own = stack.account.empty() ? Matcher("self") : one_of("self", stack.account);
+  const Expectation foreign = with("owners", one_of(absent(), contains(not_(own))));
+  return require("each search for images has the owner \"self\", or the account of the Deployment",
                  {none(stack.plan, data_sources("aws_ami"), foreign),
                   none(stack.plan, data_sources("aws_ami_ids"), foreign)});
 }

@@ -40,6 +40,9 @@ inline Mocks shared_mocks() {
   const auto lookup = [](const MockedInstance&) {
     return Object{{"arn", tmpl("arn:{}", expr("self.arn"))}};
   };
+  const auto network = [](const MockedInstance&) {
+    return Object{{"cidr_block", tmpl("{}/16", expr("self.cidr_block"))}};
+  };
   // The name of a bucket is also its id, and that of its policy and its other settings. Resources
   // refer to it by any of these.
   const auto bucket = [](const MockedInstance&) {
@@ -49,9 +52,9 @@ inline Mocks shared_mocks() {
   mocks.resource("aws_*", identity).optional();
   mocks.resource("aws_s3_bucket*", bucket).optional();
   mocks.data("aws_*", lookup).optional();
-  // This is the only value that is made up. No VPC has the whole internet as its range, and this
-  // one is reserved, so no configuration compares with it.
-  mocks.data("aws_vpc", {{"cidr_block", "240.0.0.0/16"}}).optional();
+  // No VPC has the whole internet as its range. Only matchers see this end of the text, so the
+  // configuration cannot decide anything by it.
+  mocks.data("aws_vpc", network).optional();
   return mocks;
 }
 
