@@ -162,6 +162,20 @@ BOOST_AUTO_TEST_CASE(an_empty_source_makes_no_replica) {
       "resource aws_db_instance d {\ninstance_class = \"a\"\nreplicate_source_db = \"\"\n}"))));
 }
 
+BOOST_AUTO_TEST_CASE(a_failure_shows_only_what_breaks_the_rule) {
+  const Stack stack = stack_of(R"(
+    resource aws_rds_cluster c { engine = "aurora-mysql" }
+    resource aws_iam_role r {
+      assume_role_policy = "{}"
+      inline_policy {
+        policy = jsonencode({Statement = [{Effect = "Allow", Action = "*", Resource = aws_rds_cluster.c.arn}]})
+      }
+    })");
+  BOOST_TEST(says(databases_are_encrypted(stack), "storage_encrypted: nothing"));
+  BOOST_TEST(
+      says(no_wildcard_actions(stack), ")\n    inline_policy[0].policy.Statement[0].Effect"));
+}
+
 BOOST_AUTO_TEST_CASE(an_exemption_needs_an_object_and_a_reason) {
   const Stack stack = stack_of(open_group("2"));
   BOOST_TEST(says(ssh_is_closed(stack), "main.tf:1)\n    ingress"));

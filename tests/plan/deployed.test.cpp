@@ -194,6 +194,17 @@ BOOST_AUTO_TEST_CASE(a_failure_names_the_line_and_the_part_that_matched) {
       says(none(plan_offline(Project().add(Root("a").add(built))), creates()).message(), {place}));
 }
 
+BOOST_AUTO_TEST_CASE(a_failure_in_a_secret_names_the_part_without_its_value) {
+  for (const std::string secret : {"sensitive(var.u)", "sensitive(\"id\")"}) {
+    const std::string message =
+        has_no_star(
+            plan_with("<<E\n{\"Statement\": [{\"Action\": [\"get\", \"*\"], \"Sid\": \"a${" +
+                      secret + "}\"}]}\nE"))
+            .message();
+    BOOST_TEST(says(message, {"main.tf:2)\n    input.Statement[0].Action[1]: (sensitive)"}));
+  }
+}
+
 BOOST_AUTO_TEST_CASE(a_failed_plan_shows_each_error_once_and_no_warning) {
   const std::string message =
       none(plan_with("1", {},

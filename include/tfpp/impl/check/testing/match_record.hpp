@@ -112,10 +112,17 @@ class MatchRecord {
       if (mismatch.found.kind == Wording::Kind::nothing && !hint.empty())
         mismatch.found = mismatch.found.text + std::string(hint);
   }
-  /// Notes that `place` has matched, unless a part of it says more and may be shown.
+  /// Notes that `place` has matched, unless parts of it say more. Those of a secret keep their
+  /// paths, which have only the matcher's own names.
   void note_match(const TestedValue& place) {
-    if (keeps_parts && (parts_.empty() || place.is_sensitive()))
-      parts_ = {{path_, place.text_with_pieces()}};
+    if (!keeps_parts) return;
+    std::erase_if(parts_, [&](const Part& part) { return part.first == path_; });
+    for (Part& part : parts_)
+      if (place.is_sensitive()) part.second = sensitive_text;
+    // A plan calls an argument unknown if nobody has set it and the provider may.
+    const bool is_left_out = place.form() == Found::unset;
+    if (parts_.empty())
+      parts_.emplace_back(path_, is_left_out ? "nothing" : place.text_with_pieces());
   }
   [[nodiscard]] const std::vector<Part>& parts() const noexcept { return parts_; }
 
