@@ -55,6 +55,16 @@ class FolderMirror {
   /// Returns the place of the project's folder in the mirror.
   [[nodiscard]] std::filesystem::path top() const { return copy_of(folder_); }
 
+  /// Returns whether a path in the project is a folder. Without links, the mirror lacks those
+  /// outside the project until they are opened.
+  [[nodiscard]] bool has_folder(const std::string& path) const {
+    const auto is_in = [&](const std::filesystem::path& start) {
+      return system::type_of(PathText(start / filesystem_path(path))) ==
+             system::FileType::directory;
+    };
+    return is_in(top()) || is_in(folder_);
+  }
+
   /// Opens a folder, given by its path in the project, and each folder on the way to it.
   void open(const std::string& path) {
     std::filesystem::path real = folder_;

@@ -43,8 +43,7 @@ class Staging {
   [[nodiscard]] std::string prepare(const std::string& path) {
     if (mirror_)
       for (const std::string& folder : assembly_.with_called({path}))
-        if (folder == path || system::type_of(prefix_ + folder) == system::FileType::directory)
-          mirror_->open(folder);
+        if (folder == path || mirror_->has_folder(folder)) mirror_->open(folder);
     std::string directory = path == "." ? prefix_ : prefix_ + path;
     make_parent_directories(directory + "/.");
     return directory;
