@@ -146,7 +146,8 @@ BOOST_AUTO_TEST_CASE(the_range_of_a_vpc_is_not_the_internet_and_decides_nothing_
   for (const std::string& condition :
        {range + R"( == "10.0.0.0/20")", "endswith(" + range + R"(, "/20"))",
         "contains([\"10.0.0.0/20\"], " + range + ")", "split(\"/\", " + range + ")[1] > 16"}) {
-    const Verdict verdict = ssh_is_closed(stack_of(vpc + open_group(condition + " ? 1 : 0")));
+    const std::string group = open_group(condition + " ? 1 : 0");
+    const Verdict verdict = ssh_is_closed(stack_of(vpc + group));
     BOOST_TEST((verdict.undecided() && says(verdict, "data.aws_vpc.v")), verdict);
   }
 }
