@@ -19,6 +19,7 @@
 /// type `T`. Clang 16 passes designators as arguments of the type `void`, and g++ 12 passes only
 /// their values.
 // clang-format off
+// NOLINTBEGIN(bugprone-macro-parentheses): a type and an initializer take none.
 #define TFPP_STRAY_BRACES(Class, T, base)                                                         \
   template <class... V, class = typename detail::StrayDesignators<                                \
                             Name, T, is_alone && (std::is_void_v<V> || ...)>::type>               \
@@ -29,6 +30,7 @@
     detail::StrayDesignators<Name, U>();                                                          \
   }                                                                                               \
   using Failure = detail::StrayDesignators<Name, T>
+// NOLINTEND(bugprone-macro-parentheses)
 // clang-format on
 
 /// The parameter types of generated setters for arguments.

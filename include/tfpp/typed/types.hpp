@@ -35,6 +35,7 @@
 #define TFPP_REMEDY(text) TFPP_UNAVAILABLE(text)
 #define TFPP_REFUSED TFPP_OR_DELETED
 #define TFPP_NAMED_REMEDY(text) template <class = void>
+// NOLINTNEXTLINE(bugprone-macro-parentheses): an initializer takes none.
 #define TFPP_REFUSED_BY(initializer, failure) : initializer { failure; } \
   static_assert(true)
 #endif
