@@ -112,8 +112,8 @@ class MatchRecord {
       if (mismatch.found.kind == Wording::Kind::nothing && !hint.empty())
         mismatch.found = mismatch.found.text + std::string(hint);
   }
-  /// Notes that `place` has matched, unless parts of it say more. Those of a secret keep their
-  /// paths, which have only the matcher's own names.
+  /// Notes that `place` has matched, unless a part of it has. For a part of a secret, only the path
+  /// is shown, as in `policy.Statement[0].Action: (sensitive)`. Its names come from the matcher.
   void note_match(const TestedValue& place) {
     if (!keeps_parts) return;
     std::erase_if(parts_, [&](const Part& part) { return part.first == path_; });

@@ -26,6 +26,7 @@ struct SecretWording {
       text.replace(at, shown.size(), hidden);
   }
 
+  /// Stores the wording in a finding, from which `of` reads it.
   /// @pre The finding's detail contains `shown`.
   void attach_to(Finding& finding) && {
     finding.shown_ = std::move(shown);

@@ -103,7 +103,8 @@ class TreeEvaluator {
   /// Counts the results of which nothing is known. Only an expression with one can fail later.
   [[nodiscard]] std::size_t open_results() const noexcept { return open_results_; }
 
-  /// Returns the words that the next problem may use, and lets it keep those for a secret.
+  /// Returns the `hidden` words if the expression has a secret. Otherwise returns the `shown` ones,
+  /// and the next problem keeps both, in case its value turns out to be secret later.
   std::string worded(SecretWording wording);
   /// Quotes a part of a value for the next problem.
   std::string shown(std::string_view text);
