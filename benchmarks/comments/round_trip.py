@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: BSL-1.0
 """Converts the trees of trees.json to C++ and back, and judges where their comments are then.
 
-    benchmarks/comments/round_trip.py TFPP LIBRARY INCLUDE TREES [--keep DIR] [--details]
+    benchmarks/comments/round_trip.py TFPP ARCHIVE INCLUDE TREES [--keep DIR] [--details]
 
-TFPP is the command, LIBRARY is libtfpp_compiled.a, and INCLUDE is the folder of their headers. TREES/OWNER__NAME must
+TFPP is the command, ARCHIVE is libtfpp_compiled.a, and INCLUDE is the folder of their headers. TREES/OWNER__NAME must
 hold each repository at its listed commit; nothing is downloaded. A folder that tfpp refuses as invalid is named and
 skipped. Exits with 1 if fewer than 97 % of the comment lines are in place, one is lost, or `tfpp diff` finds a
 difference. judge.py says what is in place.
@@ -77,7 +77,7 @@ def measure(arguments: argparse.Namespace, scratch: Path) -> bool:
         if not files[name]:
             sys.exit(f"{trees / name} has no .tf files; check the repository out there")
     programs = convert(tfpp, trees, sorted({file.parent for name in names for file in files[name]}))
-    program = build(programs, arguments.library, arguments.include, scratch)
+    program = build(programs, arguments.archive, arguments.include, scratch)
 
     differing = 0
     for index, (folder, text) in enumerate(programs.items()):
@@ -111,7 +111,7 @@ def measure(arguments: argparse.Namespace, scratch: Path) -> bool:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    for name in ("tfpp", "library", "include", "trees"):
+    for name in ("tfpp", "archive", "include", "trees"):
         parser.add_argument(name, type=Path)
     parser.add_argument("--keep", type=Path, metavar="DIR", help="keep programs and results in this new folder")
     parser.add_argument("--own", action="store_true", help="judge all folders under TREES; no line may move")
