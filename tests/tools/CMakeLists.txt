@@ -4,6 +4,8 @@ add_test(NAME tools/check_dependencies COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check
 add_test(NAME tools/check_names COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check_names.test.sh)
 add_test(NAME tools/check_reference COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check_reference.test.sh)
 set_tests_properties(tools/check_reference PROPERTIES SKIP_RETURN_CODE 77)
+add_test(NAME tools/generate_attribute_blocks
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/generate_attribute_blocks.test.sh)
 add_test(NAME tools/generate_functions
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/generate_functions.test.sh)
 set_tests_properties(tools/generate_functions PROPERTIES LABELS terraform SKIP_RETURN_CODE 77)
