@@ -249,6 +249,10 @@ class ArgumentRef : public ItemRef {
   }
   /// Returns whether a schema or native syntax says that the value represents no nested blocks.
   [[nodiscard]] bool is_never_blocks() const noexcept { return has(ArgumentFlag::never_blocks); }
+  /// Returns whether a schema says that native syntax may spell the value as nested blocks.
+  [[nodiscard]] bool has_block_syntax() const noexcept {
+    return has(ArgumentFlag::has_block_syntax);
+  }
   /// Returns whether C++ code, a schema or native syntax made this an argument. If not, it came
   /// from JSON, where it may stand for nested blocks.
   [[nodiscard]] bool is_decided() const noexcept {
@@ -325,6 +329,8 @@ class BlockRef : public ItemRef {
   }
   /// Returns whether the block has nested blocks of type `dynamic`.
   [[nodiscard]] bool generates_blocks() const noexcept { return has(BlockFlag::generates_blocks); }
+  /// Returns whether a schema defines the type as a nested block.
+  [[nodiscard]] bool is_known() const noexcept { return has(BlockFlag::is_known); }
   /// Returns whether the block is written in an array even if it is the only one of its type.
   [[nodiscard]] bool is_in_array() const noexcept { return has(BlockFlag::in_array); }
   /// Returns whether the block replaced another, and lacks some of its items.

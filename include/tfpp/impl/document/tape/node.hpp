@@ -74,6 +74,8 @@ struct NameFlag {
   static constexpr std::uint8_t is_ascii = 128;
 };
 struct ArgumentFlag {
+  /// A schema says that native syntax may spell the value as nested blocks.
+  static constexpr std::uint8_t has_block_syntax = 4;
   /// The name is followed by the `std::source_location` of the call that set the argument.
   static constexpr std::uint8_t has_location = 16;
   /// A schema defines the name as an argument, even if Terraform also accepts blocks for it.
@@ -86,6 +88,8 @@ struct BlockFlag {
   static constexpr std::uint8_t has_notes = 4;
   /// The block replaced another, and lacks some of its items.
   static constexpr std::uint8_t discards = 16;
+  /// A schema defines the type as a nested block.
+  static constexpr std::uint8_t is_known = 32;
   /// The block has nested blocks of type `dynamic`.
   static constexpr std::uint8_t generates_blocks = 64;
   /// The block is written in an array even if it is the only one of its type.
@@ -196,6 +200,12 @@ inline std::uint32_t node_size(std::size_t bytes) {
 inline void add_flag(char* at, std::uint8_t flag) noexcept {
   Node node = read_node(at);
   node.flags |= flag;
+  write_node(at, node);
+}
+
+inline void remove_flag(char* at, std::uint8_t flag) noexcept {
+  Node node = read_node(at);
+  node.flags &= static_cast<std::uint8_t>(~flag);
   write_node(at, node);
 }
 

@@ -35,6 +35,13 @@ class TapeBuilder {
     tape_.append_scanned<text::json_escape>(node, value);
   }
 
+  /// Appends a list whose only element is the number `digits`.
+  void list_of_number(std::string_view digits) {
+    const std::uint32_t size = node_size(digits.size());
+    tape_.append(Node{Tag::list, 0, 1, node_size(sizeof(Node) + size)});
+    tape_.append(Node{Tag::number, 0, 0, size}, digits);
+  }
+
   std::size_t open_list() { return open(Node{Tag::list}); }
   /// Starts an object. Append a key and a value for each member.
   std::size_t open_object() { return open(Node{Tag::object}); }
@@ -71,6 +78,11 @@ class TapeBuilder {
   void mark_known(std::size_t at, bool accepts_blocks) noexcept {
     add_flag(tape_.bytes_at(at),
              accepts_blocks ? ArgumentFlag::is_known : ArgumentFlag::never_blocks);
+  }
+
+  /// See `ArgumentRef::has_block_syntax`.
+  void mark_block_syntax(std::size_t at) noexcept {
+    add_flag(tape_.bytes_at(at), ArgumentFlag::has_block_syntax);
   }
 
   // Blocks.
@@ -110,15 +122,18 @@ class TapeBuilder {
     for (const auto [key, value] : model.notes()) note(at, key.text(), value.text());
     add_flag(tape_.bytes_at(at), read_node(model.first_byte()).flags);
   }
+  /// See `BlockRef::is_known`.
+  void mark_known_block(std::size_t at) noexcept {
+    add_flag(tape_.bytes_at(at), BlockFlag::is_known);
+  }
+
   void set_in_array(std::size_t at, bool is_in_array) noexcept {
-    Node node = read_node(tape_.bytes_at(at));
-    node.flags = static_cast<std::uint8_t>(is_in_array ? node.flags | BlockFlag::in_array
-                                                       : node.flags & ~BlockFlag::in_array);
-    write_node(tape_.bytes_at(at), node);
+    (is_in_array ? add_flag : remove_flag)(tape_.bytes_at(at), BlockFlag::in_array);
   }
   /// Ends the block at `at`, and links its nested blocks.
   BlockRef close_block(std::size_t at) {
     finish_block(tape_, at);
+    remove_flag(tape_.bytes_at(at), BlockFlag::generates_blocks);
     char* previous = nullptr;
     for (const BlockRef nested : tape_.cursor<BlockRef>(at).items().blocks()) {
       char* const own = tape_.bytes_at(tape_.offset_of(nested));

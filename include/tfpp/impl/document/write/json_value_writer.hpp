@@ -54,6 +54,7 @@ class JsonValueWriter {
 
   /// Writes an expression in any position, instead of failing: the text is only displayed.
   void write_for_display() noexcept;
+  [[nodiscard]] bool is_for_display() const noexcept { return is_for_display_; }
 
   [[nodiscard]] static TextForm form_of(grammar::Reading reading,
                                         const std::optional<Target>& target);

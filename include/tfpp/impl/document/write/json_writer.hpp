@@ -4,9 +4,11 @@
 #include <tfpp/impl/document/model/block_tree.hpp>
 #include <tfpp/impl/document/model/generated_order.hpp>
 #include <tfpp/impl/document/write/json_value_writer.hpp>
+#include <tfpp/impl/language/grammar/attribute_blocks.hpp>
 
 #include <cstddef>
 #include <cstdint>
+#include <string>
 
 /// The write layer: turns a document into Terraform's JSON syntax or native syntax.
 ///
@@ -45,15 +47,21 @@ class JsonWriter {
   void write_block(BlockRef block);
 
   /// Writes a block that is the only one with its type and labels.
-  void write_one(BlockRef block);
+  void write_one(BlockRef block) { write_spelled(block, /*is_alone=*/true); }
 
   /// Writes a block as an array element.
-  void write_element(BlockRef block);
+  void write_element(BlockRef block) { write_spelled(block, /*is_alone=*/false); }
 
   /// Writes a block wrapped in one object per label, for use in an array of its type.
   void write_labeled(BlockRef block);
 
  private:
+  /// Writes `block`, or a copy of it if JSON needs other items or another order.
+  void write_spelled(BlockRef block, bool is_alone);
+  void write_as_stored(BlockRef block, bool is_alone);
+  /// Like `attributes_of`, but remembers the result, because resources are grouped by type.
+  const AttributeBlocks& attributes_for(BlockRef block);
+
   /// Returns whether a reader without schemas could take the block's object for an argument.
   static bool needs_array(BlockRef block) noexcept;
 
@@ -152,6 +160,9 @@ class JsonWriter {
   bool comments_apart_ = false;
   /// The parent of the current block.
   BlockRef around_{};
+  /// The type of the previous resource, and its position in the table.
+  std::string resource_type_{};
+  AttributeBlocks attributes_{};
 };
 
 }  // namespace detail

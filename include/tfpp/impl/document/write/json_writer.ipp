@@ -6,6 +6,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/comment_lines.hpp>
 #include <tfpp/impl/document/write/block_check.hpp>
+#include <tfpp/impl/document/write/generated_once.hpp>
 #include <tfpp/impl/document/write/json_writer.hpp>
 
 #include <cstddef>
@@ -47,22 +48,38 @@ TFPP_INLINE void JsonWriter::write_block(BlockRef block) {
   json_.enter_block(outer);
 }
 
-TFPP_INLINE void JsonWriter::write_one(BlockRef block) {
-  if (!block.is_in_array() && !is_split(block) && !is_general_ &&
-      !(json_.is_from_native() && needs_array(block)))
-    return write_block(block);
-  json_.open('[');
-  json_.next(true);
-  write_element(block);
-  json_.close(']', true);
+TFPP_INLINE void JsonWriter::write_spelled(BlockRef block, bool is_alone) {
+  Tape spelled;
+  if (block.label_count() == 2 && !json_.is_for_display()) {
+    const AttributeBlocks& attributes = attributes_for(block);
+    const OnceSpelling once(is_general_ || json_.is_from_native());
+    if (!attributes.empty() && once.may_change(block, attributes)) {
+      once.append(spelled, block, attributes);
+      block = spelled.cursor<BlockRef>();
+    }
+  }
+  write_as_stored(block, is_alone);
 }
 
-TFPP_INLINE void JsonWriter::write_element(BlockRef block) {
-  if (is_split(block)) {
-    write_parts(block);
-  } else {
-    write_block(block);
+TFPP_INLINE const AttributeBlocks& JsonWriter::attributes_for(BlockRef block) {
+  const std::string_view type = block.row() == grammar::resource_block ? block.label(0) : "";
+  if (type.empty() || !text::same_name(type, resource_type_)) {
+    resource_type_.assign(type.data(), type.size());
+    attributes_ = attributes_of(block);
   }
+  return attributes_;
+}
+
+TFPP_INLINE void JsonWriter::write_as_stored(BlockRef block, bool is_alone) {
+  const bool has_parts = is_split(block);
+  const bool has_array = is_alone && (has_parts || block.is_in_array() || is_general_ ||
+                                      (json_.is_from_native() && needs_array(block)));
+  if (has_array) {
+    json_.open('[');
+    json_.next(true);
+  }
+  has_parts ? write_parts(block) : write_block(block);
+  if (has_array) json_.close(']', true);
 }
 
 TFPP_INLINE bool JsonWriter::needs_array(BlockRef block) noexcept {

@@ -5,6 +5,7 @@
 #include <tfpp/impl/document/write/assumed_blocks.hpp>
 #include <tfpp/impl/files/convert/named_places.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
+#include <tfpp/impl/language/grammar/attribute_blocks.hpp>
 
 #include <optional>
 #include <set>
@@ -26,7 +27,8 @@ class Assumptions {
     for_each_provider_block(document_, [&](const BlockView& block) {
       top_ = block;
       if (syntax == Syntax::native) return find_undecided(block.node(), {}, {});
-      if (!schemas_.of(block) && DocumentAccess::source(document_).syntax == Syntax::native)
+      if (!schemas_.of(block) && !has_attribute_table(block.label(0)) &&
+          DocumentAccess::source(document_).syntax == Syntax::native)
         find_nested(block);
     });
     return std::move(found_);

@@ -57,6 +57,7 @@ class BlockLoader {
       body.schema = state_.context().schemas->of(parent().schema, row, type, views[0], views[1]);
       if (row == grammar::provider_nested_block && parent().array_row != nullptr)
         add_flag(tape.bytes_at(at), BlockFlag::in_array);
+      if (body.schema.is_block()) add_flag(tape.bytes_at(at), BlockFlag::is_known);
     }
     body.is_open = row.content == grammar::Content::provider_schema && !body.schema;
     if (parent().last_block != OpenBody::no_block)

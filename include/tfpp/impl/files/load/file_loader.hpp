@@ -8,6 +8,7 @@
 #include <tfpp/impl/files/load/finding_locator.hpp>
 #include <tfpp/impl/files/load/hcl_loader.hpp>
 #include <tfpp/impl/files/load/json_loader.hpp>
+#include <tfpp/impl/files/load/json_reading.hpp>
 #include <tfpp/impl/files/load/reload.hpp>
 
 #include <cstddef>
@@ -51,7 +52,7 @@ class FileLoader {
     return std::move(DocumentAccess::tape(document));
   }
 
-  /// Like `load`, but produces no diagnostics.
+  /// Like `load`, but produces no diagnostics, and leaves out `JsonReading`.
   Reloaded reload() && {
     if (is_native()) {
       HclPlaces places;
@@ -59,7 +60,7 @@ class FileLoader {
       return {std::move(document_), is_whole, std::move(places)};
     }
     if (!parse(source_.text)) parse_repaired();
-    return {std::move(document_), !error_};
+    return {std::move(document_), !error_, {}, needs_reading_};
   }
 
  private:
@@ -71,6 +72,7 @@ class FileLoader {
   Document finish(Diagnostics& diagnostics) {
     DocumentAccess::source(document_) = std::move(source_);
     if (error_ || !findings_.empty()) report(diagnostics);
+    if (needs_reading_) JsonReading::apply(document_);
     return std::move(document_);
   }
 
@@ -104,6 +106,7 @@ class FileLoader {
     error_ = parse_json(text, loader, utf8).error;
     stopped_at_ = loader.last_token();
     findings_ = loader.finish();
+    needs_reading_ = !value_reading_ && loader.needs_reading();
   }
 
   /// Starts over if the text has invalid Unicode, which Terraform accepts but the parser rejects.
@@ -156,6 +159,7 @@ class FileLoader {
   boost::system::error_code error_{};
   /// The last token that the parser delivered.
   TokenIndex stopped_at_ = no_token;
+  bool needs_reading_ = false;
 };
 
 }  // namespace detail

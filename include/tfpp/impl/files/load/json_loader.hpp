@@ -13,6 +13,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
+#include <tfpp/impl/document/write/generated_once.hpp>
 #include <tfpp/impl/files/load/block_loader.hpp>
 #include <tfpp/impl/files/load/json_value_loader.hpp>
 #include <tfpp/impl/files/load/property_loader.hpp>
@@ -49,6 +50,8 @@ class JsonLoader {
 
   /// Returns the most recently read token.
   [[nodiscard]] TokenIndex last_token() const noexcept { return state_.token(); }
+  /// Returns whether `JsonReading` may have anything to change.
+  [[nodiscard]] bool needs_reading() const noexcept { return needs_reading_; }
   [[nodiscard]] bool must_stop() const noexcept { return values_.is_too_deep(); }
 
   void begin_object() { begin(Tag::object); }
@@ -72,6 +75,8 @@ class JsonLoader {
   }
 
   void text(std::string_view text) {
+    if (text == once_iterator) [[unlikely]]
+      needs_reading_ = true;
     scalar(/*is_null=*/false, [&](LoadedForm form) { values_.append_text(text, form); });
   }
   void number(std::string_view digits) {
@@ -368,6 +373,7 @@ class JsonLoader {
   PropertyLoader properties_;
   BlockLoader blocks_{state_, reporter_};
   PlainArray<Bracket> brackets_{};
+  bool needs_reading_ = false;
 };
 
 }  // namespace detail

@@ -19,6 +19,8 @@ struct Reloaded {
   bool is_whole = false;
   /// Empty for JSON.
   HclPlaces places{};
+  /// Whether `load` would go on to apply `JsonReading`.
+  bool needs_reading = false;
 };
 
 /// Loads `text` with the same target and syntax as `like`. Defined in load.ipp.

@@ -70,6 +70,8 @@ class BuiltLines {
   DocumentPlaces places_;
   /// For each top-level block of the loaded document, the built block, or null if it has no line.
   std::vector<BlockRef> built_{};
+  /// Holds those of them that JSON spells with other items.
+  std::vector<Tape> spelled_{};
 };
 
 }  // namespace detail

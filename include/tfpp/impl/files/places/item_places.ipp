@@ -34,6 +34,10 @@ TFPP_INLINE BodyPlaces::BodyPlaces(const JsonLayout& layout, Id body, const Body
 
 TFPP_INLINE void BodyPlaces::take_property(Id member) {
   const ItemRef item = next_item();
+  if (item.as_block() && item.as_block().row() == grammar::provider_nested_block &&
+      item.name() != grammar::dynamic_block.name &&
+      layout_.is_named(member, grammar::dynamic_block.name))
+    return take_blocks(member, 1, grammar::dynamic_block.name);
   if (!item || !layout_.is_named(member, item.as_comment() ? comment_property : item.name()))
     return;
   const BlockRef block = item.as_block();
@@ -63,6 +67,13 @@ TFPP_INLINE void BodyPlaces::take_blocks(Id value, std::size_t labels, std::stri
 
 TFPP_INLINE void BodyPlaces::take_block(Id body, std::string_view type, bool is_other) {
   const ItemRef item = next_item();
+  if (item.as_block() && item.name() != type && type == grammar::dynamic_block.name) {
+    // The loader has read a `dynamic` block with one element as its content.
+    for_each_child(body, [&](Id member) {
+      if (layout_.is_named(member, grammar::dynamic_content_block.name))
+        take_blocks(member, 0, item.name());
+    });
+  }
   if (!item || !is_block_of(item, type)) return;
   // A free-form body must be an object, so the loader skipped any other value.
   const bool is_free = item.as_block().row().content == grammar::Content::free_form;

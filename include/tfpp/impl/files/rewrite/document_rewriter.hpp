@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/document.hpp>
+#include <tfpp/impl/files/load/json_reading.hpp>
 #include <tfpp/impl/files/load/reload.hpp>
 #include <tfpp/impl/files/rewrite/body_rewriter.hpp>
 
@@ -114,6 +115,9 @@ class DocumentRewriter {
       const ItemRef item = places.places()[i].item;
       if (item.as_block()) numbers.push_back(i);
     }
+    Document read;
+    if (before_.needs_reading) JsonReading::apply(read = before_.document);
+    const Document& loaded = before_.needs_reading ? read : before_.document;
     std::vector<bool> is_taken(entries.size(), false);
     for (std::size_t j = 0; j < after.size(); ++j) {
       if (origins_[j] == BlockTree::none) continue;
@@ -134,7 +138,9 @@ class DocumentRewriter {
       if (block.name() != after[j].item.name()) continue;
       is_taken[from] = true;
       after[j].match = numbers[from];
-      after[j].is_same = spells_same_item(block, after[j].item);
+      after[j].is_same =
+          spells_same_item(block_of(loaded, static_cast<std::uint32_t>(from)), after[j].item);
+      if (after[j].is_same) after[j].item = block;
     }
   }
 

@@ -109,8 +109,10 @@ class Conformer {
     append_items(*body.row, schema, properties_of(body));
     append_comments_on(object, CommentPlace::closing, Attachment::none);
     append_comments_on(object, CommentPlace::after, Attachment::closing_brace);
-    if (body.row == grammar::provider_nested_block && schema.is_block())
+    if (body.row == grammar::provider_nested_block && schema.is_block()) {
+      builder_.mark_known_block(at);
       builder_.set_in_array(at, schema.max_items() != 1 && schema.nesting() != NestingMode::map);
+    }
     builder_.close_block(at);
   }
 

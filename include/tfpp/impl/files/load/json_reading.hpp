@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/document/write/assumed_blocks.hpp>
+#include <tfpp/impl/document/write/generated_once.hpp>
+#include <tfpp/impl/meaning/edit/document_editor.hpp>
+
+#include <cstddef>
+#include <cstdint>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The JSON loader stores one item for each property. This pass then undoes the spelling of
+/// generated_once.hpp, so that the document has the plain blocks that its writer had.
+class JsonReading {
+ public:
+  static void apply(Document& document) {
+    DocumentEditor(document).rebuild([](BlockRef block, std::uint32_t /*entry*/, Tape& out) {
+      JsonReading(out).append(block, attributes_of(block));
+      return DocumentEditor::Fate::rewritten;
+    });
+  }
+
+ private:
+  explicit JsonReading(Tape& out) noexcept : out_(out) {}
+
+  /// Returns the content of a block that has exactly the writer's form, or a null cursor.
+  static BlockRef content_of(BlockRef generator) {
+    if (!is_generated_once(generator) || generator.items().size() != 3) return {};
+    const ValueRef elements = generator.items().value("for_each");
+    const BlockRef content = generator.items().block(grammar::dynamic_content_block.name);
+    const bool is_plain = elements && elements.elements().size() == 1 && content &&
+                          elements.elements().front().tag() == Tag::number &&
+                          !content.may_hold_text(joined({once_iterator, "."}));
+    return is_plain ? content : BlockRef();
+  }
+
+  void append(BlockRef block, const AttributeBlocks& at) {
+    const BlockRef content = at.is_attribute() ? content_of(block) : BlockRef();
+    const BlockRef body = content ? content : block;
+    TapeBuilder builder(out_);
+    const std::size_t start =
+        content ? builder.open_block(grammar::provider_nested_block, at.name(), {}, no_location)
+                : builder.open_like(block);
+    for (const ItemRef item : body.items()) {
+      if (const BlockRef nested = item.as_block()) {
+        append(nested, attributes_of(nested, at));
+      } else if (!item.as_argument() ||
+                 !append_as_blocks(body, item.as_argument(), at[item.name()])) {
+        out_.append(item);
+      }
+    }
+    builder.close_block(start);
+  }
+
+  /// An argument that holds the form must stand for nested blocks. Returns whether it does.
+  bool append_as_blocks(BlockRef parent, ArgumentRef argument, const AttributeBlocks& at) {
+    if (at.first_inside().empty() || !is_undecided(parent, argument) ||
+        !argument.may_hold_text(once_iterator) ||
+        likeness_of(argument.value()) == BlockLikeness::impossible)
+      return false;
+    const BlockExpansion expansion(parent, argument);
+    for (const BlockRef block : expansion.items().blocks()) {
+      const std::size_t start = out_.size();
+      append(block, at);
+      TapeBuilder(out_).set_in_array(start, argument.value().is_list());
+      if (at.is_attribute()) TapeBuilder(out_).mark_known_block(start);
+    }
+    return true;
+  }
+
+  Tape& out_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
