@@ -2,23 +2,41 @@
 #pragma once
 
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/document/tape/cursor.hpp>
+
+#include <cstddef>
+#include <cstdint>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
+
+/// Returns the numbers below `count`, sorted stably. The writers share this copy of `sort`, because
+/// every program compiles them.
+inline PlainArray<std::uint32_t> sorted_indexes(std::size_t count,
+                                                FunctionRef<bool(std::size_t, std::size_t)> less) {
+  PlainArray<std::uint32_t> indexes;
+  for (std::uint32_t i = 0; i < count; ++i) indexes.push_back(i);
+  sort(indexes, less);
+  return indexes;
+}
 
 /// Returns the members of an object in the order of `Order::sorted`: by the text of their keys,
 /// with a string before an expression of the same text.
 TFPP_NOINLINE inline PlainArray<MemberRef> sorted_members(ValueRef object) {
   PlainArray<MemberRef> members;
   for (const MemberRef member : object.members()) members.push_back(member);
-  sort(members, [](MemberRef a, MemberRef b) {
-    const int order = a.key.text().compare(b.key.text());
-    return order != 0 ? order < 0 : a.key.tag() < b.key.tag();
-  });
-  return members;
+  const auto less = [&](std::size_t i, std::size_t j) {
+    const ValueRef a = members[i].key;
+    const ValueRef b = members[j].key;
+    const int order = a.text().compare(b.text());
+    return order != 0 ? order < 0 : a.tag() < b.tag();
+  };
+  PlainArray<MemberRef> sorted;
+  for (const std::uint32_t i : sorted_indexes(members.size(), less)) sorted.push_back(members[i]);
+  return sorted;
 }
 
 /// Returns the members of an object as they are stored, or sorted if `sorts` is set.

@@ -59,11 +59,8 @@ class HclWriter {
   /// Takes a copy, because nested bodies grow `entries_`.
   void write_entry(Entry entry, std::size_t width);
 
-  /// Puts detached comments first, then arguments, and then the blocks in their original order.
+  /// Puts detached comments first, then arguments, and then blocks.
   void reorder(std::size_t first);
-
-  /// Orders top-level items: comments, and then blocks by type and labels.
-  static bool is_sorted_before(ItemRef a, ItemRef b);
 
   const WriteOptions& options_;
   HclValueWriter hcl_;

@@ -5,9 +5,12 @@
 #include <tfpp/impl/document/write/assumed_blocks.hpp>
 #include <tfpp/impl/document/write/block_check.hpp>
 #include <tfpp/impl/document/write/hcl_writer.hpp>
+#include <tfpp/impl/document/write/item_order.hpp>
+#include <tfpp/impl/document/write/json_writer.hpp>
 
 #include <cstddef>
 #include <cstdint>
+#include <string>
 
 namespace tfpp {
 inline namespace v1 {
@@ -27,7 +30,12 @@ TFPP_INLINE void HclWriter::write_document(const Document& document, Output& out
       [&](std::uint32_t entry) {
         items.push_back(tape.cursor<ItemRef>(document.tree().entry(entry).block));
       });
-  if (options_.order == Order::sorted) sort(items, is_sorted_before);
+  Tape sorted;
+  if (options_.order == Order::sorted) {
+    sorted = sorted_blocks(tape, document.tree(), JsonWriter::sorted_text);
+    items.clear();
+    for (const ItemRef item : sorted.items()) items.push_back(item);
+  }
   for (const ItemRef item : items) {
     if (exchange_value(has_text, true)) hcl_.put('\n');
     if (const BlockRef block = item.as_block()) {
@@ -170,21 +178,21 @@ TFPP_INLINE void HclWriter::reorder(std::size_t first) {
   const auto is_meta = [this](const Entry& entry) {
     return hcl_.block() && grammar::find_argument(hcl_.block().row(), entry.item.name()) != nullptr;
   };
+  const NameNumbers generated = generated_types(hcl_.block() ? hcl_.block().items() : Items());
+  const auto key_of = [&](const Entry& entry) {
+    std::string key;
+    append_name_key(key, entry.item, generated);
+    return key;
+  };
   sort(own, [&](const Entry& a, const Entry& b) {
+    if (options_.order == Order::sorted && a.tag == Tag::block && b.tag == Tag::block)
+      return key_of(a) < key_of(b);
     if (a.tag != Tag::argument || b.tag != Tag::argument) return a.tag < b.tag;
     return options_.order == Order::sorted ? a.item.name() < b.item.name()
                                            : is_meta(a) && !is_meta(b);
   });
   entries_.truncate(first);
   entries_.append(own.data(), own.size());
-}
-
-TFPP_INLINE bool HclWriter::is_sorted_before(ItemRef a, ItemRef b) {
-  const BlockRef x = a.as_block();
-  const BlockRef y = b.as_block();
-  if (!x || !y) return a.tag() < b.tag();
-  if (x.row().ordered && x.row() == y.row()) return false;
-  return describe_block(x) < describe_block(y);
 }
 
 }  // namespace detail

@@ -7,10 +7,12 @@
 #include <tfpp/impl/document/model/comment_lines.hpp>
 #include <tfpp/impl/document/write/block_check.hpp>
 #include <tfpp/impl/document/write/generated_once.hpp>
+#include <tfpp/impl/document/write/item_order.hpp>
 #include <tfpp/impl/document/write/json_writer.hpp>
 
 #include <cstddef>
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 namespace tfpp {
@@ -24,7 +26,32 @@ TFPP_INLINE JsonWriter& JsonWriter::keep_comments_apart() noexcept {
 
 TFPP_INLINE void JsonWriter::write_document(const Tape& header, const Tape& tape,
                                             const BlockTree& tree) {
-  PlainArray<ItemRef> comments = comments_in(header.items());
+  if (order_ != Order::sorted) return write_file(header.items(), tape, tree);
+  Tape sorted_header;
+  append_in_order(sorted_header, header.items(), grammar::tfvars_file, order_);
+  const Tape blocks = sorted_blocks(tape, tree, sorted_text);
+  BlockTree groups;
+  for (const ItemRef item : blocks.items()) {
+    if (const BlockRef block = item.as_block()) {
+      groups.add(blocks, block);
+    } else {
+      sorted_header.append(item);
+    }
+  }
+  write_file(sorted_header.items(), blocks, groups);
+}
+
+TFPP_INLINE std::string JsonWriter::sorted_text(BlockRef block) {
+  StringOutput out(256);
+  JsonWriter writer(out,
+                    {.layout = Layout::compact, .order = Order::sorted, .override_file = true});
+  writer.values().write_for_display();
+  writer.write_element(block);
+  return out.take();
+}
+
+TFPP_INLINE void JsonWriter::write_file(Items header, const Tape& tape, const BlockTree& tree) {
+  PlainArray<ItemRef> comments = comments_in(header);
   for (std::uint32_t id = tree.root().first_child; id != BlockTree::none;
        id = tree.group(id).next_sibling) {
     if (tree.group(id).is_comment) comments.push_back(tape.cursor<ItemRef>(tree.group(id).key));
@@ -33,8 +60,8 @@ TFPP_INLINE void JsonWriter::write_document(const Tape& header, const Tape& tape
   json_.open('{');
   bool first = true;
   for (const ItemRef comment : comments) write_if_placed(comment.as_comment(), first);
-  write_header(header.items(), first);
-  first = write_children(tape, tree, 0, first, order_ == Order::sorted);
+  write_plain_items(header, first);
+  first = write_members(tape, tree, tree.root(), first);
   json_.close('}', !first);
   json_.finish();
 }
@@ -58,13 +85,19 @@ TFPP_INLINE void JsonWriter::write_spelled(BlockRef block, bool is_alone) {
       block = spelled.cursor<BlockRef>();
     }
   }
+  if (order_ != Order::insertion && (!json_.block() || !spelled.empty())) {
+    Tape ordered;
+    append_in_order(ordered, block, order_);
+    return write_as_stored(ordered.cursor<BlockRef>(), is_alone);
+  }
   write_as_stored(block, is_alone);
 }
 
 TFPP_INLINE const AttributeBlocks& JsonWriter::attributes_for(BlockRef block) {
   const std::string_view type = block.row() == grammar::resource_block ? block.label(0) : "";
   if (type.empty() || !text::same_name(type, resource_type_)) {
-    resource_type_.assign(type.data(), type.size());
+    resource_type_.clear();
+    resource_type_ += type;
     attributes_ = attributes_of(block);
   }
   return attributes_;
@@ -159,23 +192,6 @@ TFPP_INLINE Items JsonWriter::write_plain_items(Items items, bool& first) {
   return items;
 }
 
-TFPP_INLINE void JsonWriter::write_header(Items items, bool& first) {
-  if (order_ != Order::sorted) {
-    write_plain_items(items, first);
-    return;
-  }
-  PlainArray<ItemRef> arguments;
-  for (const ItemRef item : write_comments(items, first)) {
-    if (item.as_argument()) {
-      arguments.push_back(item);
-    } else {
-      write_comment(item, first);
-    }
-  }
-  sort_by_name(arguments);
-  write_all(arguments, first);
-}
-
 TFPP_INLINE void JsonWriter::write_body(Items items) {
   if (order_ != Order::insertion || is_general_ || json_.is_from_native() ||
       !json_.write_plain_body(items))
@@ -187,12 +203,7 @@ TFPP_NOINLINE TFPP_INLINE void JsonWriter::write_any_body(Items items) {
   json_.open('{');
   bool first = true;
   for (const CommentRef comment : items.comments()) write_if_placed(comment, first);
-  if (order_ == Order::insertion) {
-    first = write_items(items, first);
-  } else {
-    items = write_comments(items, first);
-    first = write_ordered(items, generated_types(items), items, first, false);
-  }
+  first = write_items(items, first);
   json_.close('}', !first);
   comments_ = outer;
 }
@@ -207,76 +218,11 @@ TFPP_INLINE bool JsonWriter::write_items(Items items, bool first) {
     // Each group is written at the position of its first block.
     if (group != BlockTree::none && base.offset_of(block) == first_block(groups, group)) {
       json_.next(exchange_value(first, false));
-      write_member(base, groups, group, false);
+      write_member(base, groups, group);
       group = groups.group(group).next_sibling;
     }
     items = write_plain_items(items.after(block), first);
   }
-  return first;
-}
-
-TFPP_INLINE bool JsonWriter::write_ordered(Items items, const NameNumbers& generated,
-                                           Items ordinary, bool first, bool keeps_blocks) {
-  PlainArray<ItemRef> arguments;
-  for (const ArgumentRef argument : ordinary.arguments())
-    if (!generated.contains(argument.name())) arguments.push_back(argument);
-  PlainArray<ItemRef> before_generated;
-  PlainArray<ItemRef> after_generated;
-  bool generates = false;
-  for (const ItemRef item : items) {
-    generates = generates || is_dynamic_block(item);
-    if (item.as_comment()) write_comment(item, first);
-    if (item.as_argument() && generated.contains(item.name()))
-      (generates ? after_generated : before_generated).push_back(item);
-  }
-  const TapeOrigin base(json_.block());
-  const BlockTree groups = group_blocks(items);
-  if (order_ == Order::canonical) {
-    write_meta_first(arguments, first);
-  } else {
-    sort_by_name(arguments);
-    if (!generates && !keeps_blocks) return write_sorted(arguments, base, groups, first);
-    write_all(arguments, first);
-  }
-  write_all(before_generated, first);
-  first =
-      write_members(base, groups, groups.root(), first, order_ == Order::sorted && !keeps_blocks);
-  write_all(after_generated, first);
-  return first;
-}
-
-TFPP_INLINE void JsonWriter::sort_by_name(PlainArray<ItemRef>& arguments) {
-  sort(arguments, [](ItemRef a, ItemRef b) { return a.name() < b.name(); });
-}
-
-TFPP_INLINE void JsonWriter::write_all(const PlainArray<ItemRef>& arguments, bool& first) {
-  for (const ItemRef argument : arguments)
-    json_.write_argument(argument.as_argument(), exchange_value(first, false));
-}
-
-TFPP_INLINE void JsonWriter::write_meta_first(const PlainArray<ItemRef>& arguments, bool& first) {
-  const grammar::BlockType& row = json_.block().row();
-  for (const bool meta : {true, false}) {
-    for (const ItemRef argument : arguments) {
-      if ((grammar::find_argument(row, argument.name()) != nullptr) == meta)
-        json_.write_argument(argument.as_argument(), exchange_value(first, false));
-    }
-  }
-}
-
-TFPP_INLINE bool JsonWriter::write_sorted(const PlainArray<ItemRef>& arguments, TapeOrigin base,
-                                          const BlockTree& groups, bool first) {
-  const ItemRef* argument = arguments.begin();
-  const auto write_arguments_before = [&](ValueRef type) {
-    for (; argument != arguments.end() && (!type || argument->name() < type.text()); ++argument)
-      json_.write_argument(argument->as_argument(), exchange_value(first, false));
-  };
-  for (const ValueRef type : keys_of(base, groups, groups.root())) {
-    write_arguments_before(type);
-    json_.next(exchange_value(first, false));
-    write_member(base, groups, groups.find_child(base, 0, type.text()), true);
-  }
-  write_arguments_before({});
   return first;
 }
 
@@ -302,33 +248,8 @@ TFPP_INLINE std::size_t JsonWriter::first_block(const BlockTree& tree, std::uint
   return tree.entry(tree.group(id).first_entry).block;
 }
 
-TFPP_INLINE PlainArray<ValueRef> JsonWriter::keys_of(TapeOrigin base, const BlockTree& tree,
-                                                     const BlockTree::Group& parent, bool sorts) {
-  PlainArray<ValueRef> keys;
-  for (std::uint32_t id = parent.first_child; id != BlockTree::none;
-       id = tree.group(id).next_sibling) {
-    if (!tree.group(id).is_comment) keys.push_back(base.cursor<ValueRef>(tree.group(id).key));
-  }
-  if (sorts) sort_by_text(keys);
-  return keys;
-}
-
-TFPP_INLINE bool JsonWriter::write_children(TapeOrigin base, const BlockTree& tree,
-                                            std::uint32_t parent, bool first, bool sorts) {
-  if (!sorts) return write_members(base, tree, tree.group(parent), first, false);
-  for (std::uint32_t id = tree.group(parent).first_child; id != BlockTree::none;
-       id = tree.group(id).next_sibling) {
-    if (tree.group(id).is_comment) write_comment(base.cursor<ItemRef>(tree.group(id).key), first);
-  }
-  for (const ValueRef child : keys_of(base, tree, tree.group(parent))) {
-    json_.next(exchange_value(first, false));
-    write_member(base, tree, tree.find_child(base, parent, child.text()), true);
-  }
-  return first;
-}
-
 TFPP_INLINE bool JsonWriter::write_members(TapeOrigin base, const BlockTree& tree,
-                                           const BlockTree::Group& parent, bool first, bool sorts) {
+                                           const BlockTree::Group& parent, bool first) {
   for (std::uint32_t id = parent.first_child; id != BlockTree::none;
        id = tree.group(id).next_sibling) {
     if (tree.group(id).is_comment) {
@@ -344,19 +265,19 @@ TFPP_INLINE bool JsonWriter::write_members(TapeOrigin base, const BlockTree& tre
           static_cast<std::ptrdiff_t>(tree.group(after).key - tree.group(id).key));
     }
     json_.next(exchange_value(first, false));
-    write_member(base, tree, id, sorts);
+    write_member(base, tree, id);
   }
   return first;
 }
 
-TFPP_INLINE void JsonWriter::write_member(TapeOrigin base, const BlockTree& tree, std::uint32_t id,
-                                          bool sorts) {
+TFPP_INLINE void JsonWriter::write_member(TapeOrigin base, const BlockTree& tree,
+                                          std::uint32_t id) {
   const BlockTree::Group& node = tree.group(id);
   json_.key(base.cursor<ValueRef>(node.key));
   if (node.first_entry == BlockTree::none) {
-    if (is_general_) return write_labels_apart(base, tree, id, sorts);
+    if (is_general_) return write_labels_apart(base, tree, node);
     json_.open('{');
-    write_children(base, tree, id, true, sorts);
+    write_members(base, tree, node, true);
     json_.close('}', true);
     return;
   }
@@ -380,38 +301,27 @@ TFPP_INLINE void JsonWriter::write_member(TapeOrigin base, const BlockTree& tree
 }
 
 TFPP_INLINE void JsonWriter::write_labels_apart(TapeOrigin base, const BlockTree& tree,
-                                                std::uint32_t parent, bool sorts) {
-  json_.write_array(keys_of(base, tree, tree.group(parent), sorts), [&](ValueRef label) {
+                                                const BlockTree::Group& parent) {
+  json_.open('[');
+  for (std::uint32_t id = parent.first_child; id != BlockTree::none;
+       id = tree.group(id).next_sibling) {
+    json_.next(id == parent.first_child);
     json_.open('{');
     json_.next(true);
-    write_member(base, tree, tree.find_child(base, parent, label.text()), sorts);
+    write_member(base, tree, id);
     json_.close('}', true);
-  });
+  }
+  json_.close(']', true);
 }
 
 TFPP_INLINE void JsonWriter::write_parts(BlockRef block) {
   const BlockRef outer = json_.enter_block(block);
   json_.open('[');
   const Items body = block.items();
-  const NameNumbers generated = generated_types(body);
   for (ItemRef start = body.front(); start;) {
-    const bool is_first_part = start == body.front();
     const ItemRef end = next_part(body.from(start));
-    const Items part = body.from(start).before(end);
-    json_.next(is_first_part);
-    if (order_ == Order::insertion) {
-      write_body(part);
-    } else {
-      // When reordering, all arguments go into the first part. Each later part starts with the
-      // block that forced the split.
-      const Comments around = exchange_value(comments_, {nullptr, part, false});
-      json_.open('{');
-      bool first = true;
-      const Items rest = write_comments(part, first);
-      first = write_ordered(rest, generated, is_first_part ? body : Items(), first, true);
-      json_.close('}', !first);
-      comments_ = around;
-    }
+    json_.next(start == body.front());
+    write_body(body.from(start).before(end));
     start = end;
   }
   json_.close(']', true);
