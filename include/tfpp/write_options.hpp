@@ -202,6 +202,10 @@ struct WriteOptions {
   /// over lines where it would pass this column. 0 breaks none. It has no effect on JSON.
   /// @see docs/reference/syntaxes.md
   unsigned line_width = 0;
+  /// In native syntax, writes a list such as a security group's `ingress` as nested blocks, without
+  /// its null members. Scanners read only that form. It has no effect on JSON.
+  /// @see docs/reference/json-syntax.md
+  bool attributes_as_blocks = false;
 };
 
 /// Options for `Document::save`.

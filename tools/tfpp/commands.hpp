@@ -93,6 +93,7 @@ struct ConvertArguments {
   std::string scope{};
   /// For native syntax: see `tfpp::WriteOptions`.
   unsigned line_width = 100;
+  bool attributes_as_blocks = false;
 };
 /// Converts a file, or the files of a module, to `syntax`.
 [[nodiscard]] Exit convert(const ConvertArguments& arguments, tfpp::Syntax syntax);

@@ -164,7 +164,8 @@ Exit convert(const ConvertArguments& arguments, tfpp::Syntax syntax) {
                      {.target = input.target(),
                       .schemas = input.schemas(),
                       .form = arguments.general ? tfpp::Form::general : tfpp::Form::concise,
-                      .line_width = arguments.line_width},
+                      .line_width = arguments.line_width,
+                      .attributes_as_blocks = arguments.attributes_as_blocks},
                      syntax);
   };
   constexpr std::string_view remedy =

@@ -278,6 +278,8 @@ struct CommandLine {
     hcl = add_conversion("hcl", "Convert to native syntax", output);
     hcl->add_option("--line-width", convert_arguments.line_width,
                     "Break expressions that pass this column; 0 breaks none (default: 100)");
+    hcl->add_flag("--attributes-as-blocks", convert_arguments.attributes_as_blocks,
+                  "Write a list such as a security group's ingress as blocks, for scanners");
     json = add_conversion("json", "Convert to JSON syntax", output);
     json->add_flag("--general", convert_arguments.general,
                    "Alternate arrays and objects at every level");

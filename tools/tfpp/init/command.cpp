@@ -199,6 +199,7 @@ void complete(ProjectContents& contents, const InitArguments& arguments,
         "given", "ignored", "includes", "invalid_roots", "plan_options", "program",
         "program_literal", "providers", "settings", "sources", "target", "with_schemas"})
     parts.try_emplace(name);
+  parts.try_emplace("attributes_as_blocks", "true");
   conditions.insert({{"converted", is_converted},
                      {"copies", false},
                      {"document", output == "."},

@@ -249,6 +249,7 @@ void Conversion::add_template_values() {
   parts["output_literal"] = literal_of_output(converted_.output);
   parts["declarations"] = sources_.declarations;
   parts["folders"] = sources_.folders;
+  if (sources_.has_attribute_lists) parts["attributes_as_blocks"] = "false";
   parts["ignored"] = steps_.ignored;
   for (const auto& file : sources_.texts) parts["sources"] += "\n  " + file.first;
   for (const std::string& root : findings_.invalid_roots)

@@ -6,6 +6,7 @@
 #include "../terminal.hpp"
 #include <tfpp/convert.hpp>
 #include <tfpp/impl/check/held_files.hpp>
+#include <tfpp/impl/document/write/list_blocks.hpp>
 #include <tfpp/impl/files/convert/cpp_names.hpp>
 
 #include <algorithm>
@@ -82,11 +83,22 @@ class SourceWriter {
  private:
   [[nodiscard]] std::vector<tfpp::detail::CppFile> code_of(const std::string& path,
                                                            const tfpp::LoadedDirectory& module,
-                                                           const std::string& scope) const {
+                                                           const std::string& scope) {
     const tfpp::Schemas* const schemas = converted_.options.schemas;
+    std::vector<tfpp::LoadedFile> files = files_of(converted_, path, module);
+    for (const tfpp::LoadedFile& file : files)
+      if (tfpp::file_syntax(file.path) == tfpp::Syntax::native) note_attribute_lists(file.document);
     return tfpp::detail::cpp_files(
-        files_of(converted_, path, module),
+        std::move(files),
         {.scope = scope, .schemas = schemas, .classes = schemas == nullptr ? "" : "infra"});
+  }
+
+  void note_attribute_lists(const tfpp::Document& document) {
+    tfpp::detail::Tape respelled;
+    tfpp::detail::ListBlocks lists(respelled);
+    for (const tfpp::BlockView& block : document.blocks())
+      lists.append(block.node(), tfpp::detail::attributes_of(block.node()));
+    if (lists.has_changed()) out_.has_attribute_lists = true;
   }
 
   /// Adds a source file for each converted file of a folder, and returns the calls that add their

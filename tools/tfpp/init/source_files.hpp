@@ -20,6 +20,8 @@ struct SourceFiles {
   std::string folders{};
   /// For each folder that the project has already: the calls to add to its statement.
   std::map<std::string, std::string> more_files{};
+  /// Whether a file has a list that `WriteOptions::attributes_as_blocks` would respell.
+  bool has_attribute_lists = false;
 };
 
 /// Returns the configuration files of one version of a folder, with their bare names as paths.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/evaluate/value.hpp>
+#include <tfpp/impl/files/schema/legacy_bodies.hpp>
 #include <tfpp/impl/meaning/evaluate/provider_functions.hpp>
 #include <tfpp/schema/schemas.hpp>
 #include <tfpp/type.hpp>
@@ -40,9 +41,7 @@ class SchemaTypes {
     return type.is(EvaluatedKind::object) && objects_.contains(&type.attributes());
   }
 
-  /// Returns whether a body uses only types that the legacy provider SDK can express. Only then
-  /// does Terraform let blocks stand for attributes.
-  bool is_legacy(SchemaItem body);
+  bool is_legacy(SchemaItem body) { return legacy_.contains(body); }
 
   const ProviderFunctions& functions_of(const ProviderSchema& provider, bool may_have_others);
 
@@ -59,13 +58,11 @@ class SchemaTypes {
 
   void note(const EvaluatedType& type);
 
-  static bool is_legacy_type(SchemaType type) noexcept;
-
   static void add(SchemaItem function, ProviderFunctions& functions);
 
   std::unordered_map<const void*, EvaluatedType> types_[2]{};
   std::unordered_map<const void*, EvaluatedValue> instances_{};
-  std::unordered_map<const void*, bool> legacy_{};
+  LegacyBodies legacy_{};
   std::unordered_set<const void*> objects_{};
   std::map<const ProviderSchema*, ProviderFunctions> functions_{};
 };

@@ -44,16 +44,6 @@ TFPP_INLINE const EvaluatedValue& SchemaTypes::instance(SchemaItem schema) {
   return entry->second;
 }
 
-TFPP_INLINE bool SchemaTypes::is_legacy(SchemaItem body) {
-  const void* key = body.type().record().identity();
-  if (const auto known = legacy_.find(key); known != legacy_.end()) return known->second;
-  const SchemaRange<SchemaItem> items = body.items();
-  return legacy_[key] = std::all_of(items.begin(), items.end(), [this](SchemaItem item) {
-           return item.is_block() ? is_legacy(item)
-                                  : !item.is_nested_attribute() && is_legacy_type(item.type());
-         });
-}
-
 TFPP_INLINE const ProviderFunctions& SchemaTypes::functions_of(const ProviderSchema& provider,
                                                                bool may_have_others) {
   const auto [entry, is_new] =
@@ -96,13 +86,6 @@ TFPP_INLINE EvaluatedType SchemaTypes::type_of(SchemaItem item, Use use) {
 
 TFPP_INLINE void SchemaTypes::note(const EvaluatedType& type) {
   if (type.is(EvaluatedKind::object)) objects_.insert(&type.attributes());
-}
-
-TFPP_INLINE bool SchemaTypes::is_legacy_type(SchemaType type) noexcept {
-  if (type.kind() == Kind::tuple || type.kind() == Kind::object) return false;
-  const SchemaType element = type.element();
-  if (type.kind() == Kind::map && element.kind() == Kind::object) return false;
-  return !element.is_collection() || grammar::is_primitive(value_kind(element.element().kind()));
 }
 
 TFPP_INLINE void SchemaTypes::add(SchemaItem function, ProviderFunctions& functions) {

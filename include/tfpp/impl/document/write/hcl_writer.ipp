@@ -7,6 +7,7 @@
 #include <tfpp/impl/document/write/hcl_writer.hpp>
 #include <tfpp/impl/document/write/item_order.hpp>
 #include <tfpp/impl/document/write/json_writer.hpp>
+#include <tfpp/impl/document/write/list_blocks.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -51,6 +52,9 @@ TFPP_INLINE void HclWriter::write_document(const Document& document, Output& out
 
 TFPP_INLINE void HclWriter::write_block(BlockRef block) {
   const BlockRef outer = hcl_.block();
+  Tape respelled;
+  if (options_.attributes_as_blocks && !outer)
+    block = ListBlocks(respelled).append(block, attributes_of(block));
   if (!options_.override_file) check_finished(block, outer, around_);
   Items items = block.items();
   for (; !items.empty() && is_comment_on(items.front(), Attachment::block);

@@ -4,6 +4,7 @@
 #include <tfpp/impl/document/model/body_object.hpp>
 #include <tfpp/impl/document/model/comment_functions.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
+#include <tfpp/impl/files/schema/legacy_bodies.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/meaning/compare/body_parts.hpp>
@@ -25,7 +26,7 @@ namespace detail {
 /// require. See `conform`.
 class Conformer {
  public:
-  Conformer(const ModuleSchemas& schemas, Tape& tape) noexcept
+  Conformer(const ModuleSchemas& schemas, Tape& tape)
       : schemas_(schemas), tape_(tape), builder_(tape) {}
 
   /// Appends the converted copy of a top-level block.
@@ -98,6 +99,7 @@ class Conformer {
     for (std::size_t i = 0; i < body.label_count; ++i)
       labels[i] = texts[i] = written_label(body, i);
     const SchemaItem schema = schemas_.of(parent, *body.row, property.name, labels[0], labels[1]);
+    if (!parent) resource_ = schema;
     const text::KeyText type =
         property.word ? property.word.as_key() : text::KeyText::from_text(property.name);
     const std::size_t at =
@@ -253,6 +255,8 @@ class Conformer {
       tape_.append(argument.value);
     } else {
       builder_.mark_known(at, item.is_attribute_as_blocks());
+      if (item.is_attribute_as_blocks() && legacy_.contains(resource_))
+        builder_.mark_block_syntax(at);
       append_value(argument.value, item.type(), item.is_nested_attribute());
     }
     attach_comments(
@@ -307,6 +311,9 @@ class Conformer {
   const ModuleSchemas& schemas_;
   Tape& tape_;
   TapeBuilder builder_;
+  /// The schema of the outermost block that has one.
+  SchemaItem resource_{};
+  LegacyBodies legacy_{};
   bool is_from_blocks_ = false;
   /// The value of the argument that is being converted, and its comments.
   ValueRef root_{};
