@@ -249,6 +249,8 @@ tfpp_add_test(laws RANDOM
   laws/calls.test.cpp
   laws/views.test.cpp)
 tfpp_add_test(load RANDOM
+  write/attribute_blocks.test.cpp
+  write/sorted.test.cpp
   convert.test.cpp
   diagnostic.test.cpp
   diagnostic/finding.test.cpp
@@ -521,7 +523,8 @@ tfpp_add_test(laws_judged CONFORMANCE RANDOM
   laws/deployments.test.cpp
   laws/guards.test.cpp
   laws/merges.test.cpp
-  laws/modules.test.cpp)
+  laws/modules.test.cpp
+  laws/syntaxes.test.cpp)
 # judges.sh runs these two again with other versions of Terraform and with OpenTofu.
 tfpp_add_test(functions_judged CONFORMANCE RANDOM
   conformance/functions/collections.test.cpp

@@ -28,8 +28,11 @@ struct CommentCode {
                     std::size_t at, std::size_t offset_of_value);
   /// Emits a value with its comments.
   void (*send)(ValueSink& sink, const StoredValue& value);
-  /// Emits the first argument of `items` with the comments that a program has given it.
+  /// Emits the first argument of `items` with its comments.
   void (*send_argument)(ValueSink& sink, Items items);
+  /// Emits those comments among `items` that are on the block itself, or else those that stand
+  /// alone.
+  void (*send_own)(ValueSink& sink, Items items, CommentPlace place, bool is_on_block);
   /// Prints a value in native syntax with the comments inside it.
   void (*print)(text::ShortText& out, const ValueView& value);
   /// Prints the argument of a call on its own line, with all its comments, and followed by `end`.

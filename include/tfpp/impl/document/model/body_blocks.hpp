@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/document/model/attribute_positions.hpp>
 #include <tfpp/impl/document/model/body_arguments.hpp>
 #include <tfpp/impl/document/model/body_object.hpp>
 
@@ -29,8 +30,20 @@ inline const grammar::BlockType& place_nested(const grammar::BlockType& parent, 
   return row;
 }
 
+inline void nest_body(BodyStorage& parent, const Name& type, Labels labels, const BodyStorage& body,
+                      const std::source_location& where);
+
+/// Returns the first object of `list` if it has a member for each of `items`, or else a null
+/// cursor. Terraform would ignore a misspelled member of an object that is otherwise complete.
+inline ValueRef model_for(Items items, ValueRef list) noexcept {
+  const ValueRef first = list.elements().front();
+  for (const ItemRef item : items)
+    if (first && !item.as_comment() && !first.member(item.name())) return {};
+  return first;
+}
+
 /// Appends a nested block to the argument of the same name, since they share one JSON key.
-/// Returns false if there is no such argument.
+/// Returns false if there is no such argument, or if it was empty and has made way for the block.
 /// @param is_list Whether to store a list even for a single block.
 /// @throws Error if the argument's value cannot represent blocks.
 inline bool extend_argument(BodyStorage& parent, const Name& type, Labels labels,
@@ -48,6 +61,14 @@ inline bool extend_argument(BodyStorage& parent, const Name& type, Labels labels
   }
   const ValueRef value = existing.value();
   if (!value.is_null() && !may_be_blocks(value)) fail_argument_exists(type.view());
+  const bool is_attribute = !is_list && attributes_of(parent.block())[type.view()].is_attribute();
+  if (is_attribute && value.empty()) {
+    // A block that throws must do so before the argument is gone.
+    BodyStorage trial(parent.row());
+    nest_body(trial, type, labels, body, no_location);
+    parent.erase(existing);
+    return false;
+  }
   if (follows_generator && !is_list) {
     const std::size_t at = parent.tape().size();
     parent.commit_argument(
@@ -57,8 +78,12 @@ inline bool extend_argument(BodyStorage& parent, const Name& type, Labels labels
     return true;
   }
   // Comments are placed by name, which finds only the first of two such arguments.
-  const CommentCode* const code = parent.generates_blocks() ? nullptr : body.comment_code();
-  const Value extended(ExtendedBlocks{value, is_list, labels, {items, code}});
+  const bool is_data = is_list || is_attribute;
+  parent.note_comments(body.comment_code());
+  const CommentCode* const code =
+      parent.generates_blocks() && !is_data ? nullptr : parent.comment_code();
+  const ValueRef model = is_attribute ? model_for(items, value) : ValueRef();
+  const Value extended(ExtendedBlocks{value, is_list, labels, {items, code, is_data, model}});
   replace_argument(parent, existing, type, extended);
   place_comments(parent, type, extended);
   return true;

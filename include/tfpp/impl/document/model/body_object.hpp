@@ -17,8 +17,13 @@ namespace detail {
 /// the order of static and generated blocks.
 struct BodyObject {
   Items items;
-  /// If not null, the comments that a program has placed stay with their items, and not in `"//"`.
+  /// If not null, the comments on items stay with them, and not in `"//"`.
   const CommentCode* code = nullptr;
+  /// Whether Terraform reads the object as a value, in which `"//"` would be a member. With `code`,
+  /// the body's own comments then stand above the object.
+  bool is_data = false;
+  /// A null cursor, or an object. Those of its members that the body lacks are added as nulls.
+  ValueRef model{};
 
   friend void emit_value(ValueSink& sink, const BodyObject& body) { body.send(sink, {}, false); }
 
@@ -41,7 +46,7 @@ struct BodyObject {
     sink.begin_list();
     for (Items rest = items; !rest.empty();) {
       const ItemRef next = next_part(rest);
-      BodyObject{rest.before(next), code}.emit_items(sink);
+      BodyObject{rest.before(next), code, is_data}.emit_items(sink);
       rest = rest.from(next);
     }
     sink.end_list();
@@ -50,6 +55,8 @@ struct BodyObject {
 
   void emit_items(ValueSink& sink) const {
     bool has_comment = false;
+    if (code != nullptr && is_data)
+      code->send_own(sink, items, CommentPlace::above, /*is_on_block=*/true);
     sink.begin_object();
     Items rest = items;
     Items since_argument = items;
@@ -67,19 +74,22 @@ struct BodyObject {
       }
       if (!is_comment_on(item, Attachment::next_argument)) rest = items.after(item);
     }
+    for (const MemberRef member : model ? model.members() : NodeRange<MemberRef>()) {
+      if (items.find(member.key.text()) || member.key.text() == "//") continue;
+      sink.key(member.key.text(), false);
+      sink.null();
+    }
     emit_standalone(sink, since_argument, CommentPlace::closing);
     sink.end_object();
   }
 
   void emit_standalone(ValueSink& sink, Items part, CommentPlace place) const {
-    if (code == nullptr) return;
-    for (const CommentRef comment : part.comments())
-      if (comment.is_placed() && comment.path().empty())
-        send_comment(sink, {comment.text(), place, code});
+    if (code != nullptr) code->send_own(sink, part, place, /*is_on_block=*/false);
   }
 
   [[nodiscard]] bool stays_in_place(CommentRef comment) const noexcept {
-    return code != nullptr && comment.is_placed();
+    return code != nullptr && !comment.value() &&
+           (is_data || comment.attachment() != Attachment::block);
   }
 
   /// Emits the other comments under one key.
@@ -108,7 +118,7 @@ struct BodyObject {
     if (is_list) sink.begin_list();
     for (const BlockRef block : items.from(first).blocks()) {
       if (block.type() != type) continue;
-      BodyObject{block.items(), code}.send(sink, LabelTexts(block), is_list);
+      BodyObject{block.items(), code, is_data}.send(sink, LabelTexts(block), is_list);
     }
     if (is_list) sink.end_list();
   }

@@ -166,14 +166,6 @@ TFPP_INLINE void BodyStore::add_block(const BodyStore& block) {
   nest_block(storage_, block.storage_);
 }
 
-TFPP_INLINE void BodyStore::add_block_to_list(const Name& type, const BodyStore& body) {
-  if (&body == this) return add_block_to_list(type, BodyStore(body));
-  if (!storage_.argument(type.key()))
-    return set(type, ExtendedBlocks{{}, true, {}, {body.items(), body.storage_.comment_code()}});
-  change_or_undo(storage_, type.view(),
-                 [&] { extend_argument(storage_, type, {}, body.storage_, true); });
-}
-
 TFPP_INLINE void BodyStore::add_items(const BodyStore& body) {
   append_body(storage_, body.storage_);
 }

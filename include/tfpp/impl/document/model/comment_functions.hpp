@@ -46,12 +46,12 @@ inline void rewrite_argument(BodyStorage& body, const CommentedItem& old, Argume
   body.note_comments(&comment_code());
 }
 
-/// Emits `item`, a part of `root`, with the comments that a program has placed.
+/// Emits `item`, a part of `root`, with its comments.
 inline void emit_with_comments(ValueSink& sink, ValueRef root, ValueRef item,
                                const ValueComments& comments) {
   const auto send = [&](CommentPlace place) {
-    comments.for_each(root, item, place, [&](std::string_view text, bool is_placed) {
-      if (is_placed) send_comment(sink, {text, place, &comment_code()});
+    comments.for_each(root, item, place, [&](std::string_view text, bool /*is_placed*/) {
+      send_comment(sink, {text, place, &comment_code()});
     });
   };
   send(CommentPlace::above);
@@ -97,6 +97,14 @@ inline void send_argument(ValueSink& sink, Items items) {
   const CommentedItem commented = take_item(items);
   const ValueRef value = commented.item.as_argument().value();
   emit_with_comments(sink, value, value, comments_of(commented));
+}
+
+inline void send_own(ValueSink& sink, Items items, CommentPlace place, bool is_on_block) {
+  for (const CommentRef comment : items.comments()) {
+    if (!comment.value() && comment.attachment() < Attachment::next_argument &&
+        (comment.attachment() == Attachment::block) == is_on_block)
+      send_comment(sink, {comment.text(), place, &comment_code()});
+  }
 }
 
 inline void print(text::ShortText& out, const ValueView& view) {
@@ -165,9 +173,9 @@ inline void replace(BodyStorage& body, std::size_t existing, std::size_t last) {
 
 TFPP_HIDDEN inline const CommentCode& comment_code() noexcept {
   using namespace comment_functions;
-  static constexpr CommentCode code{record,        take_part,      send,  send_argument,
-                                    print,         print_argument, place, place_on_new,
-                                    place_on_body, replace};
+  static constexpr CommentCode code{record,       take_part,     send,           send_argument,
+                                    send_own,     print,         print_argument, place,
+                                    place_on_new, place_on_body, replace};
   return code;
 }
 

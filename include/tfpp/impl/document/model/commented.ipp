@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/body_blocks.hpp>
 #include <tfpp/impl/document/model/body_errors.hpp>
 #include <tfpp/impl/document/model/body_store.hpp>
 #include <tfpp/impl/document/model/comment_functions.hpp>
@@ -96,6 +97,16 @@ TFPP_INLINE void BodyStore::comment_on(std::string_view path, CommentPlace place
 
 TFPP_INLINE void BodyStore::comment_at_end(std::string_view text) {
   change_or_undo(storage_, {}, [&] { insert_placed(storage_, {}, Attachment::none, text); });
+}
+
+TFPP_INLINE void BodyStore::add_block_to_list(const Name& type, const BodyStore& body) {
+  if (&body == this) return add_block_to_list(type, BodyStore(body));
+  storage_.note_comments(&comment_code());
+  if (!storage_.argument(type.key()))
+    return set(type,
+               ExtendedBlocks{{}, true, {}, {body.items(), &comment_code(), /*is_data=*/true}});
+  change_or_undo(storage_, type.view(),
+                 [&] { extend_argument(storage_, type, {}, body.storage_, true); });
 }
 
 TFPP_INLINE BodyStore&& BodyStore::with_moving_comments() && noexcept {

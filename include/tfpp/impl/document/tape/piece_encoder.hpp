@@ -4,6 +4,7 @@
 #include <tfpp/expr/native.hpp>
 #include <tfpp/expr/value_view.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/tape/sorted_members.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
 
 #include <cstddef>
@@ -27,14 +28,6 @@ TFPP_NOINLINE inline bool means_its_text(ValueRef key) noexcept {
 /// Returns whether two key or string nodes are equal.
 inline bool same_text(ValueRef a, ValueRef b) noexcept {
   return a.text() == b.text() && (a.has_form_of(b) || (means_its_text(a) && means_its_text(b)));
-}
-
-/// Sorts keys or strings by text, breaking ties by tag.
-inline void sort_by_text(PlainArray<ValueRef>& nodes) {
-  sort(nodes, [](ValueRef a, ValueRef b) {
-    const int order = a.text().compare(b.text());
-    return order != 0 ? order < 0 : a.tag() < b.tag();
-  });
 }
 
 [[noreturn]] inline void fail_depth() {
@@ -209,13 +202,11 @@ class KeyCheck {
     }
   }
   TFPP_NOINLINE static void sort(const Tape& tape, std::size_t first) {
-    PlainArray<ValueRef> keys;
+    ValueRef previous;
     for (const MemberRef member :
-         NodeRange<MemberRef>(tape.bytes_at(first), tape.bytes_at(tape.size())))
-      keys.push_back(member.key);
-    sort_by_text(keys);
-    for (std::size_t i = 1; i < keys.size(); ++i) {
-      if (same_text(keys[i - 1], keys[i])) fail_repeated_key(keys[i].text());
+         sorted_members({tape.bytes_at(first), tape.bytes_at(tape.size())})) {
+      if (previous && same_text(previous, member.key)) fail_repeated_key(member.key.text());
+      previous = member.key;
     }
   }
 

@@ -25,9 +25,9 @@ inline PlainArray<std::uint32_t> sorted_indexes(std::size_t count,
 
 /// Returns the members of an object in the order of `Order::sorted`: by the text of their keys,
 /// with a string before an expression of the same text.
-TFPP_NOINLINE inline PlainArray<MemberRef> sorted_members(ValueRef object) {
+TFPP_NOINLINE inline PlainArray<MemberRef> sorted_members(NodeRange<MemberRef> stored) {
   PlainArray<MemberRef> members;
-  for (const MemberRef member : object.members()) members.push_back(member);
+  for (const MemberRef member : stored) members.push_back(member);
   const auto less = [&](std::size_t i, std::size_t j) {
     const ValueRef a = members[i].key;
     const ValueRef b = members[j].key;
@@ -41,7 +41,7 @@ TFPP_NOINLINE inline PlainArray<MemberRef> sorted_members(ValueRef object) {
 
 /// Returns the members of an object as they are stored, or sorted if `sorts` is set.
 inline PlainArray<MemberRef> members_in_order(ValueRef object, bool sorts) {
-  if (sorts) return sorted_members(object);
+  if (sorts) return sorted_members(object.members());
   PlainArray<MemberRef> members;
   for (const MemberRef member : object.members()) members.push_back(member);
   return members;

@@ -247,7 +247,7 @@ TFPP_NOINLINE TFPP_FLATTEN TFPP_INLINE void HclValueWriter::write_object(ValueRe
 
 TFPP_INLINE void HclValueWriter::push_members(ValueRef object) {
   if (options_.order == Order::sorted && (comments_.rest.empty() || comments_.are_sorted)) {
-    const PlainArray<MemberRef> sorted = sorted_members(object);
+    const PlainArray<MemberRef> sorted = sorted_members(object.members());
     return members_.append(sorted.data(), sorted.size());
   }
   for (const MemberRef member : object.members()) members_.push_back(member);

@@ -87,7 +87,7 @@ TFPP_INLINE void JsonValueWriter::write_object(ValueRef object, TextForm form) {
   open('{');
   bool first = true;
   if (sorts_ && !may_order_blocks(object.members())) {
-    for (const MemberRef member : sorted_members(object))
+    for (const MemberRef member : sorted_members(object.members()))
       write_member(member, exchange_value(first, false), form);
   } else {
     for (const MemberRef member : object.members())

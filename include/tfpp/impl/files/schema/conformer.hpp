@@ -237,7 +237,7 @@ class Conformer {
                           const Tape& blocks) {
     Tape stripped;
     for (const BlockRef block : blocks.items().blocks()) move_comments_out(block, item, stripped);
-    const Value body(BodyObject{stripped.items(), &comment_code()});
+    const Value body(BodyObject{stripped.items(), &comment_code(), /*is_data=*/true});
     read_comments(body.node(), comments_in(comments_of(body)));
     first.item = {};
     first.value = body.node().member(first.name);

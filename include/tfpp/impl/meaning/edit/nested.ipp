@@ -3,6 +3,7 @@
 
 #include <tfpp/edit/nested.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/attribute_positions.hpp>
 #include <tfpp/impl/document/model/body_object.hpp>
 #include <tfpp/impl/document/model/comment_functions.hpp>
 #include <tfpp/impl/document/model/generated_content.hpp>
@@ -58,7 +59,7 @@ class BodyReplacer {
       } else if (is_generator_of(item, type)) {
         copy_generator(item.as_block());
       } else if (const auto bodies = blocks_in_argument(block, item, type); !bodies.empty()) {
-        copy_argument(next, bodies);
+        copy_argument(block, next, bodies);
       } else if (may_hide_blocks(block, item, type)) {
         fail({block.describe(), ": cannot edit the blocks of ", type,
               ", because it is an argument whose value is an expression or plain data; change it "
@@ -105,17 +106,40 @@ class BodyReplacer {
     builder_.close_block(at);
   }
 
-  void copy_argument(const CommentedItem& commented, const std::vector<BlockView>& bodies) {
+  void copy_argument(const BodyStore& parent, const CommentedItem& commented,
+                     const std::vector<BlockView>& bodies) {
+    const AttributeBlocks at = attributes_of(parent.node())[commented.item.name()];
+    std::vector<const Body*> replacements;
+    bool needs_blocks = false;
+    for (const BlockView& view : bodies) {
+      const Body* const body = replacements.emplace_back(replace_(view.copy<Body>(), ""));
+      for (const BlockRef nested : (body == nullptr ? Items() : body->items()).blocks())
+        needs_blocks = needs_blocks || !at[nested.type()].empty();
+    }
+    if (!needs_blocks) return copy_value(commented, replacements, at.is_attribute());
+    // In a value, the writer would not find the new block of an attribute that looks like one.
+    BodyStore blocks(parent.row());
+    for (const CommentRef comment : commented.items.comments())
+      blocks.comment_at_end(comment.text());
+    for (std::size_t i = 0; i < bodies.size(); ++i)
+      blocks.add_block(at.name(), {},
+                       replacements[i] != nullptr ? *replacements[i] : bodies[i].copy<Body>(),
+                       no_location);
+    tape_.append(blocks.items());
+  }
+
+  void copy_value(const CommentedItem& commented, const std::vector<const Body*>& replacements,
+                  bool is_data) {
     const ArgumentRef argument = commented.item.as_argument();
     const std::size_t start = builder_.argument_like(argument);
     const std::size_t root = tape_.size();
     ValueComments comments;
     const bool is_list = argument.value().is_list();
     const std::size_t at = is_list ? builder_.open_list() : 0;
-    auto view = bodies.begin();
+    auto replacement = replacements.begin();
     for (const ValueRef object : argument.value().elements_or_self()) {
-      if (const Body* const body = replace_((view++)->copy<Body>(), "")) {
-        const Value value(BodyValue{{body->items(), &comment_code()}, is_list});
+      if (const Body* const body = *replacement++) {
+        const Value value(BodyValue{{body->items(), &comment_code(), is_data}, is_list});
         comments.append_part(comments_in(comments_of(value)), tape_.size() - root, 0);
         tape_.append(value.node());
       } else {
