@@ -121,7 +121,8 @@ class FluentBody : public detail::BodyStore {
   }
 
   /// Adds a nested block of this `type` with the given `arguments`. Several blocks of one type are
-  /// written as an array, in order.
+  /// written as an array, in order. For an attribute that looks like a block, such as a security
+  /// group's `ingress`, JSON has a `dynamic` block with one element.
   ///
   ///     .block("timeouts", {{"create", "5m"}})  // "timeouts": {"create": "5m"}
   ///
@@ -167,10 +168,10 @@ class FluentBody : public detail::BodyStore {
     return block(type, {}, bodies, where);
   }
 
-  /// Appends an element, given as `members`, a `body` or a function `fill`, to an argument that
-  /// native syntax lets you write as blocks, such as `ingress` in a security group. In JSON such an
-  /// argument is always a list, and each element must contain every attribute in the provider's
-  /// schema, with `null` for unused attributes. Use `set(name, List{})` for an empty list.
+  /// Appends an object, given as `members`, a `body` or a function `fill`, to the list `name`. For
+  /// an attribute that looks like a block, such as `ingress` in a security group, prefer `block`:
+  /// in a list, each object must contain every attribute in the provider's schema, with `null` for
+  /// unused attributes. Use `set(name, List{})` for an empty list.
   ///
   ///     .block_in_list("ingress", {{"from_port", 80}, {"to_port", 80}, {"self", nullptr}})
   ///     // "ingress": [{"from_port": 80, "to_port": 80, "self": null}]

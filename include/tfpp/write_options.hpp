@@ -116,7 +116,7 @@ inline constexpr Layout Layout::compact{true};
 enum class Order : std::uint8_t {
   /// The order in which they were set. Blocks of one type are grouped at the first of them.
   insertion,
-  /// Sorted by name at every level.
+  /// Sorted by name at every level, and then by alias, address or content.
   sorted,
   /// Meta-arguments, then other arguments in insertion order, then nested blocks.
   canonical,

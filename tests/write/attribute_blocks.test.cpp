@@ -15,7 +15,6 @@
 #include <boost/test/unit_test.hpp>
 
 #include <cstddef>
-#include <sstream>
 #include <string>
 
 namespace attribute_blocks_tests {
@@ -127,12 +126,12 @@ BOOST_AUTO_TEST_CASE(native_syntax_converts_without_a_warning) {
 
 BOOST_AUTO_TEST_CASE(a_stream_has_the_same_form) {
   const auto web = group().block("ingress", {{"from_port", 80}});
-  std::ostringstream out;
-  StreamWriter stream(out);
+  std::string text;
+  StreamWriter stream([&](const char* data, std::size_t size) { text.append(data, size); });
   stream.add(web);
   stream.finish();
-  BOOST_TEST(has_form(out.str()));
-  BOOST_TEST(out.str() == to_json(Document().add(web)));
+  BOOST_TEST(has_form(text));
+  BOOST_TEST(text == to_json(Document().add(web)));
 }
 
 BOOST_AUTO_TEST_CASE(an_edit_of_a_loaded_rule_changes_only_its_value) {
