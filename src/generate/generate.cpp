@@ -100,6 +100,9 @@ void check_options(const Options& options) {
 
 std::string generate(const Options& options) {
   check_options(options);
+  if (options.output == "-")
+    throw tfpp::Error(
+        "cannot write a directory of headers to standard output; name a directory with --output");
   Library library(root_of(options));
   Inputs inputs(options);
   if (options.is_built_in) {

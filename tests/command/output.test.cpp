@@ -142,6 +142,39 @@ BOOST_AUTO_TEST_CASE(hcl_breaks_long_lines_and_fmt_does_not) {
   BOOST_TEST(box.run("tfpp fmt --check b.tf").status == 0);
 }
 
+Files module_and_schemas() {
+  return {{"app/main.tf", "variable \"env\" {}\n"},
+          {"schemas.json", R"({"format_version": "1.0", "provider_schemas": {
+             "registry.terraform.io/example/cloud": {"provider": {"block": {}}}}})"}};
+}
+
+BOOST_AUTO_TEST_CASE(a_dash_as_the_output_prints_what_the_file_would_hold) {
+  for (const std::string command : {"json app/main.tf", "hcl app/main.tf", "cpp app", "graph app",
+                                    "schema pack schemas.json"}) {
+    BOOST_TEST_CONTEXT(command) {
+      const Sandbox box(module_and_schemas());
+      const ProcessResult printed = box.run("tfpp " + command + " -o -");
+      BOOST_TEST(printed.status == 0, printed.err);
+      BOOST_TEST(box.run("ls").out == "app\nschemas.json\n");
+      BOOST_TEST(box.run("tfpp " + command + " -o ./- && test -s ./-").status == 0);
+      BOOST_TEST((printed.out == box.run("cat ./-").out));
+    }
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_dash_as_the_output_is_refused_for_a_directory) {
+  for (const std::string command :
+       {"json app", "hcl app", "gen --schemas schemas.json", "gen module app"}) {
+    BOOST_TEST_CONTEXT(command) {
+      const Sandbox box(module_and_schemas());
+      const ProcessResult result = box.run("tfpp " + command + " -o -");
+      BOOST_TEST(result.status == 2);
+      BOOST_TEST(has(result.err, "to standard output; name a directory"), result.err);
+      BOOST_TEST(box.run("ls").out == "app\nschemas.json\n");
+    }
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace command_output_tests

@@ -147,7 +147,7 @@ std::string converted(const tfpp::LoadedFile& file, const tfpp::WriteOptions& op
 }
 
 void deliver(const std::string& text, const std::string& output) {
-  if (output.empty()) {
+  if (is_standard_output(output)) {
     std::cout << text;
   } else {
     write_text(output, text);
@@ -172,12 +172,17 @@ Exit convert(const ConvertArguments& arguments, tfpp::Syntax syntax) {
       "Copy each to the same place relative to the new files. A module works in either syntax.";
   if (!input.is_directory()) {
     deliver(new_text(input.all().front()), arguments.output);
-    input.note_left_behind(
-        arguments.output.empty() ? std::nullopt : std::optional(folder_of_file(arguments.output)),
-        remedy);
+    input.note_left_behind(is_standard_output(arguments.output)
+                               ? std::nullopt
+                               : std::optional(folder_of_file(arguments.output)),
+                           remedy);
     return Exit::clean;
   }
 
+  if (arguments.output == "-")
+    throw CommandError(
+        "cannot write a directory to standard output; name a directory with --output, or convert "
+        "one file");
   std::error_code ignored;
   if (arguments.output.empty() || files::equivalent(filesystem_path(arguments.path),
                                                     filesystem_path(arguments.output), ignored))

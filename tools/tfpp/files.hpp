@@ -15,6 +15,11 @@ namespace tfpp_command {
 /// @throws CommandError if the file cannot be read, or if standard input was read before.
 [[nodiscard]] std::string read_text(const std::string& path);
 
+/// Returns whether the value of `--output` is `-`, or was not given.
+[[nodiscard]] inline bool is_standard_output(std::string_view output) noexcept {
+  return output.empty() || output == "-";
+}
+
 /// Replaces a file atomically.
 void write_text(const std::string& path, std::string_view text);
 

@@ -147,9 +147,9 @@ void print_note(const std::vector<std::string>& missing) {
                "on the command line.\n";
 }
 
-/// Writes to standard output if `path` is empty. A pipe or device cannot be replaced atomically.
+/// Writes to a file or to standard output. A pipe or device cannot be replaced atomically.
 void write_graph(const std::string& path, const std::string& text) {
-  if (path.empty()) {
+  if (is_standard_output(path)) {
     std::cout << text;
   } else if (tfpp::detail::system::type_of(path) != tfpp::detail::system::FileType::other) {
     write_text(path, text);

@@ -20,7 +20,8 @@ constexpr const char* epilogue =
     "  0  success, possibly with warnings\n"
     "  1  errors, differences or unformatted files were found\n"
     "  2  invalid usage, or the input could not be read, converted or written\n\n"
-    "Terminal output is colored unless NO_COLOR is set. The path `-` means standard input.";
+    "Terminal output is colored unless NO_COLOR is set.\n"
+    "The path `-` means standard input, or standard output after -o.";
 
 /// All commands with their options.
 struct CommandLine {

@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/base/text/encoding.hpp>
+#include <tfpp/impl/files/schema/packed.hpp>
 #include <tfpp/schema_diff.hpp>
 
 #include <algorithm>
@@ -220,9 +221,14 @@ Exit pack_schemas(const SchemaPackArguments& arguments) {
                          entry);
     schemas.set_version(entry.substr(0, sign), entry.substr(sign + 1));
   }
-  schemas.save_packed(arguments.output);
+  const bool is_printed = arguments.output == "-";
+  if (is_printed) {
+    std::cout << tfpp::detail::pack(schemas);
+  } else {
+    schemas.save_packed(arguments.output);
+  }
   for (const tfpp::ProviderSchema& provider : schemas.providers()) {
-    print_line(std::cout,
+    print_line(is_printed ? std::cerr : std::cout,
                tfpp::detail::joined(
                    {provider.source(), provider.version().empty() ? "" : " ", provider.version()}));
   }
