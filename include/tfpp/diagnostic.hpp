@@ -79,6 +79,9 @@ struct Diagnostic {
   std::size_t snippet_offset = 0;
   /// Internal: see `detail::Cause`.
   v1::detail::Cause cause{};
+  /// The name that this is about, such as that of a missing variable. Only some rules set it.
+  /// Unlike the wording, it is stable across releases, because files of known findings store it.
+  std::string subject{};
 
   /// Returns whether this reports a violation of any of the given rules.
   ///

@@ -15,7 +15,7 @@ inline namespace v1 {
 ///     without_known_findings(check(project), "known_findings.txt")
 ///
 /// A line is `FILE:BLOCK:ARGUMENT:RULE:NAME`, where `NAME` is the name or reference that the
-/// finding is about, if any. Without `:NAME`, a line accepts all findings of that rule at that
+/// finding is about, if any. Without a name, a line accepts all findings of that rule at that
 /// place. `FOLDER/:::RULE` accepts the rule in all files of a folder.
 ///
 /// @throws Error if the file cannot be read.

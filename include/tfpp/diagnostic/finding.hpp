@@ -65,6 +65,8 @@ struct Finding {
   Severity severity = Severity::error;
   /// Internal: see `detail::Cause`.
   v1::detail::Cause cause{};
+  /// Becomes `Diagnostic::subject`. It must not be a secret.
+  std::string subject{};
 
  private:
   friend struct v1::detail::SecretWording;
@@ -73,5 +75,14 @@ struct Finding {
   std::string hidden_{};
 };
 
+namespace detail {
+
+/// Returns `finding` with `name` as its subject.
+inline Finding about_name(std::string_view name, Finding finding) {
+  finding.subject.assign(name.data(), name.size());
+  return finding;
+}
+
+}  // namespace detail
 }  // namespace v1
 }  // namespace tfpp

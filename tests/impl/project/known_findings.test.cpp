@@ -36,7 +36,70 @@ std::string advised(const Diagnostics& found) {
   return lines;
 }
 
+/// Returns findings of many kinds. Those of the module call and the variable file show no source.
+Diagnostics varied_findings() {
+  const Loaded app = load(R"(
+    variable limits { type = object({ cpu = optional(number) }) }
+    variable retired {}
+    locals { idle = 1 }
+    output a { value = [var.limits, var.none, local.gone] }
+    output b { value = uper("a") }
+    module db {
+      source   = "../db"
+      password = "hunter2${var.salt}"
+      szie     = 1
+    })",
+                          {.name = "main.tf"});
+  const Variable password = Variable("password").sensitive(true);
+  return check(
+      Project()
+          .add(Root("app").file("main.tf", *app), LocalModule("db").add(password, Variable("size")))
+          .file("app/terraform.tfvars", "limits = { ram = 2 }\nregion = 1"),
+      {.lint = true});
+}
+
+Diagnostics reworded(const Diagnostics& found) {
+  Diagnostics out;
+  for (Diagnostic each : found) {
+    each.summary = each.detail = "Now in \"other\" words.";
+    out.add(each);
+  }
+  return out;
+}
+
 BOOST_AUTO_TEST_SUITE(known_findings)
+
+BOOST_AUTO_TEST_CASE(a_line_survives_a_rewording_of_its_message) {
+  const Diagnostics found = varied_findings();
+  BOOST_TEST(tfpp_test::says(advised(found), {":idle\n", ":var.none\n", ":local.gone\n", ":uper\n",
+                                              ":size\n", ":salt\n", ":ram\n", ":region\n"}));
+  BOOST_TEST(advised(reworded(found)) == advised(found));
+  BOOST_TEST(without(reworded(found), advised(found)).text() == "");
+}
+
+BOOST_AUTO_TEST_CASE(the_lines_of_release_0_7_survive_a_rewording) {
+  const std::string lines = R"(
+app/main.tf:var.retired::unused-variable:
+app/main.tf:locals::unused-local:idle
+app/main.tf:output.a:value[1]:undeclared-variable:var.none
+app/main.tf:output.a:value[2]:undeclared-local:local.gone
+app/main.tf:output.b:value:unknown-function:uper
+app/main.tf:module.db::missing-module-argument:size
+app/main.tf:module.db:password:undeclared-variable:salt
+app/main.tf:module.db::unknown-module-argument:db
+app/terraform.tfvars:::ignored-attribute:ram
+app/terraform.tfvars:::undeclared-variable-value:region
+db/main.tf.json:var.password::unused-variable:
+db/main.tf.json:var.size::unused-variable:
+)";
+  BOOST_TEST(without(varied_findings(), lines).text() == "");
+  BOOST_TEST(without(reworded(varied_findings()), lines).text() == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_line_holds_no_literal_value) {
+  const Diagnostics found = findings("idle = 1 + \"hunter.two\"", "");
+  BOOST_TEST(tfpp_test::says(advised(found), {":invalid-operand:\n"}));
+}
 
 BOOST_AUTO_TEST_CASE(a_line_excuses_only_its_own_finding) {
   const Diagnostics before = findings("idle = 1", "ram = 2");

@@ -169,7 +169,8 @@ class BuiltLint {
       if (keys.insert(is_number ? number_as_string(key.text()) : std::string(key.text())).second)
         continue;
       report(rules::repeated_key, position.value.node(), position.path,
-             {"Terraform keeps only the last value of \"", key.text(), "\". Remove the others."});
+             {"Terraform keeps only the last value of \"", key.text(), "\". Remove the others."},
+             key.text());
     }
   }
 
@@ -219,7 +220,8 @@ class BuiltLint {
       return report(rules::streamed_reference, position.value.node(), position.path,
                     {"\"", found,
                      "\" is part of a literal string, so Terraform does not evaluate it. Build the "
-                     "string with tmpl(...), not with << or to_native."});
+                     "string with tmpl(...), not with << or to_native."},
+                    found);
     }
   }
 
@@ -260,11 +262,12 @@ class BuiltLint {
   }
 
   void report(const Rule& rule, NodeRef node, std::string_view path,
-              std::initializer_list<std::string_view> detail) {
+              std::initializer_list<std::string_view> detail, std::string_view subject = {}) {
     if (comments_.is_silenced(block_, rule.id)) return;
     Diagnostic diagnostic = built_warning({rule, joined(detail)}, file_, line_of(block_, node, {}));
     diagnostic.address = BlockView(block_).address();
     diagnostic.path = path;
+    diagnostic.subject = subject;
     found_.add(std::move(diagnostic));
   }
 

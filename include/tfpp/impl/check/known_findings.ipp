@@ -4,7 +4,9 @@
 #include <tfpp/check/known_findings.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/check/held_files.hpp>
+#include <tfpp/rules.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -17,23 +19,60 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns the name or reference at which a diagnostic points. The snippet may hold a secret, so
-/// only a word that the message itself repeats counts. A file of values shows no snippet, and the
-/// first name that the message quotes counts instead.
-inline std::string_view name_in_finding(const Diagnostic& finding) {
+/// Returns as much of the start of `text` as a line may have for a name.
+inline std::string_view leading_name(std::string_view text) {
+  text.remove_prefix(text.starts_with('"') ? 1 : 0);
+  return text.substr(0, text.find_first_of(" \t\r\n\"=:,()[]{}$%"));
+}
+
+/// Returns the snippet from where `finding` points. It is empty if the source may hold a secret.
+inline std::string_view source_at(const Diagnostic& finding) {
   const std::size_t at = finding.range.start.offset - finding.snippet_offset;
-  const bool is_shown = at < finding.snippet.size();
-  std::string_view name = is_shown ? finding.snippet : finding.detail;
-  name.remove_prefix(is_shown ? at : (std::min)(name.find('"'), name.size()));
-  name.remove_prefix(name.starts_with('"') ? 1 : 0);
-  name = name.substr(0, name.find_first_of(" \t\r\n\"=:,()[]{}$%"));
-  const std::string_view last = name.substr(name.rfind('.') + 1);
-  return finding.detail.find(last) == std::string::npos ? std::string_view() : name;
+  return std::string_view(finding.snippet).substr((std::min)(at, finding.snippet.size()));
+}
+
+/// Returns whether `finding` points at a name, a reference or a step of one, and not at a literal.
+inline bool points_at_name(const Diagnostic& finding) {
+  const std::string_view source = source_at(finding);
+  if (source.empty()) return false;
+  return source.substr(text::identifier_end(source, 0)).starts_with('.') ||
+         finding.violates(rules::duplicate_argument, rules::duplicate_object_attribute,
+                          rules::invalid_reference, rules::near_meta_argument,
+                          rules::unknown_function, rules::unknown_module_argument,
+                          rules::unknown_property, rules::unsupported_argument,
+                          rules::unsupported_block, rules::unused_local);
+}
+
+/// Returns the name for a new line. It is stored data, so it must not depend on the message.
+inline std::string_view name_in_finding(const Diagnostic& finding) {
+  // Several ignored attributes may come from one reference.
+  const bool is_in_source = points_at_name(finding) && !finding.violates(rules::ignored_attribute);
+  return leading_name(is_in_source ? source_at(finding) : finding.subject);
+}
+
+/// Returns `FILE:BLOCK:ARGUMENT:RULE`.
+inline std::string place_of_finding(const Diagnostic& finding) {
+  return joined({finding.range.file, ":", finding.address, ":", finding.path, ":", finding.rule});
+}
+
+/// Returns whether one of the `lines` accepts `finding`. Depending on the message, release 0.7
+/// wrote the word in the source, no name, or a quoted word if the source was hidden.
+inline bool is_known_finding(const Diagnostic& finding, const std::set<std::string_view>& lines) {
+  const std::string place = place_of_finding(finding);
+  if (lines.contains(place) || lines.contains(line_for_folder(finding))) return true;
+  const std::string start = text::printable(place) + ':';
+  if (source_at(finding).empty() && finding.subject.empty()) {
+    const auto line = lines.lower_bound(start);
+    return line != lines.end() && line->starts_with(start);
+  }
+  const auto has_line_for = [&](std::string_view name) {
+    return lines.contains(start + text::printable(leading_name(name)));
+  };
+  return lines.contains(start) || has_line_for(source_at(finding)) || has_line_for(finding.subject);
 }
 
 TFPP_INLINE std::string line_of_finding(const Diagnostic& finding) {
-  return text::printable(joined({finding.range.file, ":", finding.address, ":", finding.path, ":",
-                                 finding.rule, ":", name_in_finding(finding)}));
+  return text::printable(joined({place_of_finding(finding), ":", name_in_finding(finding)}));
 }
 
 TFPP_INLINE std::string line_for_folder(const Diagnostic& finding) {
@@ -55,15 +94,11 @@ TFPP_INLINE Diagnostics without_known_findings(const Diagnostics& found, const P
   }
   Diagnostics out;
   for (Diagnostic finding : found.with_notes()) {
-    const std::string line = line_of_finding(finding);
-    const std::string place =
-        joined({finding.range.file, ":", finding.address, ":", finding.path, ":", finding.rule});
-    if (known.contains(line) || known.contains(place) || known.contains(line_for_folder(finding)))
-      continue;
+    if (is_known_finding(finding, known)) continue;
     if (finding.severity != Severity::note)
-      finding.detail +=
-          joined({"\nTo accept this, add a line to ",
-                  std::string_view(file).substr(system::name_offset(file)), ": ", line});
+      finding.detail += joined({"\nTo accept this, add a line to ",
+                                std::string_view(file).substr(system::name_offset(file)), ": ",
+                                line_of_finding(finding)});
     out.add(std::move(finding));
   }
   return out;

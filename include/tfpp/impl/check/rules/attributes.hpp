@@ -183,9 +183,10 @@ class AttributeCheck {
         check_flags(member.value, attribute, value.elements()[index]);
       } else if (member.name != comment_property) {
         report_.warning(
-            {rules::ignored_attribute, joined({"This object has no attribute \"", member.name,
-                                               "\", so Terraform silently discards the value.",
-                                               suggest_item(member.name, type.attributes())})},
+            about_name(member.name, {rules::ignored_attribute,
+                                     joined({"This object has no attribute \"", member.name,
+                                             "\", so Terraform silently discards the value.",
+                                             suggest_item(member.name, type.attributes())})}),
             part_of(member.key));
       }
     }

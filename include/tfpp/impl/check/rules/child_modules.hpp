@@ -156,11 +156,12 @@ class ChildModuleCheck : public RuleCheck {
     for (const BlockView& variable : call.folder->required()) {
       if (given.contains(variable.label(0))) continue;
       const DocumentPart part = part_of(call.block, DocumentPart::closing);
-      problems_.add(
-          {rules::missing_module_argument,
-           joined({"The variable \"", variable.label(0), "\" of the module \"", call.block.label(0),
-                   "\" has no default. Set it in the module call."})},
-          part);
+      problems_.add(about_name(variable.label(0),
+                               {rules::missing_module_argument,
+                                joined({"The variable \"", variable.label(0), "\" of the module \"",
+                                        call.block.label(0),
+                                        "\" has no default. Set it in the module call."})}),
+                    part);
     }
   }
 

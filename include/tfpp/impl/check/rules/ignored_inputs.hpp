@@ -101,6 +101,7 @@ class IgnoredInputCheck : public RuleCheck {
         rules::ignored_attribute,
         joined({"The type of ", variable_.address(), " has no attribute \"", key,
                 "\" here, so Terraform silently discards the value.", similar.suggestion()}));
+    finding.subject = key;
     finding.severity = Severity::warning;
     problems_.add_at_value(std::move(finding), part_of(place), is_secret_variable(variable_));
   }

@@ -92,8 +92,16 @@ class ProviderBodyCheck {
     [[nodiscard]] std::string noun() const {
       if (block.row() == grammar::provider_block)
         return joined({"The provider \"", block.label(0), "\""});
-      const bool is_nested = schema.is_block() || schema.is_attribute_as_blocks();
-      return is_nested ? joined({"The block \"", schema.name(), "\""}) : std::string(schema.name());
+      return is_nested() ? joined({"The block \"", schema.name(), "\""})
+                         : std::string(schema.name());
+    }
+    [[nodiscard]] bool is_nested() const {
+      return schema.is_block() || schema.is_attribute_as_blocks();
+    }
+    /// Returns the subject of a finding about the item `name`. A provider or a nested block gives
+    /// none, because the known findings of release 0.7 may have that block's name instead.
+    [[nodiscard]] std::string_view subject(std::string_view name) const {
+      return is_nested() || block.row() == grammar::provider_block ? std::string_view() : name;
     }
   };
 
@@ -141,6 +149,7 @@ class ProviderBodyCheck {
                     body.schema[name] ? wrong_item_text(name, is_block ? Tag::block : Tag::argument)
                                       : joined({body.noun(), " has no argument or nested block \"",
                                                 name, "\".", suggest_name(body, name)}));
+    finding.subject = body.subject(name);
     if (body.is_overridden) {
       finding.severity = Severity::warning;
       finding.detail += " Terraform ignores it, because an override file changes this block.";
@@ -375,6 +384,7 @@ class ProviderBodyCheck {
   void report_missing(const Body& body, SchemaItem attribute) {
     Finding finding(rules::missing_argument, joined({body.noun(), " requires the argument \"",
                                                      attribute.name(), "\", but it is not set."}));
+    finding.subject = body.subject(attribute.name());
     // Terraform takes this for zero blocks, and leaves the verdict to the provider.
     if (body.is_legacy && attribute.is_attribute_as_blocks()) finding.severity = Severity::warning;
     report_.name_error(std::move(finding), part_of(body.block, DocumentPart::closing));

@@ -218,9 +218,9 @@ class ReferenceCheck : public RuleCheck {
       return;
     }
     report(expression, steps, 1,
-           {rules::undeclared_variable,
-            joined({"There is no variable \"", name, "\" in the module.",
-                    module_.suggest_label(grammar::variable_block, name)})});
+           about_name(name, {rules::undeclared_variable,
+                             joined({"There is no variable \"", name, "\" in the module.",
+                                     module_.suggest_label(grammar::variable_block, name)})}));
   }
 
   void check_local(const CheckedExpression& expression, const Steps& steps, std::string_view name) {
@@ -229,17 +229,18 @@ class ReferenceCheck : public RuleCheck {
       for (const ArgumentView& local : module_.merged().locals()) consider(local.name);
     });
     report(expression, steps, 1,
-           {rules::undeclared_local,
-            joined({"There is no local value \"", name, "\" in the module.", nearby})});
+           about_name(name, {rules::undeclared_local, joined({"There is no local value \"", name,
+                                                              "\" in the module.", nearby})}));
   }
 
   void check_module(const CheckedExpression& expression, const Steps& steps,
                     std::string_view name) {
     if (module_.is_whole() && !module_.find(grammar::module_block.name, {name})) {
-      return report(expression, steps, 1,
-                    {rules::undeclared_module,
-                     joined({"There is no module call \"", name, "\" in the module.",
-                             module_.suggest_label(grammar::module_block, name)})});
+      return report(
+          expression, steps, 1,
+          about_name(name, {rules::undeclared_module,
+                            joined({"There is no module call \"", name, "\" in the module.",
+                                    module_.suggest_label(grammar::module_block, name)})}));
     }
     if (is_impossible_key(steps, 2)) return report_key(expression, steps, 2);
     if (!steps.is_key(2) || !steps.is_key(3)) return;
@@ -367,8 +368,9 @@ class ReferenceCheck : public RuleCheck {
                          "pass the reference to Scope::resolve."});
     }
     report(expression, steps, first + 1,
-           {rules::undeclared_resource, joined({"There is no ", row.name, " \"", type, "\" \"",
-                                                name, "\" in the module.", nearby})});
+           about_name(type, {rules::undeclared_resource,
+                             joined({"There is no ", row.name, " \"", type, "\" \"", name,
+                                     "\" in the module.", nearby})}));
   }
 
   /// Rejects a condition that refers to its own resource by address.

@@ -65,9 +65,10 @@ class VariableValueCheck : public RuleCheck {
         return;
       }
       problems_.add(
-          {rules::undeclared_variable_value,
-           joined({"The root module has no variable \"", name, "\", so the value has no effect.",
-                   module_.suggest_label(grammar::variable_block, name)})},
+          about_name(name, {rules::undeclared_variable_value,
+                            joined({"The root module has no variable \"", name,
+                                    "\", so the value has no effect.",
+                                    module_.suggest_label(grammar::variable_block, name)})}),
           item.part(), Severity::warning);
     });
   }

@@ -79,7 +79,8 @@ TFPP_INLINE Diagnostic to_diagnostic(const Finding& finding) {
           .rule = std::string(finding.rule->id),
           .summary = finding.summary,
           .detail = finding.detail,
-          .cause = finding.cause};
+          .cause = finding.cause,
+          .subject = finding.subject};
 }
 
 TFPP_INLINE Diagnostic diagnostic_for_path(const Finding& finding, std::string path) {
