@@ -153,11 +153,18 @@ build_converted() {
     "$compiler" -std=c++20 -w -I"$root/include" -I"$work/classes" -DTFPP_SEPARATE_COMPILATION -DBOOST_TEST_DYN_LINK \
       -DPROJECT_DIRECTORY="\"$1\"" "$work/converted.cpp" -o "$work/generate" -Wl,--wrap=main \
       "$build"/libtfpp_{run_program,compiled}.a -lboost_json -lboost_unit_test_framework -pthread &&
-    ln -s generate "$work/tests"
+    ln -sf generate "$work/tests"
 }
 
 # generates_the_same STORED PROJECT: the manifest's format may change.
 generates_the_same() { "$work/generate" && diff -ru -x .tfpp-manifest.json "$1" "$2" && "$work/tests"; }
+
+# needs_known_findings PROJECT
+needs_known_findings() {
+  echo "Without the known findings, the tests must fail:"
+  : >"$1/known_findings.txt"
+  ! "$work/tests"
+}
 
 # The project's own tests require that its folder is current, and that it has only known findings.
 check_converted_project() {
@@ -170,9 +177,21 @@ check_converted_project() {
   echo "Before the first save:"
   find "$project/terraform" -depth \( -type f ! -name .terraform.lock.hcl -o -type d -empty \) -delete
   generates_the_same "$stored" "$project" || return 1
-  echo "Without the known findings, the tests must fail:"
-  : >"$project/known_findings.txt"
-  ! "$work/tests"
+  needs_known_findings "$project"
+}
+
+# The same for a repository that was converted in place, with the project in its folder infra.
+check_project_in_place() {
+  local stored=$frozen/generated/in_place repository=$work/in_place
+  need "$build/tools/tfpp/tfpp" "CLI11, and build tfpp_command" || return
+  cp -R "$stored" "$repository" && build_converted "$repository/infra" || return 1
+  echo "With the folder that the release saved:"
+  "$work/tests" && generates_the_same "$stored" "$repository" || return 1
+  echo "Before the first save:"
+  cp -R "$frozen/inputs/original/." "$repository" &&
+    cp "$frozen/generated/first_manifest.json" "$repository/.tfpp-manifest.json" &&
+    generates_the_same "$stored" "$repository" || return 1
+  needs_known_findings "$repository/infra"
 }
 
 checks=("${@:3}")
@@ -182,6 +201,7 @@ if ((${#checks[@]} == 0)); then
   [[ ! -e $frozen/functions.cpp ]] || checks+=(functions_programs)
   [[ ! -e $frozen/programs/running_terraform.cpp ]] || checks+=(terraform_program)
   [[ ! -e $frozen/generated/converted ]] || checks+=(converted_project)
+  [[ ! -e $frozen/generated/in_place ]] || checks+=(project_in_place)
 fi
 ln -s "$frozen/inputs" "$work/inputs"
 failed=0

@@ -5,6 +5,7 @@
 #include "compat/data/project.hpp"
 #include "compat/data/shop.hpp"
 #include "compat/data/sites.hpp"
+#include "compat/data/teams.hpp"
 #include "support/scratch_directory.hpp"
 #include <tfpp/access.hpp>
 #include <tfpp/diff.hpp>
@@ -380,6 +381,31 @@ BOOST_AUTO_TEST_CASE(the_next_save_finishes_an_interrupted_one_with_a_manifest_o
   BOOST_TEST(hand_written_in(folder.path()) == hand_written_in(stored("0.5/interrupted")));
   BOOST_TEST(!folder.has(".tfpp-journal"));
   BOOST_TEST(next.is_current(folder.path(), with_moves(3)));
+}
+
+Project converted_and_renamed(const StoredProject& folder) {
+  const Document doc = Document().add(Resource("terraform_data", "second").set("input", "orders"));
+  return Project().laid_over(folder.path()).add(Root("app").file("main.tf", doc));
+}
+
+BOOST_AUTO_TEST_CASE(the_first_save_replaces_a_converted_original_and_compares_with_it) {
+  const StoredProject folder("0.7/converted");
+  BOOST_TEST(converted_and_renamed(folder).save(folder.path(), with_moves(1)).edited.empty());
+  BOOST_TEST(folder.moves_other_than({"first", "second"}) == "");
+}
+
+BOOST_AUTO_TEST_CASE(an_original_that_has_changed_since_its_conversion_counts_as_edited) {
+  const StoredProject folder("0.7/converted");
+  folder.write({{"app/main.tf", "locals {}\n"}});
+  const SaveReport report = converted_and_renamed(folder).save(folder.path(), {.dry_run = true});
+  BOOST_TEST(report.edited == Texts{"app/main.tf"}, boost::test_tools::per_element());
+}
+
+BOOST_AUTO_TEST_CASE(the_variable_file_of_a_former_root_does_not_apply_to_the_others) {
+  const StoredProject folder("0.7/former_root");
+  const Project project = stored_data::teams({"kept"});
+  BOOST_TEST(project.is_current(folder.path(), with_moves(3)));
+  BOOST_TEST(addresses_at_risk(project.save(folder.path(), with_moves(3))) == "");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -1,0 +1,5 @@
+locals {
+  size = 2
+  idle = 1
+  spare = 3
+}

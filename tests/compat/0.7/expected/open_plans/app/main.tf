@@ -1,0 +1,3 @@
+output "notes" {
+  value = file("unbuilt.txt")
+}
