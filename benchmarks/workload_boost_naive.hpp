@@ -110,7 +110,11 @@ inline json::object ingress(std::size_t i, std::size_t p) {
           {"to_port", ingress_rules[p].port},
           {"protocol", "tcp"},
           {"cidr_blocks", json::array{concat("10.", (i + p) % 256, ".0.0/16"),
-                                      concat("172.16.", (i + p) % 256, ".0/24")}}};
+                                      concat("172.16.", (i + p) % 256, ".0/24")}},
+          {"ipv6_cidr_blocks", nullptr},
+          {"prefix_list_ids", nullptr},
+          {"security_groups", nullptr},
+          {"self", nullptr}};
 }
 
 inline json::object security_group(const Place& at) {
@@ -118,7 +122,7 @@ inline json::object security_group(const Place& at) {
   json::object block;
   comment(block, at);
   if (at.in_group == 7) block["provider"] = "aws.replica";
-  block["name"] = concat("sg-", i);
+  block["name"] = concat("group-", i);
   block["description"] = concat("Security group ", i, " of group ", at.group);
   block["vpc_id"] = concat("vpc-", id9(i % 16));
   block["ingress"] = json::array{ingress(i, 0), ingress(i, 1), ingress(i, 2)};
@@ -126,8 +130,12 @@ inline json::object security_group(const Place& at) {
                             {"from_port", 0},
                             {"to_port", 0},
                             {"protocol", "-1"},
-                            {"cidr_blocks", json::array{"0.0.0.0/0"}}};
-  block["egress"] = egress;
+                            {"cidr_blocks", json::array{"0.0.0.0/0"}},
+                            {"ipv6_cidr_blocks", nullptr},
+                            {"prefix_list_ids", nullptr},
+                            {"security_groups", nullptr},
+                            {"self", nullptr}};
+  block["egress"].emplace_array().emplace_back(egress);
   block["tags"] = {{"Name", concat("sg-${var.env}-", i)}, {"Team", concat("team-", i % 7)}};
   return block;
 }

@@ -116,6 +116,8 @@ void check_values() {
   check_value("/resource/aws_security_group/sg_17/provider", "aws.replica");
   check_value("/resource/aws_security_group/sg_17/ingress/2/cidr_blocks",
               json::array{"10.19.0.0/16", "172.16.19.0/24"});
+  check_value("/resource/aws_security_group/sg_17/ingress/2/self", nullptr);
+  check_value("/resource/aws_security_group/sg_17/egress/0/self", nullptr);
   check_value("/resource/aws_iam_policy/pol_8/policy",
               R"({"Version":"2012-10-17","Statement":[{"Sid":"Read8","Effect":"Allow",)"
               R"("Action":["s3:GetObject","s3:ListBucket"],"Resource":)"

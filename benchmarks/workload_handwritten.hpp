@@ -199,13 +199,14 @@ class HandwrittenWorkload {
     writer_.begin_object(text_("sg_", i));
     comment(at);
     if (at.in_group == 7) writer_.member("provider", "aws.replica");
-    writer_.member("name", text_("sg-", i));
+    writer_.member("name", text_("group-", i));
     writer_.member("description", text_("Security group ", i, " of group ", at.group));
     writer_.member("vpc_id", text_("vpc-", id9(i % 16)));
     writer_.begin_array("ingress");
     for (std::size_t p = 0; p < ingress_rules.size(); ++p) ingress(i, p);
     writer_.end_array();
-    writer_.begin_object("egress");
+    writer_.begin_array("egress");
+    writer_.begin_object();
     writer_.member("description", "all out");
     writer_.member("from_port", 0);
     writer_.member("to_port", 0);
@@ -213,7 +214,8 @@ class HandwrittenWorkload {
     writer_.begin_array("cidr_blocks");
     writer_.string("0.0.0.0/0");
     writer_.end_array();
-    writer_.end_object();
+    end_rule();
+    writer_.end_array();
     writer_.begin_object("tags");
     writer_.member("Name", text_("sg-${var.env}-", i));
     writer_.member("Team", text_("team-", i % 7));
@@ -232,6 +234,15 @@ class HandwrittenWorkload {
     writer_.string(text_("10.", (i + p) % 256, ".0.0/16"));
     writer_.string(text_("172.16.", (i + p) % 256, ".0/24"));
     writer_.end_array();
+    end_rule();
+  }
+
+  /// Terraform wants every member of a rule.
+  void end_rule() {
+    writer_.member("ipv6_cidr_blocks", nullptr);
+    writer_.member("prefix_list_ids", nullptr);
+    writer_.member("security_groups", nullptr);
+    writer_.member("self", nullptr);
     writer_.end_object();
   }
 

@@ -155,7 +155,7 @@ class TfppWorkload {
     tfpp::Resource group("aws_security_group", text_("sg_", i));
     comment(group, place);
     if (place.in_group == 7) group.provider(replica_);
-    group.set("name", text_("sg-", i))
+    group.set("name", text_("group-", i))
         .set("description", text_("Security group ", i, " of group ", place.group))
         .set("vpc_id", text_("vpc-", id9(i % 16)));
     for (std::size_t p = 0; p < ingress_rules.size(); ++p) {
@@ -165,14 +165,22 @@ class TfppWorkload {
                    {"to_port", ingress_rules[p].port},
                    {"protocol", "tcp"},
                    {"cidr_blocks", tfpp::List{other_text_("10.", (i + p) % 256, ".0.0/16"),
-                                              third_text_("172.16.", (i + p) % 256, ".0/24")}}});
+                                              third_text_("172.16.", (i + p) % 256, ".0/24")}},
+                   {"ipv6_cidr_blocks", nullptr},
+                   {"prefix_list_ids", nullptr},
+                   {"security_groups", nullptr},
+                   {"self", nullptr}});
     }
     sink(group
-             .block("egress", {{"description", "all out"},
-                               {"from_port", 0},
-                               {"to_port", 0},
-                               {"protocol", "-1"},
-                               {"cidr_blocks", tfpp::List{"0.0.0.0/0"}}})
+             .block_in_list("egress", {{"description", "all out"},
+                                       {"from_port", 0},
+                                       {"to_port", 0},
+                                       {"protocol", "-1"},
+                                       {"cidr_blocks", tfpp::List{"0.0.0.0/0"}},
+                                       {"ipv6_cidr_blocks", nullptr},
+                                       {"prefix_list_ids", nullptr},
+                                       {"security_groups", nullptr},
+                                       {"self", nullptr}})
              .set("tags",
                   {{"Name", tfpp::tmpl("sg-{}-{}", env_, i)}, {"Team", text_("team-", i % 7)}}));
   }

@@ -209,19 +209,22 @@ class TreeBuilder {
     Object block = object(8);
     comment(block, at);
     if (at.in_group == 7) block.emplace("provider", "aws.replica");
-    block.emplace("name", text_("sg-", i));
+    block.emplace("name", text_("group-", i));
     block.emplace("description", text_("Security group ", i, " of group ", at.group));
     block.emplace("vpc_id", text_("vpc-", id9(i % 16)));
     Array rules = array(ingress_rules.size());
     for (std::size_t p = 0; p < ingress_rules.size(); ++p) rules.emplace_back(ingress(i, p));
     block.emplace("ingress", std::move(rules));
-    Object egress = object(5);
+    Object egress = object(9);
     egress.emplace("description", "all out");
     egress.emplace("from_port", 0);
     egress.emplace("to_port", 0);
     egress.emplace("protocol", "-1");
     egress.emplace("cidr_blocks", array({"0.0.0.0/0"}));
-    block.emplace("egress", std::move(egress));
+    complete_rule(egress);
+    Array egress_rules = array(1);
+    egress_rules.emplace_back(std::move(egress));
+    block.emplace("egress", std::move(egress_rules));
     Object tags = object(2);
     tags.emplace("Name", text_("sg-${var.env}-", i));
     tags.emplace("Team", text_("team-", i % 7));
@@ -231,7 +234,7 @@ class TreeBuilder {
 
   Object ingress(std::size_t i, std::size_t p) {
     const IngressRule& rule = ingress_rules[p];
-    Object block = object(5);
+    Object block = object(9);
     block.emplace("description", text_(rule.description, " ", i));
     block.emplace("from_port", rule.port);
     block.emplace("to_port", rule.port);
@@ -240,7 +243,16 @@ class TreeBuilder {
     blocks.emplace_back(text_("10.", (i + p) % 256, ".0.0/16"));
     blocks.emplace_back(text_("172.16.", (i + p) % 256, ".0/24"));
     block.emplace("cidr_blocks", std::move(blocks));
+    complete_rule(block);
     return block;
+  }
+
+  /// Terraform wants every member of a rule.
+  static void complete_rule(Object& rule) {
+    rule.emplace("ipv6_cidr_blocks", nullptr);
+    rule.emplace("prefix_list_ids", nullptr);
+    rule.emplace("security_groups", nullptr);
+    rule.emplace("self", nullptr);
   }
 
   Object policy(const Place& at) {

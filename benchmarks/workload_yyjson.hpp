@@ -29,6 +29,7 @@ struct YyjsonNode {
 
  private:
   yyjson_mut_val* make(const YyjsonNode& node) const { return node.value; }
+  yyjson_mut_val* make(std::nullptr_t) const { return yyjson_mut_null(document); }
   yyjson_mut_val* make(const char* literal) const { return yyjson_mut_str(document, literal); }
   yyjson_mut_val* make(std::string_view text) const {
     return yyjson_mut_strncpy(document, text.data(), text.size());
