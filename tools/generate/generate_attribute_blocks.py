@@ -4,7 +4,7 @@
 
     tools/generate/generate_attribute_blocks.py SCHEMA... > include/tfpp/impl/language/grammar/attribute_blocks.def
 
-Each SCHEMA holds the output of `terraform providers schema -json`. That output has no version, so the file must be named
+Each SCHEMA holds the output of `terraform providers schema -json`. That output has no version, so name the file
 PROVIDER-VERSION.json, as in aws-6.46.0.json. The order of the files does not matter.
 """
 import json
