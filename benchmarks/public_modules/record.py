@@ -8,7 +8,7 @@ import re
 import shutil
 import subprocess
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -42,7 +42,7 @@ def recorded_schema(provider: str) -> Any:
     return schemas[f"registry.terraform.io/hashicorp/{provider.removesuffix('-beta')}"]
 
 
-def used_schemas(folders: list[Path]) -> Any:
+def used_schemas(folders: list[Path], schema_of: Callable[[str], Any] = recorded_schema) -> Any:
     """Returns the schemas of only those types that the modules declare, which is the fastest case for Terraform."""
     text = "\n".join(file.read_text("utf-8") for folder in folders for file in folder.glob("*.tf"))
     used = set(re.findall(r'^ *(resource|data|ephemeral) +"?(\w+)', text, re.M))
@@ -52,7 +52,7 @@ def used_schemas(folders: list[Path]) -> Any:
     for name in SCHEMA_FILES:
         mention = rf'"hashicorp/{name}"|^(    {name} += |provider +"{name}"|(resource|data|ephemeral) +"{name}[_"])'
         if re.search(mention, text, re.M):
-            whole = recorded_schema(name)
+            whole = schema_of(name)
             cut = {key: {type_: schema for type_, schema in whole.get(key, {}).items() if (kind, type_) in used}
                    for kind, key in KINDS.items()}
             providers[f"registry.terraform.io/hashicorp/{name}"] = {**whole, **cut}
@@ -65,21 +65,24 @@ def adapt_to_stub(folders: list[Path], schemas: Any) -> Any:
     The stub answers a data source with its configuration. So override files set the realistic values, and the
     schemas allow that. The stub has no schema for `provider_meta`, which does not affect a plan.
     """
+    adapted = copy.deepcopy(schemas)
+    realistic = {}
+    for provider in adapted["provider_schemas"].values():
+        for type_, schema in provider["data_source_schemas"].items():
+            attributes = schema["block"]["attributes"]
+            realistic[type_] = {key: value for key, value in DATA_SOURCES.get(type_, {}).items() if key in attributes}
+            for name in realistic[type_]:
+                attributes[name]["optional"] = True
     for folder in folders:
         overrides: dict[str, dict[str, Any]] = {}
         for (type_, name), body in blocks(folder, "data"):
-            if values := {key: value for key, value in DATA_SOURCES.get(type_, {}).items() if not argument(body, key)}:
+            if values := {key: value for key, value in realistic.get(type_, {}).items() if not argument(body, key)}:
                 overrides.setdefault(type_, {})[name] = values
         if overrides:
             write_json(folder / "stub_override.tf.json", {"data": overrides})
         for file in folder.glob("*.tf"):
             text = re.sub(r"^  provider_meta .*?^  \}", "", file.read_text("utf-8"), flags=re.M | re.S)
             file.write_text(text, "utf-8")
-    adapted = copy.deepcopy(schemas)
-    for provider in adapted["provider_schemas"].values():
-        for type_, schema in provider["data_source_schemas"].items():
-            for name in DATA_SOURCES.get(type_, {}):
-                schema["block"]["attributes"][name]["optional"] = True
     return adapted
 
 

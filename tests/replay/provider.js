@@ -144,7 +144,11 @@ const handlers = {
       ...Object.entries(b.block_types || {}).map(([k, t]) => [k, ['list', 'set'].includes(t.nesting_mode) ? [] : t.nesting_mode === 'map' ? {} : null])]);
     return { imported_resources: [{ type_name: r.type_name, state: write({ ...fill(b, empty, r.type_name, computedValue), id: r.id }) }] };
   },
-  ReadDataSource: r => ({ state: write(fill(blockOf('data_source_schemas', r.type_name), read(r.config), r.type_name, computedValue)) }),
+  ReadDataSource: r => {
+    // Terraform reads in any order. With this variable, the values depend only on the arguments, so plans can be compared.
+    if (process.env.REPLAY_REPEATABLE) serial = require('crypto').createHash('sha256').update(r.config.msgpack).digest().readUInt16BE();
+    return { state: write(fill(blockOf('data_source_schemas', r.type_name), read(r.config), r.type_name, computedValue)) };
+  },
   OpenEphemeralResource: r => ({ result: write(fill(blockOf('ephemeral_resource_schemas', r.type_name), read(r.config), r.type_name, computedValue)) }),
   GetFunctions: () => ({ functions: functions() }),
 };
