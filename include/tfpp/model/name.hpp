@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <type_traits>
 
 namespace tfpp {
 inline namespace v1 {
@@ -25,8 +26,8 @@ void this_name_is_not_an_identifier();
 ///     web.set("ami", "ami-1");                // checked at compile time
 ///     web.set(std::string("ami"), "ami-1");   // checked at run time
 ///
-/// A string literal is validated and hashed at compile time and is never copied. Other strings are
-/// validated when they are used.
+/// A string literal is validated and hashed at compile time and is never copied. Anything else that
+/// converts to `std::string_view` is validated when it is used.
 class Name {
  public:
   template <std::size_t N>
@@ -41,6 +42,9 @@ class Name {
   template <class T>
   requires std::same_as<T, const char*> || std::same_as<T, char*> Name(T name)  // NOLINT
       : Name(detail::text::c_string(name)) {}
+  template <std::convertible_to<std::string_view> T>
+  requires std::is_class_v<T> Name(const T& name)  // NOLINT(google-explicit-constructor)
+      : Name(detail::text::checked_view(name)) {}
   template <std::size_t N>
   Name(char (&buffer)[N])  // NOLINT(google-explicit-constructor)
       : Name(detail::text::c_string(buffer, N)) {}
