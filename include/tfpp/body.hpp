@@ -231,10 +231,10 @@ class FluentBody : public detail::BodyStore {
     return erase(name);
   }
   /// Removes the argument `name`, or the nested blocks of that type, which JSON spells alike. Does
-  /// nothing if there is neither.
+  /// nothing if there is neither. The name may be any key of a loaded file, such as "@scope".
   ///
   ///     .set("a", 1).set("b", 2).erase("a")  // "b": 2
-  Derived& erase(const Name& name) TFPP_LIFETIMEBOUND {
+  Derived& erase(const detail::SoughtName& name) TFPP_LIFETIMEBOUND {
     BodyStore::erase_items(name.view());
     return self();
   }

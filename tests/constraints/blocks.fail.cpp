@@ -214,4 +214,10 @@ void f() { Value(1).members(); }
 #elif defined(CASE_index_into_locals)
 // expect-first-error: refer to a value with local
 void f() { Locals()["a"]; }
+#elif defined(CASE_erase_with_a_path)
+// expect-error: this_name_is_not_an_identifier
+void f() { Resource("a", "b").erase("tags.Name"); }
+#elif defined(CASE_marker_as_a_new_name)
+// expect-error: this_name_is_not_an_identifier
+void f() { Resource("a", "b").set("@scope", 1); }
 #endif

@@ -70,5 +70,27 @@ class Name {
   detail::text::KeyText key_;
 };
 
+namespace detail {
+
+/// The name of an item to look up. A loaded file may have any key, so a literal need not be an
+/// identifier. It must not be a path such as "tags.Name", which would silently match nothing.
+class SoughtName : public Name {
+ public:
+  // NOLINTBEGIN(google-explicit-constructor)
+  using Name::Name;
+  template <std::size_t N>
+  consteval SoughtName(const char (&literal)[N]) : Name(literal_name(literal)) {
+    const std::size_t step = view().find_first_of(".[");
+    if (step < N && text::is_identifier(view().substr(0, step))) this_name_is_not_an_identifier();
+  }
+  template <std::convertible_to<Name> T>
+  requires(std::is_class_v<T> && !std::convertible_to<T, std::string_view>)
+      SoughtName(const T& name)
+      : Name(name) {}
+  // NOLINTEND(google-explicit-constructor)
+};
+
+}  // namespace detail
+
 }  // namespace v1
 }  // namespace tfpp

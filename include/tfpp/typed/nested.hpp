@@ -145,7 +145,9 @@ class TypedBody : public Untyped {
     return derived(Untyped::set(name, value, where));
   }
   /// Removes an argument; see `FluentBody::erase`.
-  Derived& erase(const Name& name) TFPP_LIFETIMEBOUND { return derived(Untyped::erase(name)); }
+  Derived& erase(const detail::SoughtName& name) TFPP_LIFETIMEBOUND {
+    return derived(Untyped::erase(name));
+  }
   /// Adds a nested block of this `type` with a copy of `body`, without checking it against the
   /// schema; see `FluentBody::block`.
   Derived& block(const Name& type, const Body& body,

@@ -38,7 +38,7 @@ class ValuesFile : public Document {
   /// Removes a value. Does nothing if it is not set.
   ///
   ///     values.erase("region");
-  Derived& erase(const Name& name) TFPP_LIFETIMEBOUND {
+  Derived& erase(const SoughtName& name) TFPP_LIFETIMEBOUND {
     DocumentAccess::header(*this).erase(name);
     return derived();
   }
