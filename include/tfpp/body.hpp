@@ -120,6 +120,21 @@ class FluentBody : public detail::BodyStore {
     return self();
   }
 
+  /// Sets each of the `members` of a map, a struct or a JSON object as an ordinary argument. Unlike
+  /// `set`, it takes names from untrusted data.
+  ///
+  ///     .set_arguments(std::map<std::string, int>{{"size", 8}})  // "size": 8
+  ///
+  /// @throws Error if `members` is not an object, if `set` would throw, or if a name is a
+  ///   meta-argument of this block, such as `count` or a module's `source`. A standalone `Body`
+  ///   rejects the meta-arguments of all blocks. The body is then unchanged.
+  Derived& set_arguments(const ValueView& members,
+                         std::source_location where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    set_ordinary(members, where);
+    return self();
+  }
+
   /// Adds a nested block of this `type` with the given `arguments`. Several blocks of one type are
   /// written as an array, in order. For an attribute that looks like a block, such as a security
   /// group's `ingress`, JSON has a `dynamic` block with one element.
@@ -141,7 +156,7 @@ class FluentBody : public detail::BodyStore {
   }
 
   /// @cond
-  TFPP_MISTAKE("call set(name, value) for each argument; a struct can be the value of one",
+  TFPP_MISTAKE("call set_arguments(object), or set(name, value) for each argument",
                Derived& set(const ValueView&));
   TFPP_MISTAKE("write block(type, {}) for an empty block", Derived& block(const char*));
   /// @endcond

@@ -64,7 +64,7 @@ class Module : public FluentBody<Module>,  // Write ::Module for a type of your 
       : FluentBody(grammar::module_block, "module", {&name, 1}, where) {}
   /// @cond
   TFPP_MISTAKE("refer to an output with attr(name)", void output(std::string_view) const);
-  TFPP_MISTAKE("call set(name, value) for each input; a struct can be the value of one",
+  TFPP_MISTAKE("call set_arguments(object), or set(name, value) for each input",
                void values(detail::AnyArgument));
   /// @endcond
 

@@ -144,6 +144,11 @@ class TypedBody : public Untyped {
                Location where = Location::current()) TFPP_LIFETIMEBOUND {
     return derived(Untyped::set(name, value, where));
   }
+  /// Sets arguments without checking them against the schema; see `FluentBody::set_arguments`.
+  Derived& set_arguments(const ValueView& members,
+                         Location where = Location::current()) TFPP_LIFETIMEBOUND {
+    return derived(Untyped::set_arguments(members, where));
+  }
   /// Removes an argument; see `FluentBody::erase`.
   Derived& erase(const detail::SoughtName& name) TFPP_LIFETIMEBOUND {
     return derived(Untyped::erase(name));

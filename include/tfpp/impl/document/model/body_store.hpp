@@ -91,6 +91,9 @@ class BodyStore : public ExpressionOperators {
   /// Sets the arguments of a braced list. Throws `Error` if one is already set.
   void set_once(std::initializer_list<MemberView> arguments);
 
+  /// See `FluentBody::set_arguments`.
+  void set_ordinary(const ValueView& members, std::source_location where);
+
   /// Removes an argument, if it is set.
   void erase(const Name& name);
 

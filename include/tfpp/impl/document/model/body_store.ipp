@@ -89,6 +89,50 @@ TFPP_INLINE void BodyStore::set_once(std::initializer_list<MemberView> arguments
   set_arguments(storage_, arguments);
 }
 
+/// Returns whether the argument or block `name` tells Terraform how to treat a block of this `row`.
+inline bool is_meta_argument(const grammar::BlockType& row, std::string_view name) {
+  using namespace grammar;
+  if (find_block(row, name) != nullptr || is_reserved(row, name)) return true;
+  if (row != unplaced_body) {
+    if (find_argument(row, name) == nullptr) return false;
+    if (row.content != Content::closed || row == dynamic_block) return true;
+    if (row == file_provisioner_block) return is_meta_argument(provisioner_block, name);
+  }
+  // A standalone body may become any block, and a closed row lists its ordinary arguments too.
+  for (const BlockType* open :
+       {&resource_block, &module_block, &provider_block, &provisioner_block, &key_provider_block})
+    if (is_meta_argument(*open, name)) return true;
+  return false;
+}
+
+TFPP_INLINE void BodyStore::set_ordinary(const ValueView& members, std::source_location where) {
+  if (members.is_absent()) return;
+  Value object(nullptr);
+  try {
+    object = Value(members);
+    if (!object.node().is_object())
+      fail({"set_arguments expects an object, but found ", name_of(object.kind())});
+    for (const MemberRef member : object.node().members()) {
+      if (!member.key.is_text()) fail_name_is_expression();
+      if (!is_meta_argument(row(), member.key.text())) continue;
+      fail({"\"", member.key.text(), "\" is a meta-argument, which set_arguments does not set",
+            row() == grammar::unplaced_body
+                ? "; a Body may become any block, so pass the object to block(type, object) if it "
+                  "is for a provider's nested block"
+                : ""});
+    }
+  } catch (...) {
+    undo(storage_, tape().size(), {});
+  }
+  const CommentCode* const code = code_of(comments_of(object));
+  change_or_restore([&] {
+    for (const auto [key, value] : object.node().members()) {
+      set_argument(storage_, Name(key.text()), Stored{value}, where);
+      if (code != nullptr) code->place(storage_, key.text(), object, value);
+    }
+  });
+}
+
 TFPP_INLINE void BodyStore::erase(const Name& name) {
   if (const ArgumentRef argument = storage_.argument(name.key())) storage_.erase(argument);
 }

@@ -33,6 +33,13 @@ class ValuesFile : public Document {
     DocumentAccess::header(*this).set(name, Literal(value));
     return derived();
   }
+  /// Sets each of the `members` of a map, a struct or a JSON object, or none if it throws.
+  ///
+  ///     values.set_arguments(std::map<std::string, int>{{"size", 8}});  // "size": 8
+  Derived& set_arguments(const LiteralView& members) TFPP_LIFETIMEBOUND {
+    DocumentAccess::header(*this).set_ordinary(Literal(members), no_location);
+    return derived();
+  }
   /// Internal: the name in release 0.1.
   TFPP_DEPRECATED("erase") Derived& unset(const Name& name) { return erase(name); }
   /// Removes a value. Does nothing if it is not set.
