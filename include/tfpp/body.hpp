@@ -82,6 +82,33 @@ concept Bodies =
 template <class T>
 concept BlockValues = !BodyFunction<T> && !std::derived_from<T, BodyStore>;
 
+/// What `block` takes as a body, other than braces and a `Body`.
+template <class T>
+concept BodySource = !std::convertible_to<const T&, const Body&> &&
+                     (BodyFunction<T> || Bodies<T> || BlockObjects<T>);
+
+/// A range of strings, or a JSON array.
+template <class R>
+concept LabelRange = Range<R> && !std::same_as<R, std::initializer_list<std::string_view>> &&
+                     (TextLike<ElementOf<R>> || EmitsValue<R>);
+
+/// The labels of a block, copied from a range of strings.
+class OwnedLabels {
+ public:
+  template <class R>
+  explicit OwnedLabels(const R& labels) : texts_(labels) {
+    for (const ValueRef label : texts_.node().elements_or_self()) {
+      if (!label.is_text()) throw Error("a label must be a string");
+      views_.push_back(label.text());
+    }
+  }
+  [[nodiscard]] Labels view() const noexcept { return {views_.begin(), views_.size()}; }
+
+ private:
+  Value texts_;
+  PlainArray<std::string_view> views_{};
+};
+
 }  // namespace detail
 
 /// The setters shared by all bodies and blocks. They return `Derived&` so that calls can be
@@ -199,6 +226,10 @@ class FluentBody : public detail::BodyStore {
   Derived& block_in_list(const Name& name, const Body& body) TFPP_LIFETIMEBOUND;
   template <detail::BodyFunction F>
   Derived& block_in_list(const Name& name, const F& fill) TFPP_LIFETIMEBOUND;
+  /// Appends an element for each of the `bodies`, which are given as for `block`.
+  template <detail::BodySource X>
+  requires(!detail::BodyFunction<X>) Derived& block_in_list(const Name& name,
+                                                            const X& bodies) TFPP_LIFETIMEBOUND;
 
   /// Adds a nested block with `labels`. The body can take any of the forms above.
   ///
@@ -220,6 +251,12 @@ class FluentBody : public detail::BodyStore {
   Derived& block(const Name& type, std::initializer_list<std::string_view> labels, const X& bodies,
                  const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND;
+
+  /// Like the overloads above, but takes the `labels` from a range of strings.
+  template <detail::LabelRange R, class X = std::initializer_list<MemberView>>
+  requires(!std::same_as<X, std::source_location>) Derived& block(
+      const Name& type, const R& labels, const X& bodies,
+      const std::source_location& where = std::source_location::current()) TFPP_LIFETIMEBOUND;
 
   /// Adds a copy of a separately built block, such as a `Lifecycle` or a `Provisioner`.
   ///
@@ -367,6 +404,13 @@ concept AnyBlock = std::derived_from<B, BodyStore> && !std::derived_from<B, Body
 template <class R>
 concept BlockRange = !std::derived_from<R, BodyStore> && Range<R> && AnyBlock<ElementOf<R>>;
 
+/// Passes each body that `block` would make of `bodies` to `add`.
+template <class X>
+void for_each_body(const X& bodies, BodySink add) {
+  const BodyStore holder = Body().block("block", bodies);
+  for (const BlockRef block : holder.items().blocks()) add(holder.with_items(block.items()));
+}
+
 /// Returns the grammar row for `block` at the top level of a file of this `kind`.
 /// @throws Error if the block is not allowed there.
 const grammar::BlockType& top_level_row(FileKind kind, const BodyStore& block);
@@ -442,6 +486,15 @@ Derived& FluentBody<Derived>::block(const Name& type,
 }
 
 template <class Derived>
+template <detail::LabelRange R, class X>
+requires(!std::same_as<X, std::source_location>) Derived& FluentBody<Derived>::block(
+    const Name& type, const R& labels, const X& bodies, const std::source_location& where) {
+  add_blocks(type, detail::OwnedLabels(labels).view(), where,
+             [&](detail::BodySink add) { detail::for_each_body(bodies, add); });
+  return self();
+}
+
+template <class Derived>
 Derived& FluentBody<Derived>::block_in_list(const Name& name,
                                             std::initializer_list<MemberView> members) {
   return block_in_list(name, Body(members));
@@ -462,6 +515,16 @@ Derived& FluentBody<Derived>::block_in_list(const Name& name, const F& fill) {
     Body body;
     fill(body);
     block_in_list(name, body);
+  });
+  return self();
+}
+
+template <class Derived>
+template <detail::BodySource X>
+requires(!detail::BodyFunction<X>) Derived& FluentBody<Derived>::block_in_list(const Name& name,
+                                                                               const X& bodies) {
+  change_or_restore([&] {
+    detail::for_each_body(bodies, [&](const BodyStore& body) { add_block_to_list(name, body); });
   });
   return self();
 }
@@ -553,6 +616,12 @@ class Dynamic : public FluentBody<Dynamic> {
   }
   Dynamic& content(const Body& body, const std::source_location& where =
                                          std::source_location::current()) TFPP_LIFETIMEBOUND {
+    return block("content", body, where);
+  }
+  template <detail::BodySource X>
+  requires(!detail::BodyFunction<X>) Dynamic& content(
+      const X& body,
+      const std::source_location& where = std::source_location::current()) TFPP_LIFETIMEBOUND {
     return block("content", body, where);
   }
   /// Builds the body of each generated block by calling `fill(Body&, const Iterator&)` or

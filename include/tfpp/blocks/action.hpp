@@ -42,6 +42,11 @@ class Action : public FluentBody<Action>,  // Write ::Action for a type of your 
                                        std::source_location::current()) TFPP_LIFETIMEBOUND {
     return block("config", body, where);
   }
+  template <detail::BodySource X>
+  Action& config(const X& body, const std::source_location& where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return block("config", body, where);
+  }
 
   /// Returns a reference to this action.
   ///

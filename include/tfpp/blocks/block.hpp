@@ -38,6 +38,13 @@ class Block : public FluentBody<Block> {
       : FluentBody(row_of(type.view()), type, {labels.begin(), labels.size()}, where) {
     add_items(body);
   }
+  /// Takes the `labels` from a range of strings.
+  template <detail::LabelRange R>
+  Block(const Name& type, const R& labels, const Body& body = Body(),
+        const std::source_location& where = std::source_location::current())
+      : FluentBody(row_of(type.view()), type, detail::OwnedLabels(labels).view(), where) {
+    add_items(body);
+  }
 
  private:
   static const grammar::BlockType& row_of(std::string_view type);

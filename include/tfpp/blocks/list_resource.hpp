@@ -59,6 +59,11 @@ class ListResource : public FluentBody<ListResource>,
                                              std::source_location::current()) TFPP_LIFETIMEBOUND {
     return block("config", body, where);
   }
+  template <detail::BodySource X>
+  ListResource& config(const X& body, const std::source_location& where =
+                                          std::source_location::current()) TFPP_LIFETIMEBOUND {
+    return block("config", body, where);
+  }
 
   /// Returns a reference to this query.
   ///

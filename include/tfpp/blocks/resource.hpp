@@ -95,6 +95,11 @@ class ProviderObject : public FluentBody<Derived>,
                                         std::source_location::current()) TFPP_LIFETIMEBOUND {
     return this->block("_", body, where);
   }
+  template <detail::BodySource X>
+  Derived& escape(const X& body, const std::source_location& where =
+                                     std::source_location::current()) TFPP_LIFETIMEBOUND {
+    return this->block("_", body, where);
+  }
 };
 
 /// A `resource` block, which declares an object that Terraform manages.

@@ -148,6 +148,11 @@ class Run : public FluentBody<Run>, public WithOverrides<Run> {
       TFPP_LIFETIMEBOUND {
     return block("variables", values, where);
   }
+  template <detail::BodySource X>
+  Run& variables(const X& body, const std::source_location& where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return block("variables", body, where);
+  }
   Run& variables(const Variables& values) TFPP_LIFETIMEBOUND { return block(values); }
 
   /// Adds an assertion, which fails the run with `error_message` if `condition` is false. It may
@@ -240,6 +245,13 @@ class Run : public FluentBody<Run>, public WithOverrides<Run> {
                const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
     return block("backend", {type}, arguments, where);
+  }
+  /// Like `backend` of this `type`, with any `body` that `block` takes.
+  template <class X>
+  Run& backend_from(std::string_view type, const X& body,
+                    const std::source_location& where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return block("backend", {type}, body, where);
   }
 
   /// Returns a reference to this run for use in later runs.

@@ -72,6 +72,12 @@ class Cloud : public FluentBody<Cloud> {
       TFPP_LIFETIMEBOUND {
     return block("workspaces", arguments, where);
   }
+  /// Like `workspaces`, for any `body` that `block` takes.
+  template <class X>
+  Cloud& workspaces_from(const X& body, const std::source_location& where =
+                                            std::source_location::current()) TFPP_LIFETIMEBOUND {
+    return block("workspaces", body, where);
+  }
 };
 
 /// A `terraform` block, which configures required versions, providers and state storage.
@@ -104,7 +110,7 @@ class Terraform : public FluentBody<Terraform> {
       TFPP_LIFETIMEBOUND;
 
   /// Adds the backend that stores the state. `type` selects the backend, and `arguments` or `body`
-  /// holds its settings.
+  /// holds its settings, in any form that `block` takes.
   ///
   ///     .backend("s3", {{"bucket", "states"}})  // "backend": {"s3": {"bucket": "states"}}
   ///
@@ -119,6 +125,12 @@ class Terraform : public FluentBody<Terraform> {
     return block("backend", {type}, arguments, where);
   }
   Terraform& backend(std::string_view type, const Body& body,
+                     const std::source_location& where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return block("backend", {type}, body, where);
+  }
+  template <detail::BodySource X>
+  Terraform& backend(std::string_view type, const X& body,
                      const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
     return block("backend", {type}, body, where);
@@ -151,6 +163,13 @@ class Terraform : public FluentBody<Terraform> {
       TFPP_LIFETIMEBOUND {
     return block("provider_meta", {local_name}, arguments, where);
   }
+  /// Like `provider_meta` for `local_name`, with any `body` that `block` takes.
+  template <class X>
+  Terraform& provider_meta_from(std::string_view local_name, const X& body,
+                                const std::source_location& where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return block("provider_meta", {local_name}, body, where);
+  }
 
   /// Enables language experiments. Stable Terraform releases reject all experiments.
   ///
@@ -174,6 +193,11 @@ class Terraform : public FluentBody<Terraform> {
   /// Like the overload above, but takes the contents of the block as a `Body`.
   Terraform& encryption(const Body& body, const std::source_location& where =
                                               std::source_location::current()) TFPP_LIFETIMEBOUND {
+    return block("encryption", body, where);
+  }
+  template <detail::BodySource X>
+  Terraform& encryption(const X& body, const std::source_location& where =
+                                           std::source_location::current()) TFPP_LIFETIMEBOUND {
     return block("encryption", body, where);
   }
 };

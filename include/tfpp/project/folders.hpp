@@ -261,6 +261,12 @@ class Root : public ProjectFolder<Root> {
       TFPP_LIFETIMEBOUND {
     return add(Terraform(where).backend(type, settings, where));
   }
+  template <detail::BodySource X>
+  Root& backend(std::string_view type, const X& settings,
+                const std::source_location& where = std::source_location::current())
+      TFPP_LIFETIMEBOUND {
+    return add(Terraform(where).backend(type, settings, where));
+  }
 
   /// Like the overloads above, but takes typed `settings` from <tfpp/built_in.hpp>.
   ///

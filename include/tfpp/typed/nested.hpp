@@ -159,6 +159,12 @@ class TypedBody : public Untyped {
                  Location where = Location::current()) TFPP_LIFETIMEBOUND {
     return derived(Untyped::block(type, body, where));
   }
+  /// Like `block` of this `type`, for any `bodies` that `FluentBody::block` takes.
+  template <class X>
+  Derived& block_from(const Name& type, const X& bodies,
+                      Location where = Location::current()) TFPP_LIFETIMEBOUND {
+    return derived(Untyped::block(type, bodies, where));
+  }
   /// Adds a `dynamic` block; see `FluentBody::dynamic`.
   Derived& dynamic(const Dynamic& blocks) TFPP_LIFETIMEBOUND {
     return derived(Untyped::dynamic(blocks));
