@@ -36,6 +36,14 @@ bool same_type(std::string_view a, std::string_view b);
 /// Concatenates three canonical fragments into a type. Throws if it is nested too deeply.
 Type nested_type(std::string_view head, std::string_view inner, std::string_view tail);
 
+/// Views a `std::vector` or a similar container. Unlike `std::span`, it is cheap to compile.
+template <class T>
+struct ArrayView : grammar::List<T> {
+  template <class R>
+  ArrayView(const R& items)  // NOLINT(google-explicit-constructor)
+      : grammar::List<T>(std::data(items), std::size(items)) {}
+};
+
 }  // namespace detail
 
 /// A type constraint in canonical form. Created by the functions in `types` or by `type("...")`.
@@ -157,6 +165,10 @@ namespace types {
 ///
 /// @throws Error if brackets would be nested more than 255 levels deep.
 [[nodiscard]] Type tuple(std::initializer_list<Type> elements);
+/// Like `tuple`, for elements that are collected at run time.
+///
+///     types::tuple_from(std::vector<Type>(2, types::string))  // tuple([string, string])
+[[nodiscard]] Type tuple_from(detail::ArrayView<Type> elements);
 
 /// The type of an object attribute: a plain type, or the result of `types::optional`.
 ///
@@ -206,6 +218,10 @@ struct NamedAttribute {
 /// @throws Error if a name is repeated or is not an identifier, if a default does not convert to
 /// its attribute's type, or if brackets would be nested more than 255 levels deep.
 [[nodiscard]] Type object(std::initializer_list<NamedAttribute> attributes);
+/// Like `object`, for attributes that are collected at run time. They do not own their names.
+///
+///     types::object_from(std::vector<types::NamedAttribute>{{"port", types::number}})
+[[nodiscard]] Type object_from(detail::ArrayView<NamedAttribute> attributes);
 
 }  // namespace types
 }  // namespace v1

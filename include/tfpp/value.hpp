@@ -319,7 +319,7 @@ consteval bool has_elements_of_list() {
   if constexpr (std::derived_from<R, StoredValue>) {
     return std::derived_from<R, StoredList>;
   } else {
-    return StoresNode<R> || (Range<R> && !KeyedRange<R> && !EmitsValue<R>);
+    return StoresNode<R> || (Range<R> && !KeyedRange<R>);
   }
 }
 

@@ -200,6 +200,13 @@ class Run : public FluentBody<Run>, public WithOverrides<Run> {
     return detail::with_collection(*this, "providers", detail::ProviderMappings{mappings},
                                    detail::no_location);
   }
+  /// Passes the configuration `in_caller` as `in_child`, and keeps the other entries of
+  /// `providers`.
+  template <ProviderLike P>
+  Run& provider(std::string_view in_child, const P& in_caller) TFPP_LIFETIMEBOUND {
+    detail::set_entry(*this, "providers", in_child, detail::provider_reference(in_caller).text());
+    return *this;
+  }
 
   /// Adds the `plan_options` block.
   ///

@@ -22,7 +22,8 @@ struct RequiredProvider {
   std::string_view source{};
   /// A version constraint, such as `~> 5.0`.
   std::string_view version{};
-  /// The aliased configurations that callers must pass, such as `{"aws.replica"}`.
+  /// The aliased configurations that callers must pass, such as `{"aws.replica"}`. For a range,
+  /// call `Terraform::configuration_aliases`.
   std::initializer_list<std::string_view> configuration_aliases{};
 };
 
@@ -108,6 +109,17 @@ class Terraform : public FluentBody<Terraform> {
   Terraform& required_provider(std::string_view local_name, const RequiredProvider& requirement,
                                const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND;
+
+  /// Sets the `aliases` of the required provider `local_name` from a range of strings, and keeps
+  /// the rest of its entry. Call it after `required_provider`, which replaces the whole entry.
+  ///
+  ///     .configuration_aliases("aws", std::vector<std::string>{"aws.replica"})
+  ///     // "required_providers": {"aws": {"configuration_aliases": ["aws.replica"]}}
+  ///
+  /// @throws Error if `aliases` is not a list of provider configurations.
+  Terraform& configuration_aliases(
+      std::string_view local_name, const ValueView& aliases,
+      const std::source_location& where = std::source_location::current()) TFPP_LIFETIMEBOUND;
 
   /// Adds the backend that stores the state. `type` selects the backend, and `arguments` or `body`
   /// holds its settings, in any form that `block` takes.

@@ -30,5 +30,14 @@ TFPP_INLINE Terraform& Terraform::required_provider(
   return *this;
 }
 
+TFPP_INLINE Terraform& Terraform::configuration_aliases(
+    std::string_view local_name, const ValueView& aliases,
+    const std::source_location& where) TFPP_LIFETIMEBOUND {
+  edit_block("required_providers", where, [&](BodyStore& body) {
+    detail::set_entry(body, local_name, "configuration_aliases", aliases);
+  });
+  return *this;
+}
+
 }  // namespace v1
 }  // namespace tfpp

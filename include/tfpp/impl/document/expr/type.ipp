@@ -112,7 +112,9 @@ TFPP_INLINE Type nested_type(std::string_view head, std::string_view inner, std:
 
 namespace types {
 
-TFPP_INLINE Type tuple(std::initializer_list<Type> elements) {
+TFPP_INLINE Type tuple(std::initializer_list<Type> elements) { return tuple_from(elements); }
+
+TFPP_INLINE Type tuple_from(detail::ArrayView<Type> elements) {
   std::string out = "tuple([";
   for (const Type& element : elements) {
     if (!out.ends_with('[')) out += ", ";
@@ -133,6 +135,10 @@ TFPP_INLINE Attribute optional(const Type& type, const LiteralView& default_valu
 }
 
 TFPP_INLINE Type object(std::initializer_list<NamedAttribute> attributes) {
+  return object_from(attributes);
+}
+
+TFPP_INLINE Type object_from(detail::ArrayView<NamedAttribute> attributes) {
   std::string out;
   for (auto at = attributes.begin(); at != attributes.end(); ++at) {
     if (!detail::text::is_identifier(at->name)) {
