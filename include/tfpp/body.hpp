@@ -69,7 +69,7 @@ consteval bool takes_copy() {
 /// A value that may represent nested blocks: an object, a map, or a list of either. Its actual
 /// contents are checked at run time.
 template <class T>
-concept BlockObjects = !std::derived_from<T, BodyStore> && Viewable<T, true> && !TextLike<T> &&
+concept BlockObjects = !std::derived_from<T, BodyStore> && Viewable<T, true> && !AlwaysText<T> &&
                        (EmitsValue<T> || Range<T>);
 
 /// A range of bodies, such as `std::vector<Body>`.

@@ -542,3 +542,8 @@ void f(network::Module& m) { m.extras({{{"a", 1}}, {{"a", 2}}}); }
 // expect-error: (argument is optional.*names::boot\)|names::boot[,>].*argument is optional) || exactly these arguments|no matching function
 void f() { (void)Server("a", {.name = "n", .boot = {.key = "k", .size = 1}}); }
 #endif
+
+#ifdef CASE_designator_with_a_temporary_string
+// expect-first-error: deleted function|explicit constructor || required arguments go in braces
+void f(Server& s) { s.name({.text = std::string("a")}); }
+#endif

@@ -94,7 +94,7 @@ template <class T>
 consteval void check_number_operand() {
   static_assert(!static_type<T>().is(types::Word::null),
                 "operand_is_null: null can be an operand only of == and !=");
-  static_assert(HasKnownType<T> || !TextLike<T>,
+  static_assert(HasKnownType<T> || !AlwaysText<T>,
                 "operand_is_a_string: strings cannot be joined with + or used as numbers; write "
                 "tmpl(\"web-{}\", x) to build a string, or number(\"1.5\") for a number");
   static_assert(converts(static_type<T>(), types::number),

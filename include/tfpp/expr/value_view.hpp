@@ -198,7 +198,7 @@ class BasicView {
       // NOLINTNEXTLINE(bugprone-branch-clone): an Expr must not reach the string branch.
     } else if constexpr (std::derived_from<T, Expr>) {
       detail::reject_value<T, Expressions>();
-    } else if constexpr (detail::TextLike<T>) {
+    } else if constexpr (detail::AlwaysText<T>) {
       kind_ = Kind::text;
       ::new (&text_) std::string_view(detail::text::checked_view(value));
     } else if constexpr (std::same_as<T, Number>) {
@@ -481,7 +481,7 @@ class BasicView {
 template <bool Expressions>
 struct BasicMember {
   BasicKey<Expressions> key;
-  BasicView<Expressions> value = detail::member_without_value;
+  BasicView<Expressions> value = detail::an_object_member_needs_a_key_and_a_value<Expressions>();
 };
 
 /// A member whose value may hold expressions.

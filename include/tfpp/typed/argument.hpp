@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <initializer_list>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <type_traits>
 #include <vector>
@@ -258,6 +259,9 @@ class Argument : public detail::PendingArgument {
            (Flags & overloaded) == 0 &&
            detail::StrayDesignators<Name, T,
                                     !std::is_void_v<V>>::value) explicit Argument(const V& value);
+  // A JSON type may ask for a constructor from a string. With an exact match, g++ skips the above.
+  explicit Argument(std::string&& value) requires(detail::drops_designators(TFPP_NOT_IN_BRACES) &&
+                                                  (Flags & overloaded) == 0) = delete;
   /// @endcond
 
  private:

@@ -158,6 +158,13 @@
   __VA_ARGS__ = delete
 #endif
 
+/// Whether a `consteval` call in a member's default initializer is evaluated again at each use.
+#ifdef __clang__
+#define TFPP_REEVALUATES_INITIALIZERS true
+#else
+#define TFPP_REEVALUATES_INITIALIZERS false
+#endif
+
 #if defined(TFPP_HAS_EXTENSIONS) && !defined(__clang__) && __GNUC__ < 14
 #define TFPP_DROPS_DESIGNATORS true
 #else

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/expr/value_shape.hpp>
 
 #include <concepts>
 #include <initializer_list>
+#include <source_location>
+#include <string_view>
 #include <type_traits>
 #include <vector>
 
@@ -38,13 +41,30 @@ struct NotAMemberOf {
 template <class T>
 void reject_braces() {
   static_assert(is_value<T>,
-                "braces always create an object, as in {{\"key\", value}}; for a list, write "
+                "braces always create an object, and an object member needs a key and a value, as "
+                "in {{\"key\", value}}; for a list, write "
                 "List{\"a\", \"b\"}; for a single value, omit the braces");
 }
 
-/// The default value of a braced member, which detects a key without a value.
+/// What an omitted designator of a generated class refers to.
 struct MemberWithoutValue {};
 inline constexpr MemberWithoutValue member_without_value{};
+
+/// The default value of a braced member, which rejects a key without a value. It must be no error
+/// to ask whether a member is constructible from a string, as the conversion operator of
+/// nlohmann::json does.
+#if TFPP_REEVALUATES_INITIALIZERS
+// An error in the member's own file would always be fatal, so only the evaluation at a use fails.
+template <bool>
+consteval const char* an_object_member_needs_a_key_and_a_value(
+    std::source_location use = std::source_location::current()) {
+  if (std::string_view(use.file_name()).ends_with("value_view.hpp")) return nullptr;
+  throw Error(R"(write {"key", value}; for a list, write List{"a", "b"})");
+}
+#else
+template <bool>
+const char* an_object_member_needs_a_key_and_a_value() = delete;
+#endif
 
 template <class T>
 concept DurationLike = requires(const T& t) {
@@ -99,10 +119,6 @@ void reject_value() {
     static_assert(is_value<T>,
                   "a ValueView may hold an expression, which is not allowed here; take a "
                   "LiteralView as the parameter");
-  } else if constexpr (std::same_as<T, MemberWithoutValue>) {
-    static_assert(is_value<T>,
-                  "an object member needs a key and a value, as in {\"key\", value}; for a list, "
-                  "write List{\"a\", \"b\"}");
   } else if constexpr (text::Character<T>) {
     static_assert(is_value<T>,
                   "a character is neither a string nor a number: write \"c\" for a string, or "

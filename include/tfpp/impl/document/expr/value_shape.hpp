@@ -24,6 +24,10 @@ concept EmitsValue = requires(ValueSink& sink, const T& t) {
   emit_value(sink, t);
 };
 
+/// A string, as opposed to a JSON value that offers to convert to strings and numbers alike.
+template <class T>
+concept AlwaysText = TextLike<T> && !(std::is_convertible_v<const T&, double> && EmitsValue<T>);
+
 /// A value that is already a tape node and can be copied in one piece. `T::emit_stored` emits that
 /// node to other sinks.
 template <class T>
