@@ -33,7 +33,7 @@ consteval bool needs_struct_reader() {
     return true;
   } else if constexpr (KeyedRange<T>) {
     return needs_struct_reader<MappedOf<T>>();
-  } else if constexpr (Range<T>) {
+  } else if constexpr (Range<T> && !OnlyIterable<T>) {
     return needs_struct_reader<ElementOf<T>>();
   } else {
     return false;
@@ -129,7 +129,7 @@ T read_as(StructReader& reader, const ValueReader& value) {
     return static_cast<T>(reader.read_real(value, std::same_as<T, float>));
   } else if constexpr (KeyedRange<T>) {
     return read_map<T>(reader, value);
-  } else if constexpr (Range<T>) {
+  } else if constexpr (Range<T> && !OnlyIterable<T>) {
     return read_list<T>(reader, value);
   } else {
     return reader.placed(value).template as<T>();

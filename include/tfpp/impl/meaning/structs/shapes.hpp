@@ -108,7 +108,8 @@ std::string type_text_of() {
     return "bool";
   } else if constexpr (text::Integer<T> || text::Real<T> || std::same_as<T, Number>) {
     return "number";
-  } else if constexpr (std::derived_from<T, StoredValue> || std::derived_from<T, Expr>) {
+  } else if constexpr (std::derived_from<T, StoredValue> || std::derived_from<T, Expr> ||
+                       (OnlyIterable<T> && EmitsValue<T>)) {
     return "any";
   } else if constexpr (TextLike<T> || PathLike<T> || std::is_enum_v<T>) {
     return "string";
