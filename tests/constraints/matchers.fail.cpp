@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // A matcher must not be taken for another one.
+#include <tfpp/access.hpp>
 #include <tfpp/expr/references.hpp>
 #include <tfpp/testing/expectation.hpp>
 #include <tfpp/tfpp.hpp>
@@ -23,4 +24,16 @@ Expectation f() { return with("spec", {{"limits", {.cpu = 1}}}); }
 Matcher f() {
   return satisfies([](auto n) { return n > 1; });
 }
+#elif defined(CASE_expectation_in_a_matcher)
+// expect-first-error: inside a matcher, write superset
+Matcher f() { return contains(with("protocol", "tcp")); }
+#elif defined(CASE_reader_equals_number)
+// expect-short-error: call as_int
+bool f(const ValueReader& value) { return value == 2; }
+#elif defined(CASE_text_differs_from_reader)
+// expect-short-error: or as_string
+bool f(const ValueReader& value) { return "a" != value; }
+#elif defined(CASE_reader_below_number)
+// expect-short-error: call as_int
+bool f(const ValueReader& value) { return value < 2; }
 #endif

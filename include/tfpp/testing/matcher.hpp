@@ -18,6 +18,7 @@ inline namespace v1 {
 
 namespace testing {
 
+class Expectation;
 struct MemberMatcher;
 
 }  // namespace testing
@@ -112,6 +113,13 @@ class Matcher {
 
  private:
   static Matcher of_value(const ValueView& value);
+  template <std::same_as<Expectation> T>
+  static Matcher of_value(const T& /*expectation*/) {
+    static_assert(detail::is_value<T>,
+                  "with(...) and without(...) apply to a whole block; inside a matcher, write "
+                  "superset({{\"name\", value}})");
+    return of_value(nullptr);
+  }
 
   detail::Shared<detail::MatcherRule> rule_;
   std::string error_{};

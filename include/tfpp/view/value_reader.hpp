@@ -63,6 +63,20 @@ concept GrowingList = requires(T list, typename T::value_type element) {
   list.insert(list.end(), std::move(element));
 };
 
+/// The operands of a comparison that exists only to explain why it does not compile.
+struct ComparedReader {
+  ComparedReader(const ValueReader& /*reader*/) {}  // NOLINT(google-explicit-constructor)
+};
+struct ComparedScalar {
+  template <class T>
+  requires std::is_arithmetic_v<T> || AlwaysText<T> ComparedScalar(
+      const T& /*value*/) {  // NOLINT(google-explicit-constructor)
+    static_assert(is_value<T>,
+                  "convert the value before you compare it: call as_int(), as_double(), as_bool() "
+                  "or as_string()");
+  }
+};
+
 }  // namespace detail
 
 /// A view of a value. It keeps showing that value after its block or document changes or is gone.
@@ -237,6 +251,14 @@ class ValueReader {
   static void emit_stored(ValueSink& sink, const void* id) {
     detail::StoredValue::emit_stored(sink, id);
   }
+
+  /// @cond
+  // Both operands need a conversion, so that a program's own operators are preferred.
+  friend bool operator==(detail::ComparedReader /*a*/, detail::ComparedScalar /*b*/) {
+    return false;
+  }
+  friend int operator<=>(detail::ComparedReader /*a*/, detail::ComparedScalar /*b*/) { return 0; }
+  /// @endcond
 
   /// Prints the value as compact JSON. An absent value prints nothing.
   template <detail::TextStream Stream>
