@@ -186,6 +186,10 @@ class BodyStore : public ExpressionOperators {
   BodyStorage storage_{};
 };
 
+/// Gives access to the members that the block classes hide.
+inline BodyStore& store_of(BodyStore& block) noexcept { return block; }
+inline const BodyStore& store_of(const BodyStore& block) noexcept { return block; }
+
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp
