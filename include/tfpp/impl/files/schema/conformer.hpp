@@ -156,10 +156,11 @@ class Conformer {
   /// `dynamic` block with one element.
   void append_as_dynamic(SchemaItem parent, const Property& block) {
     Body content;
-    content.add_items(BodyStore::copy_of(block.item.as_block()));
+    store_of(content).add_items(BodyStore::copy_of(block.item.as_block()));
     Dynamic dynamic(block.name, block.where);
     dynamic.for_each(List{1}, block.where).iterator("once").content(content, block.where);
-    append_block(parent, property_of(dynamic.node()), element_of(dynamic.node()));
+    append_block(parent, property_of(store_of(dynamic).node()),
+                 element_of(store_of(dynamic).node()));
   }
 
   /// Appends the blocks that an argument represents. Returns false if it represents no blocks.
