@@ -370,6 +370,36 @@ class FluentBody : public detail::BodyStore {
   }
 
  protected:
+  // Code completion must not offer these. The library reaches them through `detail::store_of`.
+  /// @cond
+  using BodyStore::add_block;
+  using BodyStore::add_block_to_list;
+  using BodyStore::add_blocks;
+  using BodyStore::add_items;
+  using BodyStore::add_to_list;
+  using BodyStore::append_items;
+  using BodyStore::change_or_restore;
+  using BodyStore::comment_at_end;
+  using BodyStore::comment_on;
+  using BodyStore::copy_of;
+  using BodyStore::describe;
+  using BodyStore::edit_block;
+  using BodyStore::erase_items;
+  using BodyStore::find_value;
+  using BodyStore::is_block;
+  using BodyStore::items;
+  using BodyStore::node;
+  using BodyStore::referred_label;
+  using BodyStore::replace_items;
+  using BodyStore::row;
+  using BodyStore::set_once;
+  using BodyStore::set_ordinary;
+  using BodyStore::take_comments;
+  using BodyStore::tape;
+  using BodyStore::with_items;
+  using BodyStore::with_moving_comments;
+  /// @endcond
+
   Derived& self() noexcept TFPP_LIFETIMEBOUND { return static_cast<Derived&>(*this); }
 };
 

@@ -59,7 +59,8 @@ BOOST_AUTO_TEST_CASE(copies_all_arguments_of_a_large_body) {
     block.set("name1", "again").set("more", 1);
     BOOST_TEST((block == Block("gizmo", {}, body.set("name1", "again")).set("more", 1)));
     detail::BodyStore twice = block;
-    BOOST_CHECK_THROW(twice.add_items(Body().set("new", 1).set("name0", 1)), Error);
+    BOOST_CHECK_THROW(detail::store_of(twice).add_items(Body().set("new", 1).set("name0", 1)),
+                      Error);
     BOOST_TEST((twice == block));
   }
 }

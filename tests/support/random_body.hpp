@@ -42,7 +42,7 @@ class RandomBody {
   /// Fills a block according to its grammar row.
   template <class B>
   B filled(B block, int depth) {
-    fill(block, block.row(), depth);
+    fill(block, tfpp::detail::store_of(block).row(), depth);
     return block;
   }
 

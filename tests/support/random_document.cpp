@@ -119,7 +119,7 @@ class RandomBlocks {
   /// Adds a block if the file kind allows it.
   template <class B>
   void add(const B& block, const grammar::BlockType& file) {
-    if (grammar::find_block(file, block.row().name) != nullptr) add(block);
+    if (grammar::find_block(file, tfpp::detail::store_of(block).row().name) != nullptr) add(block);
   }
 
   void add_locals(int depth) {

@@ -266,7 +266,7 @@ bool RandomBody::add_typed(tfpp::Dynamic& block, std::string_view name, int dept
   if (name != "content") return false;
   const tfpp::Body own = body(tfpp::grammar::dynamic_content_block, depth);
   // The iterator cannot be changed after a function has set the content.
-  if (!block.find_value("iterator")) return done(block.content(own));
+  if (!tfpp::detail::store_of(block).find_value("iterator")) return done(block.content(own));
   block.content([&](tfpp::Body& body, const tfpp::Iterator& iterator) {
     body = own;
     body.set("key", iterator.key).set("own_value", iterator.value.attr("x"));

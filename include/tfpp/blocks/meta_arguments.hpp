@@ -109,13 +109,13 @@ class WithDependsOn {
   requires(sizeof...(Objects) >
            0) Derived& depends_on(const Objects&... objects) TFPP_LIFETIMEBOUND {
     auto& block = static_cast<Derived&>(*this);
-    block.add_to_list("depends_on", {ValueView(objects)...}, &check);
+    detail::store_of(block).add_to_list("depends_on", {ValueView(objects)...}, &check);
     return block;
   }
   /// Like the overload above, but takes a braced list: `.depends_on({web, db})`.
   Derived& depends_on(std::initializer_list<ValueView> objects) TFPP_LIFETIMEBOUND {
     auto& block = static_cast<Derived&>(*this);
-    block.add_to_list("depends_on", objects, &check);
+    detail::store_of(block).add_to_list("depends_on", objects, &check);
     return block;
   }
 

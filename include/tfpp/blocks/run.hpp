@@ -31,7 +31,9 @@ inline namespace v1 {
 [[nodiscard]] inline Expr output(std::string_view name) {
   return detail::reference("output", {name});
 }
-[[nodiscard]] inline Expr output(const Output& block) { return output(block.referred_label(0)); }
+[[nodiscard]] inline Expr output(const Output& block) {
+  return output(detail::store_of(block).referred_label(0));
+}
 
 /// Returns a reference to an earlier run, whose attributes are its outputs.
 ///
@@ -49,7 +51,7 @@ decltype(auto) checked_object(const T& object) {
   if constexpr (std::derived_from<T, tfpp::Output>) {
     return output(object);
   } else if constexpr (std::derived_from<T, Check>) {
-    return reference("check", {object.referred_label(0)});
+    return reference("check", {store_of(object).referred_label(0)});
   } else {
     return (object);
   }

@@ -164,7 +164,8 @@ class ProjectFolder : public FolderEdits<Derived> {
   [[nodiscard]] Typed call(Typed typed, const LocalModule& module,
                            const std::source_location& where = std::source_location::current()) {
     Module& block = typed;
-    block.source(call(block.label(0), module, where).find_value("source").text(), where);
+    block.source(detail::store_of(call(block.label(0), module, where)).find_value("source").text(),
+                 where);
     return typed;
   }
 

@@ -118,7 +118,7 @@ TFPP_INLINE Expr Root::read(const Root& other, const std::source_location& where
 
 TFPP_INLINE Expr Root::read(const Root& other, const Output& output,
                             const std::source_location& where) {
-  Expr value = read(other, where).attr(output.referred_label(0));
+  Expr value = read(other, where).attr(detail::store_of(output).referred_label(0));
   own_content().requests.emplace_back(other.path(), output);
   return value;
 }

@@ -11,7 +11,7 @@ using namespace tfpp;
 using namespace tfpp_test;
 
 bool have_same_labels(const Block& a, const Block& b) {
-  return detail::same_labels(a.node(), b.node());
+  return detail::same_labels(detail::store_of(a).node(), detail::store_of(b).node());
 }
 
 BOOST_AUTO_TEST_SUITE(block_node)
@@ -19,9 +19,10 @@ BOOST_AUTO_TEST_SUITE(block_node)
 BOOST_AUTO_TEST_CASE(describes_itself) {
   const Block plain("x", {});
   const Block labelled("x", {"a b", ""});
-  BOOST_TEST(detail::describe_block(plain.node()) == "x");
-  BOOST_TEST(detail::describe_block(labelled.node()) == "x \"a b\" \"\"");
-  BOOST_TEST(detail::describe_with_place(plain.node()) == "x (" + line_of(plain) + ')');
+  BOOST_TEST(detail::describe_block(detail::store_of(plain).node()) == "x");
+  BOOST_TEST(detail::describe_block(detail::store_of(labelled).node()) == "x \"a b\" \"\"");
+  BOOST_TEST(detail::describe_with_place(detail::store_of(plain).node()) ==
+             "x (" + line_of(plain) + ')');
 }
 
 BOOST_AUTO_TEST_CASE(has_labels_that_are_compared_one_by_one) {
@@ -35,9 +36,9 @@ BOOST_AUTO_TEST_CASE(has_labels_that_are_compared_one_by_one) {
 
 BOOST_AUTO_TEST_CASE(keeps_its_head) {
   const Block block("x", {"a"});
-  std::string bytes(block.node().bytes());
+  std::string bytes(detail::store_of(block).node().bytes());
   detail::BlockHead head = detail::read_head(bytes.data());
-  BOOST_TEST((head.row == block.row()));
+  BOOST_TEST((head.row == detail::store_of(block).row()));
   BOOST_TEST(head.items == bytes.size());
   head.next = 77;
   detail::write_head(bytes.data(), head);

@@ -19,11 +19,11 @@ struct Blocks {
 
   std::size_t add(const Block& block, bool unique = false) {
     const std::size_t at = buffer.size();
-    buffer.append(block.node());
+    buffer.append(detail::store_of(block).node());
     return tree.add(buffer, buffer.cursor<detail::BlockRef>(at), unique);
   }
   [[nodiscard]] std::size_t find(const Block& block) const {
-    return tree.find_equal(buffer, block.node());
+    return tree.find_equal(buffer, detail::store_of(block).node());
   }
   [[nodiscard]] std::string key(std::uint32_t node) const {
     return std::string(buffer.cursor<detail::ValueRef>(tree.group(node).key).text());
@@ -103,7 +103,7 @@ BOOST_AUTO_TEST_CASE(keeps_comments_separate_from_block_types) {
   const Body comment = Body().comment("output");
   blocks.add(block("variable", "v"));
   const std::size_t at = blocks.buffer.size();
-  blocks.buffer.append(comment.items());
+  blocks.buffer.append(detail::store_of(comment).items());
   blocks.tree.add_comment(blocks.buffer, blocks.buffer.cursor<detail::CommentRef>(at));
   BOOST_TEST(blocks.find(block("output", "v")) == BlockTree::none);
   for (int i = 0; i < 20; ++i) blocks.add(block(("t" + std::to_string(i)).c_str(), "l"));

@@ -59,7 +59,7 @@ BOOST_AUTO_TEST_CASE(rejects_mutually_exclusive_items) {
   const Block block("x", {}, Body().set("one", 1).block("two", {}).set("three", 3));
   const auto check = [&](std::string_view excludes) {
     return rejection([&] {
-      detail::check_excludes(excludes, block.items());
+      detail::check_excludes(excludes, detail::store_of(block).items());
       return 0;
     });
   };

@@ -39,7 +39,7 @@ std::string names_of(const Range& range) {
 BOOST_AUTO_TEST_SUITE(tape_cursor)
 
 BOOST_AUTO_TEST_CASE(ranges_select_one_kind_of_item) {
-  const Resource block = sample();
+  const detail::BodyStore block = sample();
   const Items items = block.node().items();
   BOOST_TEST(names_of(items) == ";a;disk;b;disk;");
   BOOST_TEST(names_of(items.arguments()) == "a;b;");
@@ -49,7 +49,7 @@ BOOST_AUTO_TEST_CASE(ranges_select_one_kind_of_item) {
 }
 
 BOOST_AUTO_TEST_CASE(a_null_item_stands_for_the_end_of_a_range) {
-  const Resource block = sample();
+  const detail::BodyStore block = sample();
   const Items items = block.items();
   BOOST_TEST(names_of(items.before(items.find("b"))) == ";a;disk;");
   BOOST_TEST(names_of(items.from(items.find("b"))) == "b;disk;");
@@ -59,7 +59,7 @@ BOOST_AUTO_TEST_CASE(a_null_item_stands_for_the_end_of_a_range) {
 }
 
 BOOST_AUTO_TEST_CASE(a_cast_to_another_kind_gives_a_null_cursor) {
-  const Resource block = sample();
+  const detail::BodyStore block = sample();
   const ItemRef disk = block.items().find("disk");
   BOOST_TEST(disk.as_block().type() == "disk");
   BOOST_TEST((!disk.as_argument() && !disk.as_comment() && !disk.as_value()));
@@ -70,7 +70,7 @@ BOOST_AUTO_TEST_CASE(a_cast_to_another_kind_gives_a_null_cursor) {
 }
 
 BOOST_AUTO_TEST_CASE(blocks_give_their_labels_and_their_next_sibling) {
-  const Resource block = sample();
+  const detail::BodyStore block = sample();
   BOOST_TEST(block.node().label(1) == "n");
   BOOST_TEST(block.node().label(2).empty());
   const BlockRef second = block.items().block("disk").next_block();
@@ -94,7 +94,7 @@ BOOST_AUTO_TEST_CASE(values_have_parts_only_of_their_own_kind) {
 }
 
 BOOST_AUTO_TEST_CASE(a_node_contains_its_parts_and_not_its_neighbors) {
-  const Resource block = sample();
+  const detail::BodyStore block = sample();
   const ArgumentRef list = block.items().argument("b");
   BOOST_TEST(list.contains(list.value().elements().front()));
   BOOST_TEST(block.node().contains(list));
@@ -104,7 +104,7 @@ BOOST_AUTO_TEST_CASE(a_node_contains_its_parts_and_not_its_neighbors) {
 
 BOOST_AUTO_TEST_CASE(a_standalone_block_shows_all_its_items_after_every_change) {
   Resource block("t", "n");
-  const auto names = [&] { return names_of(block.node().items()); };
+  const auto names = [&] { return names_of(detail::store_of(block).node().items()); };
   BOOST_TEST(names().empty());
   block.comment("c").set("a", 1);
   BOOST_TEST(names() == ";a;");
@@ -115,7 +115,7 @@ BOOST_AUTO_TEST_CASE(a_standalone_block_shows_all_its_items_after_every_change) 
   BOOST_TEST(names() == ";;a;b;c;");
   block.set("a", "longer").erase("b").lifecycle(Lifecycle().prevent_destroy(true));
   BOOST_TEST(names() == ";;a;c;lifecycle;");
-  block.add_items(Body{{"z", 1}});
+  detail::store_of(block).add_items(Body{{"z", 1}});
   BOOST_TEST(names() == ";;a;c;lifecycle;z;");
 }
 

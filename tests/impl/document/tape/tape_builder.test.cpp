@@ -41,7 +41,8 @@ BOOST_AUTO_TEST_CASE(new_text_keeps_the_form_of_its_model) {
 }
 
 BOOST_AUTO_TEST_CASE(closing_a_block_links_the_blocks_that_were_copied_into_it) {
-  const Resource model = Resource("t", "old").block("a", {}).block("b", {}).dynamic(Dynamic("c"));
+  const detail::BodyStore model =
+      Resource("t", "old").block("a", {}).block("b", {}).dynamic(Dynamic("c"));
   Tape tape;
   TapeBuilder builder(tape);
   const std::string_view labels[] = {"t", "a longer name"};

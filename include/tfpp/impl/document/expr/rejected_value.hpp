@@ -17,6 +17,8 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+class BodyStore;
+
 /// Always false. It depends on `T`, so the compiler names the offending type.
 template <class... T>
 inline constexpr bool is_value = false;
@@ -87,10 +89,7 @@ concept TupleLike = requires {
 };
 /// A block or a body. It is a value only if it is also `Referable`.
 template <class T>
-concept BlockLike = requires(const T& t) {
-  t.is_block();
-  t.tape();
-};
+concept BlockLike = std::is_convertible_v<const T*, const BodyStore*>;
 /// A non-copyable range, such as a view that iteration consumes.
 template <class T>
 concept NoncopyableRange = requires(T& t) {

@@ -127,7 +127,7 @@ TFPP_INLINE void Dynamic::fill_content(const std::source_location& where,
     const detail::OpenIterator open(name);
     Body body;
     fill(body, Iterator(name));
-    open.check_added(*this, Body().items(), body.items());
+    open.check_added(*this, detail::store_of(Body()).items(), detail::store_of(body).items());
     if (name != detail::iterator_of(node()))
       throw Error("the iterator was changed inside content(); call iterator() before content()");
     block(detail::text::KeyText::from_marked_identifier(detail::linked_content_row().name), body,

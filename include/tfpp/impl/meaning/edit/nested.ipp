@@ -112,7 +112,7 @@ class BodyReplacer {
     std::vector<const Body*> replacements;
     bool needs_blocks = false;
     for (const BlockView& view : bodies) {
-      const Body* const body = replacements.emplace_back(replace_(view.copy<Body>(), ""));
+      const BodyStore* const body = replacements.emplace_back(replace_(view.copy<Body>(), ""));
       for (const BlockRef nested : (body == nullptr ? Items() : body->items()).blocks())
         needs_blocks = needs_blocks || !at[nested.type()].empty();
     }
@@ -138,7 +138,7 @@ class BodyReplacer {
     const std::size_t at = is_list ? builder_.open_list() : 0;
     auto replacement = replacements.begin();
     for (const ValueRef object : argument.value().elements_or_self()) {
-      if (const Body* const body = *replacement++) {
+      if (const BodyStore* const body = *replacement++) {
         const Value value(BodyValue{{body->items(), &comment_code(), is_data}, is_list});
         comments.append_part(comments_in(comments_of(value)), tape_.size() - root, 0);
         tape_.append(value.node());
@@ -160,7 +160,9 @@ class BodyReplacer {
 /// Edits copies of the nested bodies, and puts them into `block` as it is by then, because `edit`
 /// may change it too. New bodies come last, so the others keep their numbers.
 inline void edit_copies(BodyStore& block, const std::string& type, BodyEdit edit) {
-  const auto is_same = [](const Body& a, const Body& b) { return a.items().is_copy_of(b.items()); };
+  const auto is_same = [](const Body& a, const Body& b) {
+    return store_of(a).items().is_copy_of(store_of(b).items());
+  };
   std::vector<Body> before;
   std::vector<std::string> iterators;
   const BodyReplacer originals(block, type, [&](const Body& body, std::string_view iterator) {
@@ -174,7 +176,7 @@ inline void edit_copies(BodyStore& block, const std::string& type, BodyEdit edit
     const OpenIterator open(iterators[i]);
     edit(after[i]);
     if (is_same(before[i], after[i])) continue;
-    open.check_added(block, before[i].items(), after[i].items());
+    open.check_added(block, store_of(before[i]).items(), store_of(after[i]).items());
     ++pending;
   }
   if (pending == 0) return;

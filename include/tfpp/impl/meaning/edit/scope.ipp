@@ -284,12 +284,13 @@ class ScopeAddition {
       if (const ArgumentRef local = next.item.as_argument()) {
         Locals one;
         one.set(scope_.name(local.name()), Stored{local.value()}, local.where());
-        append_commented(items, one.items().front().as_argument(), comments_of(next));
+        append_commented(items, detail::store_of(one).items().front().as_argument(),
+                         comments_of(next));
       } else if (!is_comment_on(next.item, Attachment::block)) {
         items.append(next.items);
       }
     }
-    locals.append_items(items.items());
+    detail::store_of(locals).append_items(items.items());
     return locals;
   }
 
