@@ -238,6 +238,7 @@ tfpp_add_test(edit RANDOM
   impl/meaning/compare/canonical_source.test.cpp
   impl/meaning/compare/inner_changes.test.cpp
   impl/meaning/compare/secrets.test.cpp
+  from_data.test.cpp
   json.test.cpp
   merge.test.cpp
   query_file.test.cpp
