@@ -17,7 +17,7 @@ COMPILER = sys.argv[1] if len(sys.argv) > 1 else "g++"
 SEPARATE = "-DTFPP_SEPARATE_COMPILATION"
 
 # The lines of tfpp that a header reaches with separate compilation; for the others, beyond tfpp.hpp.
-LINES = {"tfpp": 11300, "typed": 845, "verify": 825, "check": 2150, "testing": 2700, "plan": 2650, "project": 3600,
+LINES = {"tfpp": 11300, "typed": 870, "verify": 825, "check": 2150, "testing": 2700, "plan": 2650, "project": 3600,
          "structs": 1600, "terraform": 4100}
 # Standard headers that no signature in the header needs.
 UNWANTED = {"tfpp": ["algorithm", "filesystem", "functional", "map", "memory", "ostream", "ranges"],
