@@ -290,10 +290,10 @@ class BasicView {
         sink.expression(expr_->view());
         return true;
       case Kind::integer:
-        sink.number(detail::text::NumberText(integer_).view());
-        return true;
       case Kind::unsigned_integer:
-        sink.number(detail::text::NumberText(unsigned_).view());
+      case Kind::real32:
+      case Kind::real64:
+        sink.number(number_text().view());
         return true;
       case Kind::boolean:
         sink.boolean(boolean_);
@@ -301,12 +301,6 @@ class BasicView {
       case Kind::absent:
       case Kind::null:
         sink.null();
-        return true;
-      case Kind::real32:
-        sink.number(detail::text::NumberText(real32_).view());
-        return true;
-      case Kind::real64:
-        sink.number(detail::text::NumberText(real64_).view());
         return true;
       case Kind::number:
         sink.number(text_);
@@ -352,6 +346,14 @@ class BasicView {
   }
 
  private:
+  /// Formats a number of any C++ type. All sinks share this code.
+  [[nodiscard]] detail::text::NumberText number_text() const {
+    using detail::text::NumberText;
+    if (kind_ == Kind::unsigned_integer) return NumberText(unsigned_);
+    if (kind_ == Kind::integer) return NumberText(integer_);
+    return kind_ == Kind::real32 ? NumberText(real32_) : NumberText(real64_);
+  }
+
   enum class Kind : std::uint8_t {
     absent,
     null,
