@@ -527,7 +527,8 @@ requires(!std::same_as<X, std::source_location>) Derived& FluentBody<Derived>::b
 template <class Derived>
 Derived& FluentBody<Derived>::block_in_list(const Name& name,
                                             std::initializer_list<MemberView> members) {
-  return block_in_list(name, Body(members));
+  add_block_to_list(name, members);
+  return self();
 }
 
 template <class Derived>

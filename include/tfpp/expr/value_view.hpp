@@ -256,6 +256,8 @@ class BasicView {
 
   /// Returns whether the source is an empty optional. An absent value is different from null.
   [[nodiscard]] bool is_absent() const noexcept { return kind_ == Kind::absent; }
+  /// Returns whether the value is `nullptr`.
+  [[nodiscard]] bool is_nullptr() const noexcept { return kind_ == Kind::null; }
 
 #ifndef emit  // A macro of Qt.
   /// Does the same as `send`.

@@ -82,7 +82,7 @@ inline char* put_simple_arguments(char* out, const char* limit,
     if (out != nullptr) continue;
     out = put_simple_stored(value, argument.value);
     if (out == nullptr) return nullptr;
-    depth = 1;
+    if (!argument.value.is_nullptr()) depth = 1;
   }
   return out;
 }

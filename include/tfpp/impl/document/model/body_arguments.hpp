@@ -44,8 +44,8 @@ TFPP_NOINLINE inline bool has_inert_parts(const ValueView& value) noexcept {
 }
 
 inline bool is_inert(const ValueView& value) noexcept {
-  return value.as_text() || value.as_expr() || value.as_stored() || value.as_boolean() ||
-         value.as_natural() || has_inert_parts(value);
+  return value.as_text() || value.is_nullptr() || value.as_expr() || value.as_stored() ||
+         value.as_boolean() || value.as_natural() || has_inert_parts(value);
 }
 
 /// Gives `existing` another value in its place.

@@ -144,6 +144,7 @@ class BodyStore : public ExpressionOperators {
   /// Appends `body` to the list argument that represents the nested blocks of `type`. Creates the
   /// argument if necessary.
   void add_block_to_list(const Name& type, const BodyStore& body);
+  void add_block_to_list(const Name& type, std::initializer_list<MemberView> members);
 
   /// Appends the items of a separately built body.
   void add_items(const BodyStore& body);

@@ -109,6 +109,18 @@ TFPP_INLINE void BodyStore::add_block_to_list(const Name& type, const BodyStore&
                  [&] { extend_argument(storage_, type, {}, body.storage_, true); });
 }
 
+TFPP_INLINE void BodyStore::add_block_to_list(const Name& type,
+                                              std::initializer_list<MemberView> members) {
+  storage_.note_comments(&comment_code());
+  // Plain names need no check, so a first object needs no body of its own.
+  bool is_plain = members.size() != 0 && !storage_.argument(type.key());
+  for (const MemberView& member : members) is_plain = is_plain && member.key.text().is_unlisted();
+  if (is_plain) return set(type, Elements{{ValueView(members)}});
+  BodyStore body;
+  body.set_once(members);
+  add_block_to_list(type, body);
+}
+
 TFPP_INLINE BodyStore&& BodyStore::with_moving_comments() && noexcept {
   storage_.note_comments(&comment_code());
   return static_cast<BodyStore&&>(*this);

@@ -298,8 +298,12 @@ inline char* put_simple_list(char* const header, const char* limit,
   return out;
 }
 
-/// Like `put_simple_value`, for a stored list or object that is small and not nested.
+/// Like `put_simple_value`, for null, and for a stored list or object that is small and not nested.
 inline char* put_simple_stored(char* out, const ValueView& value) noexcept {
+  if (value.is_nullptr()) {
+    write_node(out, Node{Tag::null});
+    return out + sizeof(Node);
+  }
   const char* const from = value.as_stored();
   if (from == nullptr || ValueRef(NodeBytes{from}).depth() != 1) return nullptr;
   const std::size_t size = sizeof(Node) + read_node(from).size;
@@ -311,7 +315,8 @@ inline char* put_simple_stored(char* out, const ValueView& value) noexcept {
 /// Like `put_simple_list`, for an object whose keys are distinct string literals.
 template <bool Expressions>
 inline char* put_simple_object(char* const header, const char* limit,
-                               std::initializer_list<BasicMember<Expressions>> members) noexcept {
+                               std::initializer_list<BasicMember<Expressions>> members,
+                               std::uint16_t& depth) noexcept {
   char* out = header + sizeof(Node);
   std::uint64_t seen = 0;
   for (const BasicMember<Expressions>& member : members) {
@@ -321,11 +326,17 @@ inline char* put_simple_object(char* const header, const char* limit,
     const auto size = static_cast<std::uint32_t>(key.view().size());
     write_static_node(out, Node{Tag::text, NameFlag::is_static | NameFlag::is_ascii, 0, size},
                       key.view().data());
-    out = put_simple_value(out + static_node_size, member.value);
+    char* const value = out + static_node_size;
+    out = put_simple_value(value, member.value);
+    if constexpr (Expressions) {
+      if (out != nullptr) continue;
+      out = put_simple_stored(value, member.value);
+      if (member.value.as_stored() != nullptr) depth = 2;
+    }
     if (out == nullptr) return nullptr;
   }
   const auto size = static_cast<std::uint32_t>(out - header);
-  write_node(header, Node{Tag::object, 0, 1, size - std::uint32_t{sizeof(Node)}});
+  write_node(header, Node{Tag::object, 0, depth, size - std::uint32_t{sizeof(Node)}});
   return out;
 }
 
@@ -395,10 +406,11 @@ template <bool Expressions>
 TFPP_NOINLINE std::uint16_t append_object(Tape& tape, EncodeMode mode,
                                           std::initializer_list<BasicMember<Expressions>> members,
                                           std::size_t outer = 0, Opaque* comments = nullptr) {
+  std::uint16_t depth = 1;
   const auto put = [&](char* out, const char* limit) {
-    return put_simple_object(out, limit, members);
+    return put_simple_object(out, limit, members, depth);
   };
-  if (mode == EncodeMode::any && outer != max_depth && append_simple(tape, put)) return 1;
+  if (mode == EncodeMode::any && outer + 1 < max_depth && append_simple(tape, put)) return depth;
   return append_any_object(tape, mode, members, outer, comments);
 }
 

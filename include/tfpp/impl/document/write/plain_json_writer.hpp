@@ -167,6 +167,7 @@ class PlainJsonWriter {
     if (head == head_of(Tag::text, 0)) return put_quoted(out, at, node);
     if (head == head_of(Tag::number, 0)) return put_characters(out, at, node);
     if (node.tag == Tag::boolean) return put_boolean(out, node);
+    if (node.tag == Tag::null) return put_word(out, "null");
     if (node.tag == Tag::list) return put_list(out, at + sizeof node, value, form, line);
     if (node.tag == Tag::object) return put_object(out, at + sizeof node, value, form, line);
     return put_other(out, at, form);
@@ -214,7 +215,7 @@ class PlainJsonWriter {
                                                     : put_word(out, "false");
   }
 
-  /// Writes a value that is not a list, an object or a bool.
+  /// Writes a value that is not a list, an object, a bool or null.
   TFPP_NOINLINE static char* put_other(char* out, const char* value, TextForm form) noexcept {
     const Node node = read_node(value);
     if (node.tag == Tag::expression) {
@@ -224,7 +225,7 @@ class PlainJsonWriter {
       if (!wraps) return put_quoted(out, value, node);
       return put_word(put_characters(put_word(out, "\"${"), value, node), "}\"");
     }
-    if (node.tag == Tag::null) return put_word(out, "null");
+
     if (node.tag == Tag::number) return put_characters(out, value, node);
     const bool has_markers = (node.flags & text::template_escape) != 0;
     if (has_markers && form == TextForm::undecided) return nullptr;
