@@ -42,12 +42,16 @@ TFPP_INLINE void JsonWriter::write_document(const Tape& header, const Tape& tape
 }
 
 TFPP_INLINE std::string JsonWriter::sorted_text(BlockRef block) {
-  StringOutput out(256);
+  // A program that only saves has no other use for `StringOutput`.
+  std::string text;
+  const auto append = [&](const char* data, std::size_t size) { text.append(data, size); };
+  ChunkOutput out(append);
   JsonWriter writer(out,
                     {.layout = Layout::compact, .order = Order::sorted, .override_file = true});
   writer.values().write_for_display();
   writer.write_element(block);
-  return out.take();
+  out.flush();
+  return text;
 }
 
 TFPP_INLINE void JsonWriter::write_file(Items header, const Tape& tape, const BlockTree& tree) {
