@@ -38,7 +38,8 @@ inline void edit_at_random(tfpp::Document& document, std::uint32_t seed) {
                                              : arguments[random() % arguments.size()].name);
     const Value& value = values[random() % std::size(values)];
     const std::vector<BlockView> nested = block.blocks();
-    if (grammar::reading_of(block.row(), name) != grammar::Reading::expression) return;
+    if (grammar::reading_of(detail::store_of(block).row(), name) != grammar::Reading::expression)
+      return;
     switch (random() % 8) {
       case 0:
         block.erase(name);
