@@ -79,7 +79,8 @@ BOOST_AUTO_TEST_CASE(a_comment_never_becomes_data) {
   BOOST_TEST(written(named().block("tags", Body().comment("why").set("a", "b"))) ==
              server(R"("//":"why","tags":{"a":"b"})"));
   BOOST_TEST(written(named().block("ingress", Body().comment("why"))) ==
-             server(R"("ingress":[{"//":"why","port":null,"self":null}])"));
+             R"({"resource":{"shapes_server":{"a":{"//":"ingress[0]: why","name":"n",)"
+             R"("ingress":[{"port":null,"self":null}]}}}})");
 }
 
 BOOST_AUTO_TEST_CASE(leaves_alone_what_does_not_fit) {

@@ -113,7 +113,7 @@ struct BodyObject {
   /// Emits `first` and the later blocks of its type under one key.
   void emit_blocks(ValueSink& sink, BlockRef first) const {
     const std::string_view type = first.type();
-    const bool is_list = static_cast<bool>(items.after(first).block(type));
+    const bool is_list = items.after(first).block(type) || (is_data && first.is_in_array());
     sink.key(first.type_node().as_key());
     if (is_list) sink.begin_list();
     for (const BlockRef block : items.from(first).blocks()) {

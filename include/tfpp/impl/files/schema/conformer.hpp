@@ -220,6 +220,8 @@ class Conformer {
   /// becomes a map go to the body being written instead.
   void move_comments_out(BlockRef block, SchemaItem item, Tape& out) {
     const std::size_t at = TapeBuilder(out).open_like(block);
+    TapeBuilder(out).set_in_array(
+        at, item.nesting() == NestingMode::list || item.nesting() == NestingMode::set);
     const bool is_map =
         item.items().empty() || (item.nesting() == NestingMode::map && block.label_count() == 0);
     for (const ItemRef each : block.items()) {
