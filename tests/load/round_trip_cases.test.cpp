@@ -96,12 +96,14 @@ BOOST_AUTO_TEST_CASE(the_order_option_never_reorders_static_and_dynamic_blocks) 
   const std::string nested =
       R"({"resource":{"t":{"n":{"x":{"rule":{},"a":1,)" + generated + "}}}}}";
   BOOST_TEST(rewritten(nested, Order::sorted) == nested);
-  // In several parts: all arguments come first, and no block leaves its part.
+  // In several parts: all arguments come first, and the blocks of one type keep their order.
   const std::string parts = R"({"resource":{"t":{"n":[[{"rule":{},)" + generated +
                             R"(,"z":1},{"rule":{},"dynamic":{"a":{"content":{},"for_each":[]}},)" +
                             R"("b":1}]]}}})";
-  const std::string sorted = R"({"resource":{"t":{"n":[[{"b":1,"z":1,"rule":{},)" + generated +
-                             R"(},{"rule":{},"dynamic":{"a":{"content":{},"for_each":[]}}}]]}}})";
+  const std::string sorted =
+      R"({"resource":{"t":{"n":[[{"b":1,"z":1,"rule":{},"dynamic":{)"
+      R"("a":{"content":{},"for_each":[]},"rule":{"content":{},"for_each":[]}}},)"
+      R"({"rule":{}}]]}}})";
   BOOST_TEST(rewritten(parts, Order::sorted) == sorted);
   BOOST_TEST(rewritten(sorted) == sorted);
 }

@@ -74,8 +74,9 @@ inline void append_in_order(Tape& out, Items items, const grammar::BlockType& ro
   bool has_blocks_last = order == Order::canonical;
   for (const BlockRef block : items.blocks())
     has_blocks_last = has_blocks_last || (is_dynamic_block(block) && !is_generated_once(block));
+  NameNumbers generated_so_far;
   const auto append_key = [&](std::string& key, ItemRef item) {
-    enum Rank : char { comment, meta_argument, other, last };
+    enum Rank : char { comment, meta_argument, other, before_generated, last };
     if (item.as_comment()) {
       key += comment;
       if (order == Order::sorted) append_path_key(key, item.as_comment());
@@ -84,7 +85,11 @@ inline void append_in_order(Tape& out, Items items, const grammar::BlockType& ro
     const bool is_last = has_blocks_last && (item.as_block() || generated.contains(item.name()));
     const bool is_meta =
         order == Order::canonical && grammar::find_argument(row, item.name()) != nullptr;
-    key += is_last ? last : is_meta ? meta_argument : other;
+    if (is_dynamic_block(item)) generated_so_far.add(item.as_block().label(0));
+    // Ahead of all `dynamic` blocks, these do not split the body.
+    const bool leads = generated.contains(item.name()) && !generated_so_far.contains(item.name()) &&
+                       (order == Order::sorted || item.as_argument());
+    key += leads ? before_generated : is_last ? last : is_meta ? meta_argument : other;
     if (order == Order::canonical) return;
     if (!is_last && is_dynamic_block(item)) (key += item.name()) += '\0';
     append_name_key(key, item, generated);
