@@ -5,6 +5,7 @@
 #include <tfpp/impl/document/blocks/replacement.hpp>
 #include <tfpp/impl/document/model/body_object.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
+#include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/document/typed/placement.hpp>
 #include <tfpp/typed/blocks_argument.hpp>
 
@@ -50,7 +51,11 @@ TFPP_INLINE void PendingBlocks::check_not_empty() const {
 
 TFPP_INLINE void PendingBlocks::add_to(BodyStore& body) const {
   for (const BlockRef item : blocks_.items().blocks()) {
-    const BodyStore block = BodyStore::copy_of(item);
+    // The class's schema says that this is a real block, whatever other versions define.
+    Tape known;
+    known.append(item);
+    TapeBuilder(known).mark_known_block(0);
+    const BodyStore block = BodyStore::copy_of(known.cursor<BlockRef>());
     if (has_key() && item.label_count() == 0) {
       body.add_block(type_, {&key_, 1}, block, where_);
     } else {
