@@ -67,14 +67,10 @@ class LinePlaces {
 
   void add_argument(const tfpp::detail::CommentedItem& argument, const std::string& prefix) {
     using tfpp::detail::CommentSlot;
-    std::map<tfpp::detail::NodeRef, std::string> paths;
-    tfpp::detail::CommentSlots::for_each(argument.item.as_argument(), [&](const CommentSlot& slot) {
-      paths.try_emplace(slot.item, slot.path);
-    });
     tfpp::detail::for_each_comment(argument, [&](tfpp::detail::CommentRef comment,
                                                  const CommentSlot& slot) {
-      const tfpp::detail::ValueRef item = slot.described_item();
-      const std::string& path = paths.at(item);
+      const tfpp::detail::ValueRef item = slot.item;
+      const std::string path(slot.path);
       add(comment, prefix + path, path.ends_with(']') && !item.is_compound() ? item.text() : "");
     });
   }

@@ -39,11 +39,19 @@ class ArgumentIndex {
   [[nodiscard]] TFPP_NOINLINE ArgumentRef find(const Tape& tape, std::size_t items,
                                                const text::KeyText& name) const {
     if (count_ <= linear_search_limit) return find_argument(tape.items(items), name);
-    const std::uint32_t at = index_.find(name.hash(), [&](std::uint32_t offset) {
-      return tape.cursor<ArgumentRef>(offset).name() == name.view();
-    });
-    return at == OffsetIndex::none ? ArgumentRef() : tape.cursor<ArgumentRef>(at);
+    const std::uint32_t number = number_of(tape, name);
+    return number == OffsetIndex::none ? ArgumentRef() : tape.cursor<ArgumentRef>(offsets_[number]);
   }
+
+  /// Returns the offset of an argument shortly before the one called `name`, or else `items`.
+  [[nodiscard]] std::size_t offset_before(const Tape& tape, std::size_t items,
+                                          std::string_view name) const {
+    const std::uint32_t number = number_of(tape, text::KeyText::from_text(name));
+    return number == OffsetIndex::none || number == 0 ? items : offsets_[number - 1];
+  }
+
+  /// Returns false if all names are known to be distinct.
+  [[nodiscard]] bool may_have_namesakes() const noexcept { return index_.size() != count_; }
 
   /// Records the argument at offset `at`. Arguments must be recorded in tape order.
   void add(const Tape& tape, std::size_t items, const text::KeyText& name, std::size_t at) {
@@ -52,7 +60,7 @@ class ArgumentIndex {
     if (count_ == linear_search_limit + 1) {
       rebuild(tape, items, at);
     } else if (count_ > linear_search_limit) {
-      index_.insert(name.hash(), node_size(at));
+      insert(tape, name, at);
     }
   }
 
@@ -80,14 +88,37 @@ class ArgumentIndex {
   /// Reindexes the arguments up to and including offset `last`. Call this after items have moved.
   void rebuild(const Tape& tape, std::size_t items, std::size_t last = SIZE_MAX) {
     index_.clear();
+    offsets_.clear();
     if (count_ <= linear_search_limit) return;
     for (const ArgumentRef argument : tape.items(items).arguments()) {
       const std::size_t at = tape.offset_of(argument);
-      if (at <= last) index_.insert(text::hash(argument.name()), node_size(at));
+      if (at <= last) insert(tape, text::KeyText::from_text(argument.name()), at);
     }
   }
 
+  /// Records that the items from the offset `end` on have moved by `distance`, modulo 2^32. The
+  /// last argument before them is now at the offset `argument`.
+  void shift(std::size_t end, std::uint32_t distance, std::size_t argument) noexcept {
+    std::uint32_t* const first = offsets_.begin();
+    std::uint32_t* next = offsets_.end();
+    if (first == next) return;
+    while (*--next >= end) *next += distance;
+    *next = static_cast<std::uint32_t>(argument);
+  }
+
  private:
+  [[nodiscard]] std::uint32_t number_of(const Tape& tape, const text::KeyText& name) const {
+    return index_.find(name.hash(), [&](std::uint32_t number) {
+      return tape.cursor<ArgumentRef>(offsets_[number]).name() == name.view();
+    });
+  }
+
+  void insert(const Tape& tape, const text::KeyText& name, std::size_t at) {
+    if (number_of(tape, name) == OffsetIndex::none)
+      index_.insert(name.hash(), node_size(offsets_.size()));
+    offsets_.push_back(node_size(at));
+  }
+
   /// Bodies with more arguments than this get a hash table.
   static constexpr std::uint32_t linear_search_limit = 48;
   /// Each false positive of the filter costs a linear search.
@@ -103,7 +134,9 @@ class ArgumentIndex {
   /// The same kind of filter for nested block types.
   std::uint64_t blocks_ = 0;
   std::uint32_t count_ = 0;
+  /// For a large body: the number of the first argument of each name, and the offsets by number.
   OffsetIndex index_{};
+  PlainArray<std::uint32_t> offsets_{};
 };
 
 }  // namespace detail

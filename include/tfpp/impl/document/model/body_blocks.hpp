@@ -83,7 +83,8 @@ inline bool extend_argument(BodyStorage& parent, const Name& type, Labels labels
   const CommentCode* const code =
       parent.generates_blocks() && !is_data ? nullptr : parent.comment_code();
   const ValueRef model = is_attribute ? model_for(items, value) : ValueRef();
-  const Value extended(ExtendedBlocks{value, is_list, labels, {items, code, is_data, model}});
+  const auto meaning = is_data ? BodyObject::Meaning::data : BodyObject::Meaning::unknown;
+  const Value extended(ExtendedBlocks{value, is_list, labels, {items, code, meaning, model}});
   replace_argument(parent, existing, type, extended);
   place_comments(parent, type, extended);
   return true;

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/model/comment_lines.hpp>
 #include <tfpp/impl/document/model/generated_order.hpp>
 #include <tfpp/impl/document/model/placement.hpp>
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 
 #include <cstddef>
+#include <cstdint>
 #include <string_view>
 
 /// Converts nested blocks to the values that represent them in JSON.
@@ -16,12 +18,14 @@ namespace detail {
 /// Emits the items of a body as an object, or as a list of objects if that is needed to preserve
 /// the order of static and generated blocks.
 struct BodyObject {
+  /// How Terraform reads the object. In data, `"//"` would be a member, so with `code`, the body's
+  /// own comments stand above the object. In a block, its text is no template.
+  enum class Meaning : std::uint8_t { unknown, data, block };
+
   Items items;
   /// If not null, the comments on items stay with them, and not in `"//"`.
   const CommentCode* code = nullptr;
-  /// Whether Terraform reads the object as a value, in which `"//"` would be a member. With `code`,
-  /// the body's own comments then stand above the object.
-  bool is_data = false;
+  Meaning meaning = Meaning::unknown;
   /// A null cursor, or an object. Those of its members that the body lacks are added as nulls.
   ValueRef model{};
 
@@ -46,7 +50,7 @@ struct BodyObject {
     sink.begin_list();
     for (Items rest = items; !rest.empty();) {
       const ItemRef next = next_part(rest);
-      BodyObject{rest.before(next), code, is_data}.emit_items(sink);
+      BodyObject{rest.before(next), code, meaning}.emit_items(sink);
       rest = rest.from(next);
     }
     sink.end_list();
@@ -55,9 +59,12 @@ struct BodyObject {
 
   void emit_items(ValueSink& sink) const {
     bool has_comment = false;
-    if (code != nullptr && is_data)
+    if (code != nullptr && meaning == Meaning::data)
       code->send_own(sink, items, CommentPlace::above, /*is_on_block=*/true);
     sink.begin_object();
+    for (const CommentRef comment : items.comments())
+      if (code == nullptr && comment.attachment() != Attachment::block) has_comment = true;
+    if (has_comment) emit_comments(sink);
     Items rest = items;
     Items since_argument = items;
     for (const ItemRef item : items) {
@@ -89,36 +96,33 @@ struct BodyObject {
 
   [[nodiscard]] bool stays_in_place(CommentRef comment) const noexcept {
     return code != nullptr && !comment.value() &&
-           (is_data || comment.attachment() != Attachment::block);
+           (meaning == Meaning::data || comment.attachment() != Attachment::block);
   }
 
   /// Emits the other comments under one key.
   void emit_comments(ValueSink& sink) const {
-    std::size_t count = 0;
-    for (const CommentRef comment : items.comments())
-      if (!stays_in_place(comment)) ++count;
-    const bool is_list = count > 1;
+    CommentLines all;
+    for (const ItemRef comment : comments_among(items))
+      if (!stays_in_place(comment.as_comment())) all.add_item(comment.as_comment());
+    const bool is_list = all.lines().size() != 1;
     sink.key("//", false);
     if (is_list) sink.begin_list();
-    for (const CommentRef comment : items.comments()) {
-      if (const ValueRef value = comment.value()) {
-        emit_node(sink, value);
-      } else if (!stays_in_place(comment)) {
-        sink.text(comment.text(), false);
-      }
-    }
+    for (const CommentLines::Line& line : all.lines())
+      line.value ? emit_node(sink, line.value)
+                 : sink.text(line.with_path(), meaning == Meaning::block);
     if (is_list) sink.end_list();
   }
 
   /// Emits `first` and the later blocks of its type under one key.
   void emit_blocks(ValueSink& sink, BlockRef first) const {
     const std::string_view type = first.type();
-    const bool is_list = items.after(first).block(type) || (is_data && first.is_in_array());
+    const bool is_list =
+        items.after(first).block(type) || (meaning == Meaning::data && first.is_in_array());
     sink.key(first.type_node().as_key());
     if (is_list) sink.begin_list();
     for (const BlockRef block : items.from(first).blocks()) {
       if (block.type() != type) continue;
-      BodyObject{block.items(), code, is_data}.send(sink, LabelTexts(block), is_list);
+      BodyObject{block.items(), code, meaning}.send(sink, LabelTexts(block), is_list);
     }
     if (is_list) sink.end_list();
   }

@@ -84,6 +84,11 @@ class BodyStorage {
 
   /// Replaces `removed` bytes of items at offset `at` with the items of `added`.
   void splice(std::size_t at, std::size_t removed, const Tape& added);
+  /// Like `splice`, within one argument and its comments. It moves the later bytes, but does not
+  /// read them.
+  /// @param argument the offset of that argument afterwards
+  void splice_argument(std::size_t at, std::size_t removed, const Tape& added,
+                       std::size_t argument);
   /// Moves the uncommitted argument at offset `last` to the place of the one at `existing`.
   void move_last_to(std::size_t existing, std::size_t last);
   /// Removes an argument together with its comments and its later namesakes.

@@ -90,14 +90,34 @@ TFPP_INLINE void BodyStorage::splice(std::size_t at, std::size_t removed, const 
   arguments_.rebuild(tape_, items_);
 }
 
+TFPP_INLINE void BodyStorage::splice_argument(std::size_t at, std::size_t removed,
+                                              const Tape& added, std::size_t argument) {
+  // This wraps around if the items shrink, and so do the sums.
+  const std::size_t distance = added.size() - removed;
+  tape_.replace(at, removed, added.bytes_at(0), added.size());
+  arguments_.shift(at + removed, static_cast<std::uint32_t>(distance), argument);
+  note_size();
+  if (last_block_ == none || last_block_ < at) return;
+  last_block_ += distance;
+  if (first_block_ >= at) {
+    first_block_ += distance;
+    return;
+  }
+  char* before = tape_.bytes_at(first_block_);
+  while (next_of_block(before) < static_cast<std::size_t>(tape_.bytes_at(at) - before))
+    before += next_of_block(before);
+  set_next_of_block(before, static_cast<std::uint32_t>(next_of_block(before) + distance));
+}
+
 TFPP_INLINE void BodyStorage::move_last_to(std::size_t existing, std::size_t last) {
   Tape added;
   added.append(tape_.items(last));
   tape_.truncate(last);
-  splice(existing, tape_.cursor(existing).byte_size(), added);
+  splice_argument(existing, tape_.cursor(existing).byte_size(), added, existing);
 }
 
 TFPP_INLINE void BodyStorage::erase_namesakes(std::size_t at) {
+  if (!arguments_.may_have_namesakes()) return;
   const auto kept = tape_.cursor<ArgumentRef>(at);
   if (const ArgumentRef later = items().after(kept).argument(kept.name())) erase(later);
 }

@@ -24,14 +24,16 @@ TFPP_HIDDEN inline const ValueComments& comments_in(const Opaque& holder) {
 /// Appends the comments in one place of `part` as comments of a body.
 inline void append_comments(Tape& out, ValueRef root, const ValueComments& comments, ValueRef part,
                             CommentPlace place, Attachment attachment) {
-  comments.for_each(root, part, place, [&](std::string_view text, bool is_placed) {
-    append_comment(out, text, attachment, is_placed && attachment != Attachment::block);
+  comments.for_each(root, part, place, [&](std::string_view text, CommentOrigin origin) {
+    append_comment(out, text, attachment, {origin.kind});
   });
 }
 
-/// Returns an argument of `body` with its comments. Takes linear time.
-inline CommentedItem with_its_comments(const BodyStorage& body, ArgumentRef argument) noexcept {
-  for (Items rest = body.items();;)
+/// Returns an argument of `body` with its comments.
+inline CommentedItem with_its_comments(const BodyStorage& body, ArgumentRef argument) {
+  const std::size_t start =
+      body.index().offset_before(body.tape(), body.items_offset(), argument.name());
+  for (Items rest = body.tape().items(start);;)
     if (const CommentedItem next = take_item(rest); next.item == argument) return next;
 }
 
@@ -42,7 +44,8 @@ inline void rewrite_argument(BodyStorage& body, const CommentedItem& old, Argume
   append_commented(items, argument, comments);
   std::size_t size = 0;
   for (const ItemRef item : old.items) size += item.byte_size();
-  body.splice(body.tape().offset_of(old.items.front()), size, items);
+  const std::size_t at = body.tape().offset_of(old.items.front());
+  body.splice_argument(at, size, items, at + items.offset_of(items.items().arguments().front()));
   body.note_comments(&comment_code());
 }
 
@@ -50,11 +53,13 @@ inline void rewrite_argument(BodyStorage& body, const CommentedItem& old, Argume
 inline void emit_with_comments(ValueSink& sink, ValueRef root, ValueRef item,
                                const ValueComments& comments) {
   const auto send = [&](CommentPlace place) {
-    comments.for_each(root, item, place, [&](std::string_view text, bool /*is_placed*/) {
-      send_comment(sink, {text, place, &comment_code()});
+    comments.for_each(root, item, place, [&](std::string_view text, CommentOrigin /*origin*/) {
+      send_comment(sink, {text, place == CommentPlace::opening ? CommentPlace::above : place,
+                          &comment_code()});
     });
   };
   send(CommentPlace::above);
+  send(CommentPlace::opening);
   send(CommentPlace::after);
   if (!comments.are_inside(root, item)) return emit_value(sink, Stored{item});
   item.is_list() ? sink.begin_list() : sink.begin_object();
@@ -120,7 +125,7 @@ inline void print_argument(text::ShortText& out, const ValueView& view, std::str
 
 inline void place(BodyStorage& body, std::string_view name, const StoredValue& value,
                   ValueRef part) {
-  const ArgumentRef argument = body.items().argument(name);
+  const ArgumentRef argument = body.argument(text::KeyText::from_text(name));
   ValueComments comments =
       comments_in(comments_of(value)).moved_to(value.node(), part, argument.value());
   if (comments.empty()) return;

@@ -1,15 +1,35 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/error.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/document/tape/cursor.hpp>
+#include <tfpp/impl/document/tape/sorted_members.hpp>
 
 #include <cstddef>
+#include <cstdint>
+#include <string>
 #include <string_view>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
+
+/// Returns the comments among `items`.
+/// @param as_loaded whether lines from JSON return to the order that they had there
+inline PlainArray<ItemRef> comments_among(Items items, bool as_loaded = true) {
+  PlainArray<ItemRef> stored;
+  // Any other comment follows the one before it.
+  PlainArray<std::uint32_t> lines;
+  std::uint32_t line = 0;
+  for (const CommentRef comment : items.comments()) {
+    if (as_loaded && comment.origin().line != 0) line = comment.origin().line;
+    stored.push_back(comment);
+    lines.push_back(line);
+  }
+  if (line == 0) return stored;
+  return sorted_copy(stored, [&](std::size_t a, std::size_t b) { return lines[a] < lines[b]; });
+}
 
 /// Splits the comments of a body into lines. Separate comments, a multiline comment and an array of
 /// lines all produce the same result.
@@ -19,18 +39,18 @@ class CommentLines {
   struct Line {
     std::string_view text{};
     ValueRef value{};
-    /// The path of the item that the line is about, if it is known. `text` may start with it.
+    /// The path of the item that the line is about. It is empty for the block itself.
     std::string_view path{};
 
-    [[nodiscard]] std::string_view own_text() const noexcept {
-      return path.empty() || path.data() != text.data() ? text : text.substr(path.size() + 2);
+    /// Returns the line as JSON has it.
+    [[nodiscard]] std::string with_path() const {
+      return joined({path, path.empty() ? "" : ": ", text});
     }
   };
 
-  /// @param path the item of a comment that has no path of its own
-  void add_item(CommentRef comment, std::string_view path = {}) {
+  void add_item(CommentRef comment) {
     if (const ValueRef value = comment.value()) return add_value(value);
-    add_text(comment.text(), comment.path().empty() ? path : comment.path());
+    add_text(comment.own_text(), comment.path());
   }
 
   /// Adds the value of a `"//"` property.

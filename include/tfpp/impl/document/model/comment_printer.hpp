@@ -55,7 +55,7 @@ class CommentPrinter {
   }
 
   void print_comments(ValueRef item, CommentPlace place, std::size_t margin) {
-    comments_.for_each(root_, item, place, [&](std::string_view text, bool /*is_placed*/) {
+    comments_.for_each(root_, item, place, [&](std::string_view text, CommentOrigin /*origin*/) {
       for (bool has_more = true; has_more;) {
         has_more = has_line_break(text);
         place == CommentPlace::after ? void(out_ += ' ') : start_line(margin);

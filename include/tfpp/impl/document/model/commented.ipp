@@ -40,7 +40,7 @@ inline void insert_placed(BodyStorage& body, ItemRef next, Attachment attachment
                           std::string_view text) {
   if (body.is_moved_from()) throw Error("cannot add a comment to a moved-from block");
   Tape comment;
-  append_comment(comment, text, attachment, /*is_placed=*/true);
+  append_comment(comment, text, attachment);
   next ? body.splice(body.tape().offset_of(next), 0, comment) : body.append(comment.items());
   body.note_comments(&comment_code());
 }
@@ -57,19 +57,29 @@ inline void comment_on_brace(BodyStorage& body, bool is_opening, std::string_vie
 /// Adds a comment to an argument of `body`, or to a part of one. Returns whether `path` names one.
 inline bool comment_on_argument(BodyStorage& body, std::string_view path, CommentPlace place,
                                 std::string_view text) {
-  const std::string_view name = path.substr(0, path.find_first_of(".["));
-  const ArgumentRef argument = body.items().argument(name);
+  const ArgumentRef argument = body.argument(text::KeyText::from_text(first_name_of(path)));
   if (!argument) return false;
-  ValueRef item;
-  CommentSlots::for_each(argument, [&](const CommentSlot& slot) {
-    if (slot.path == path) item = slot.item;
-  });
-  if (!item) return false;
-  const CommentedItem commented = with_its_comments(body, argument);
-  ValueComments comments = comments_of(commented);
-  comments.add(argument.value(), item, place, text);
-  comments.finish();
-  rewrite_argument(body, commented, argument, comments);
+  const CommentSlot slot = slot_at(argument, path, place);
+  if (!slot.item) return false;
+  Tape added;
+  append_comment(added, slot, text);
+  body.note_comments(&comment_code());
+  const std::size_t start = body.tape().offset_of(argument);
+  if (slot.attachment() == Attachment::next_argument) {
+    const std::size_t moved = start + added.size();
+    added.append(argument);
+    body.splice_argument(start, argument.byte_size(), added, moved);
+    return true;
+  }
+  std::size_t at = start + argument.byte_size();
+  for (const ItemRef item : body.items().after(argument)) {
+    const CommentRef comment = item.as_comment();
+    if (!comment || comment.attachment() < Attachment::previous_argument ||
+        !slot.reaches(comment.attachment(), comment.elements_before()))
+      break;
+    at += comment.byte_size();
+  }
+  body.splice_argument(at, 0, added, start);
   return true;
 }
 
@@ -103,8 +113,8 @@ TFPP_INLINE void BodyStore::add_block_to_list(const Name& type, const BodyStore&
   if (&body == this) return add_block_to_list(type, BodyStore(body));
   storage_.note_comments(&comment_code());
   if (!storage_.argument(type.key()))
-    return set(type,
-               ExtendedBlocks{{}, true, {}, {body.items(), &comment_code(), /*is_data=*/true}});
+    return set(type, ExtendedBlocks{
+                         {}, true, {}, {body.items(), &comment_code(), BodyObject::Meaning::data}});
   change_or_undo(storage_, type.view(),
                  [&] { extend_argument(storage_, type, {}, body.storage_, true); });
 }

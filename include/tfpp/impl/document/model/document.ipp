@@ -42,7 +42,7 @@ TFPP_INLINE Document& Document::comment_here(std::string_view text) TFPP_LIFETIM
     return *this;
   }
   const std::size_t at = tape_.size();
-  detail::append_comment(tape_, text, detail::Attachment::none, /*is_placed=*/true);
+  detail::append_comment(tape_, text, detail::Attachment::none);
   tree_.add_comment(tape_, tape_.cursor<detail::CommentRef>(at));
   return *this;
 }

@@ -271,15 +271,18 @@ class CommentRef : public ItemRef {
     return ValueRef(NodeBytes{has(CommentFlag::holds_value) ? at_ + sizeof(Node) : nullptr});
   }
   /// Returns the text of a comment that has no `value()`.
-  [[nodiscard]] std::string_view text() const noexcept { return text_of(at_); }
+  [[nodiscard]] std::string_view text() const noexcept {
+    return text_of(at_).substr(has(CommentFlag::has_numbers) ? sizeof(CommentNumbers) : 0);
+  }
   [[nodiscard]] Attachment attachment() const noexcept {
     return static_cast<Attachment>(read_node(at_).flags & CommentFlag::attachment);
   }
-  /// Returns whether a program chose the attachment, and not a loaded text.
-  [[nodiscard]] bool is_placed() const noexcept { return has(CommentFlag::is_placed); }
+  [[nodiscard]] CommentOrigin origin() const noexcept {
+    return {static_cast<CommentOrigin::Kind>(read_node(at_).aux), numbers().line};
+  }
   /// Returns the path that `text()` starts with, if it has one. A colon and a space follow it.
   [[nodiscard]] std::string_view path() const noexcept {
-    if (!is_placed() || attachment() < Attachment::next_argument) return {};
+    if (attachment() < Attachment::next_argument) return {};
     return text().substr(0, text().find(": "));
   }
   /// Returns `text()` without `path()`.
@@ -288,7 +291,15 @@ class CommentRef : public ItemRef {
   }
   /// For a comment inside a value, counts the elements that start and the brackets that close
   /// before it.
-  [[nodiscard]] std::size_t elements_before() const noexcept { return read_node(at_).aux; }
+  [[nodiscard]] std::size_t elements_before() const noexcept { return numbers().position; }
+
+ private:
+  [[nodiscard]] CommentNumbers numbers() const noexcept {
+    CommentNumbers out;
+    if (has(CommentFlag::has_numbers))
+      std::memcpy(static_cast<void*>(&out), at_ + sizeof(Node), sizeof out);
+    return out;
+  }
 };
 
 class BlockRef : public ItemRef {

@@ -97,16 +97,22 @@ inline void append_comment(Tape& tape, std::string_view text) {
   tape.append_scanned<text::json_escape>(Node{Tag::comment, 0, 0, node_size(text.size())}, text);
 }
 /// Appends a comment with an attachment. For `position`, see `CommentRef::elements_before`.
-inline void append_comment(Tape& tape, std::string_view text, Attachment attachment, bool is_placed,
-                           std::uint16_t position = 0) {
-  const auto flags = static_cast<std::uint8_t>(static_cast<unsigned>(attachment) |
-                                               (is_placed ? CommentFlag::is_placed : 0U));
+inline void append_comment(Tape& tape, std::string_view text, Attachment attachment,
+                           CommentOrigin origin = {}, std::size_t position = 0) {
+  const std::size_t at = tape.size();
+  const auto flags = static_cast<std::uint8_t>(attachment);
   tape.append_scanned<text::json_escape>(
-      Node{Tag::comment, flags, position, node_size(text.size())}, text);
+      Node{Tag::comment, flags, origin.kind, node_size(text.size())}, text);
+  if (position == 0 && origin.line == 0) return;
+  const CommentNumbers numbers{node_size(position), origin.line};
+  tape.replace(at + sizeof(Node), 0, reinterpret_cast<const char*>(&numbers), sizeof numbers);
+  add_flag(tape.bytes_at(at), CommentFlag::has_numbers);
+  write_node_size(tape.bytes_at(at), node_size(text.size() + sizeof numbers));
 }
 /// Appends a comment that holds a copy of `value`.
-inline void append_comment(Tape& tape, ValueRef value) {
-  tape.append(Node{Tag::comment, CommentFlag::holds_value, 0, node_size(value.byte_size())},
+inline void append_comment(Tape& tape, ValueRef value,
+                           CommentOrigin::Kind origin = CommentOrigin::program) {
+  tape.append(Node{Tag::comment, CommentFlag::holds_value, origin, node_size(value.byte_size())},
               value.bytes());
 }
 

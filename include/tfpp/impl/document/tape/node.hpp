@@ -100,13 +100,35 @@ struct CommentFlag {
   static constexpr std::uint8_t holds_value = 4;
   /// The bits of the `Attachment`.
   static constexpr std::uint8_t attachment = 0x70;
-  /// A program chose the attachment. If the comment is about an argument, it is then one line,
-  /// which starts with the path of its item, as JSON has it: `readers[1]: text`.
-  static constexpr std::uint8_t is_placed = 128;
+  /// `CommentNumbers` precede the characters.
+  static constexpr std::uint8_t has_numbers = 128;
 };
 
-/// What a comment belongs to. Loaded JSON has only the attachment `block`. The value is
-/// stored in the high bits of the comment's flags.
+/// What the text that a comment was loaded from said about its layout. That never decides which
+/// item the comment belongs to.
+struct CommentOrigin {
+  enum Kind : std::uint8_t {
+    program,
+    native,
+    /// It followed an item on one line, which the writer might otherwise break.
+    native_line,
+    /// A whole `"//"` property, or one line of it. JSON does not say where a comment stood.
+    json,
+    json_line,
+  };
+  Kind kind = program;
+  /// If the lines of a `"//"` were not in the order of their items, counts them from 1.
+  std::uint32_t line = 0;
+};
+
+struct CommentNumbers {
+  /// See `CommentRef::elements_before` and `CommentOrigin::line`.
+  std::uint32_t position = 0;
+  std::uint32_t line = 0;
+};
+
+/// What a comment belongs to. The value is stored in the high bits of the comment's flags. The text
+/// of a comment on an argument starts with the path of its item: `readers[1]: text`.
 enum class Attachment : std::uint8_t {
   /// It describes the enclosing block or file.
   block = 0,
@@ -134,7 +156,7 @@ struct Node {
   /// - expression: the precedence
   /// - argument: the reading in the low byte, 8 bits of the name's hash in the high byte
   /// - block: the number of labels
-  /// - comment: the number of elements before it
+  /// - comment: the kind of its `CommentOrigin`
   std::uint16_t aux = 0;
   /// The length of the text or name, or the payload size of a list, object or block, in bytes.
   std::uint32_t size = 0;

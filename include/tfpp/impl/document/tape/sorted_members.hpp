@@ -13,14 +13,17 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns the numbers below `count`, sorted stably. The writers share this copy of `sort`, because
-/// every program compiles them.
-inline PlainArray<std::uint32_t> sorted_indexes(std::size_t count,
-                                                FunctionRef<bool(std::size_t, std::size_t)> less) {
+/// Returns `items`, sorted stably by `less`, which compares their indexes. All types share one copy
+/// of `sort`, because every program compiles the writer.
+template <class T>
+PlainArray<T> sorted_copy(const PlainArray<T>& items,
+                          FunctionRef<bool(std::size_t, std::size_t)> less) {
   PlainArray<std::uint32_t> indexes;
-  for (std::uint32_t i = 0; i < count; ++i) indexes.push_back(i);
+  for (std::uint32_t i = 0; i < items.size(); ++i) indexes.push_back(i);
   sort(indexes, less);
-  return indexes;
+  PlainArray<T> sorted;
+  for (const std::uint32_t i : indexes) sorted.push_back(items[i]);
+  return sorted;
 }
 
 /// Returns the members of an object in the order of `Order::sorted`: by the text of their keys,
@@ -34,9 +37,7 @@ TFPP_NOINLINE inline PlainArray<MemberRef> sorted_members(NodeRange<MemberRef> s
     const int order = a.text().compare(b.text());
     return order != 0 ? order < 0 : a.tag() < b.tag();
   };
-  PlainArray<MemberRef> sorted;
-  for (const std::uint32_t i : sorted_indexes(members.size(), less)) sorted.push_back(members[i]);
-  return sorted;
+  return sorted_copy(members, less);
 }
 
 /// Returns the members of an object as they are stored, or sorted if `sorts` is set.

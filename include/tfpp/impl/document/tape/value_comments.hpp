@@ -21,8 +21,7 @@ namespace detail {
 /// `root`.
 class ValueComments {
  public:
-  /// Gets the text of a comment, and whether a program placed it.
-  using Visitor = FunctionRef<void(std::string_view, bool)>;
+  using Visitor = FunctionRef<void(std::string_view, CommentOrigin)>;
 
   /// Is set for the comments of a `StoredValue`.
   const CommentCode* code = nullptr;  // NOLINT(misc-non-private-member-variables-in-classes)
@@ -32,16 +31,16 @@ class ValueComments {
   /// Adds a comment on the node at the offset `node`. Calls must come in the order of `at`, which
   /// is that offset too, or for a closing comment the offset that the node had reached.
   void add_at(std::size_t node, std::size_t at, CommentPlace place, std::string_view text,
-              bool is_placed = true) {
-    notes_.push_back({at, node, texts_.size(), text.size(), place, is_placed});
+              CommentOrigin origin = {}) {
+    notes_.push_back({at, node, texts_.size(), text.size(), place, origin});
     texts_ += text;
   }
   /// Adds a comment on `item`, in any order. Call `finish` after the last.
   void add(ValueRef root, ValueRef item, CommentPlace place, std::string_view text,
-           bool is_placed = true) {
+           CommentOrigin origin = {}) {
     const std::size_t node = TapeOrigin(root).offset_of(item);
     add_at(node, place == CommentPlace::closing ? node + item.byte_size() : node, place, text,
-           is_placed);
+           origin);
   }
   void finish() {
     sort(notes_, [](const Note& a, const Note& b) { return a.at < b.at; });
@@ -62,19 +61,21 @@ class ValueComments {
       notes_[i].place = CommentPlace::above;
     }
     for (const Note& note : added.notes_)
-      add_at(note.node + shift, note.at + shift, note.place, added.text_of(note), note.is_placed);
+      add_at(note.node + shift, note.at + shift, note.place, added.text_of(note), note.origin);
   }
 
   /// Adds the comments of `older`, on the same root, except where this has one in the same place.
   void add_missing(const ValueComments& older) {
     ValueComments both = *this;
     for (const Note& note : older.notes_) {
+      const bool has_any_side = note.origin.kind == CommentOrigin::json_line;
       bool is_replaced = false;
       for (const Note* own = first_from(note.node); own != notes_.end() && own->at <= note.at;
            ++own)
-        is_replaced = is_replaced || (own->node == note.node && own->place == note.place);
+        is_replaced =
+            is_replaced || (own->node == note.node && (has_any_side || own->place == note.place));
       if (!is_replaced)
-        both.add_at(note.node, note.at, note.place, older.text_of(note), note.is_placed);
+        both.add_at(note.node, note.at, note.place, older.text_of(note), note.origin);
     }
     *this = both;
     finish();
@@ -85,7 +86,7 @@ class ValueComments {
     const std::size_t node = TapeOrigin(root).offset_of(item);
     const std::size_t last = place == CommentPlace::closing ? node + item.byte_size() : node;
     for (const Note* note = first_from(node); note != notes_.end() && note->at <= last; ++note)
-      if (note->node == node && note->place == place) visit(text_of(*note), note->is_placed);
+      if (note->node == node && note->place == place) visit(text_of(*note), note->origin);
   }
 
   /// Returns whether a comment stands between the brackets of `item`.
@@ -116,7 +117,7 @@ class ValueComments {
     std::size_t begin;
     std::size_t size;
     CommentPlace place;
-    bool is_placed;
+    CommentOrigin origin;
   };
 
   /// An element or a member's value, and what identifies it: its own text, or that of its key.
@@ -136,8 +137,10 @@ class ValueComments {
     ValueRef to_root;
 
     void copy(ValueRef item, CommentPlace place, ValueRef target, CommentPlace new_place) const {
-      from.for_each(from_root, item, place, [&](std::string_view text, bool is_placed) {
-        to.add(to_root, target, new_place, text, is_placed);
+      from.for_each(from_root, item, place, [&](std::string_view text, CommentOrigin origin) {
+        if (origin.kind == CommentOrigin::native_line && !item.is_copy_of(target))
+          origin.kind = CommentOrigin::native;
+        to.add(to_root, target, new_place, text, origin);
       });
     }
 

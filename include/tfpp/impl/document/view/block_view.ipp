@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/tape/item_encoder.hpp>
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
@@ -85,6 +86,20 @@ TFPP_INLINE BlockView BlockView::block(std::string_view type) const {
 
 namespace detail {
 
+/// Returns the lines of a `"//"` as one text, or as JSON if any of them is data.
+inline std::string text_of_property(const CommentLines& property) {
+  std::string text;
+  List<> all;
+  bool has_data = false;
+  for (const CommentLines::Line& line : property.lines()) {
+    text.append("\n").append(line.with_path());
+    line.value ? all.add(Stored{line.value}) : all.add(line.with_path());
+    has_data = has_data || line.value;
+  }
+  return has_data ? ValueReader(all.node(), {{}, {}, grammar::Reading::literal_data}).json()
+                  : text.substr(1);
+}
+
 /// Returns whether `value` is an object, or a non-empty list that contains only objects.
 inline bool is_body_value(ValueRef value) noexcept {
   for (const ValueRef part : value.elements_or_self())
@@ -129,13 +144,25 @@ TFPP_INLINE std::vector<std::string> BlockView::comments() const {
   for_each_member([&](std::string_view name, detail::ValueRef value) {
     if (name == detail::comment_property) add_value(value);
   });
-  for (const detail::CommentRef comment : items_.comments()) {
-    if (comment.value()) {
+  // A loaded comment is listed as its text has it: without a path, or as a whole `"//"`.
+  using detail::CommentOrigin;
+  detail::CommentLines property;
+  std::size_t position = 0;
+  for (const detail::ItemRef item : detail::comments_among(items_)) {
+    const detail::CommentRef comment = item.as_comment();
+    if (comment.origin().kind == CommentOrigin::json_line) {
+      if (property.empty()) position = out.size();
+      property.add_item(comment);
+    } else if (comment.value()) {
       add_value(comment.value());
     } else {
-      out.emplace_back(comment.text());
+      out.emplace_back(comment.origin().kind == CommentOrigin::program ? comment.text()
+                                                                       : comment.own_text());
     }
   }
+  if (!property.empty())
+    out.insert(out.begin() + static_cast<std::ptrdiff_t>(position),
+               detail::text_of_property(property));
   return out;
 }
 
@@ -180,7 +207,7 @@ TFPP_INLINE detail::BodyStore BlockView::store() const {
   for_each_member([&](std::string_view name, ValueRef value) {
     if (name == comment_property) {
       Tape comment;
-      value.is_text() ? append_comment(comment, value.text()) : append_comment(comment, value);
+      append_json_comment(comment, value);
       body.append_items(comment.items());
     } else if (value.is_compound() && grammar::find_block(row(), name) == grammar::dynamic_block) {
       add_generators(body, value);
@@ -192,7 +219,11 @@ TFPP_INLINE detail::BodyStore BlockView::store() const {
         body.add_block(name, {}, as_body(more, name).store(), no_location);
     }
   });
-  return body;
+  if (body.items().comments().empty()) return body;
+  Tape items;
+  items.append(body.items());
+  JsonComments::attach(items, 0);
+  return body.with_items(items.items());
 }
 
 }  // namespace v1

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/document/model/generated_order.hpp>
+#include <tfpp/impl/document/tape/value_comments.hpp>
 #include <tfpp/impl/document/write/block_likeness.hpp>
 
 #include <string_view>
@@ -23,10 +24,9 @@ inline bool is_undecided(BlockRef block, ArgumentRef argument) noexcept {
 /// turn.
 class BlockExpansion {
  public:
-  /// @param argument an argument of `block` whose likeness is not `impossible`
-  BlockExpansion(BlockRef block, ArgumentRef argument) {
-    append_blocks(*grammar::unlisted_block(block.row()), argument.name(), {}, argument.value());
-  }
+  /// @param argument an argument of `block` whose likeness is not `impossible`. Its comments stay
+  ///   with their items.
+  BlockExpansion(BlockRef block, const CommentedItem& argument);
 
   [[nodiscard]] Items items() const noexcept { return tape_.items(); }
 
@@ -34,12 +34,17 @@ class BlockExpansion {
   void append_blocks(const grammar::BlockType& row, std::string_view type, Labels labels,
                      ValueRef value);
 
+  /// @param list the list that `body` starts, or a null cursor
   void append_block(const grammar::BlockType& row, std::string_view type, Labels labels,
-                    ValueRef body);
+                    ValueRef body, ValueRef list);
 
   /// @param body an object, or a list of objects that form one body
   void append_items(const grammar::BlockType& row, ValueRef body);
 
+  void append_comments_on(ValueRef part, CommentPlace place, Attachment attachment);
+
+  ValueRef root_;
+  ValueComments comments_;
   Tape tape_{};
 };
 

@@ -4,6 +4,7 @@
 #include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
+#include <tfpp/impl/document/model/comment_slots.hpp>
 #include <tfpp/impl/language/grammar/provider_habits.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 
@@ -66,16 +67,6 @@ inline ValueRef node_to_mark(BlockRef block, ArgumentRef argument) {
   ValueRef value = argument.value();
   while (value.is_list()) value = value.elements().front();
   return value.empty() ? value : value.members().front().key;
-}
-
-/// Returns `a` for the key `${"a"}`, which `node_to_mark` explains. Otherwise returns nothing.
-inline std::string_view marked_name(ValueRef key) noexcept {
-  const std::string_view source = key.text();
-  if (!key.is_expression() || source.size() <= 5 || !source.starts_with("${\"") ||
-      !source.ends_with("\"}"))
-    return {};
-  const std::string_view name = source.substr(3, source.size() - 5);
-  return text::is_identifier(name) || name == comment_property ? name : std::string_view();
 }
 
 }  // namespace detail

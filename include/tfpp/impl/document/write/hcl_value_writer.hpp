@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
@@ -99,6 +100,9 @@ class HclValueWriter {
   /// Writes an argument with its name padded to `width`, and the comments in and after its value.
   void write_argument(const CommentedItem& commented, std::size_t width = 0);
 
+  /// Calls `write`, which writes the value of `commented`, and adds the comments inside that value.
+  void with_inner_comments(const CommentedItem& commented, FunctionRef<void()> write);
+
   /// The fast path: writes each of `arguments` on a new line. Their names must be ASCII
   /// identifiers.
   void write_plain_run(Items arguments, std::size_t width);
@@ -166,12 +170,12 @@ class HclValueWriter {
     Items rest{};
     /// The number of elements and closing brackets so far; see `Attachment::above_element`.
     std::size_t position = 0;
-    /// Whether their positions are for sorted members. Otherwise, objects keep their order.
-    bool are_sorted = false;
   };
 
   void write_in_order(const PendingComments& pending, ArgumentRef argument, std::size_t width);
 
+  /// Returns `room` for the next value, or one line if the comment after it must stay on its first.
+  [[nodiscard]] Room room_for(ValueRef value, Room room) const noexcept;
   /// Returns whether a comment belongs before one of the next `count` elements or closing brackets.
   [[nodiscard]] bool has_comment_within(std::size_t count) const noexcept;
 

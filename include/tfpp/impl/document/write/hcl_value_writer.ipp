@@ -48,7 +48,7 @@ TFPP_INLINE void HclValueWriter::write_comment_line(const CommentLines::Line& li
     out_.append(value_comment_marker);
     return write_value(line.value, grammar::Reading::literal_data, Room::one_line);
   }
-  append_comment_line(out_, line.own_text());
+  append_comment_line(out_, line.text);
 }
 
 TFPP_INLINE void HclValueWriter::put_equals(std::size_t width, std::size_t used) {
@@ -96,12 +96,12 @@ TFPP_INLINE void HclValueWriter::write_comment_above(CommentRef comment) {
 TFPP_INLINE void HclValueWriter::write_argument(const CommentedItem& commented, std::size_t width) {
   const ArgumentRef argument = commented.item.as_argument();
   const Items comments = commented.items.empty() ? Items() : commented.items.after(argument);
-  if (options_.order != Order::sorted || !has_placed_comment(comments))
+  if (options_.order != Order::sorted || comments.empty())
     return write_in_order({comments}, argument, width);
   Tape sorted;
   append_commented(sorted, argument, comments_of(commented), /*sorts=*/true);
   const Items all = sorted.items();
-  write_in_order({all.after(all.arguments().front()), 0, /*are_sorted=*/true}, argument, width);
+  write_in_order({all.after(all.arguments().front())}, argument, width);
 }
 
 TFPP_INLINE void HclValueWriter::write_in_order(const PendingComments& pending,
@@ -112,7 +112,7 @@ TFPP_INLINE void HclValueWriter::write_in_order(const PendingComments& pending,
   comments_ = pending;
   needs_spacing_ = needs_spacing_ || !comments.empty();
   write_value(argument.value(), argument.reading(),
-              comments.empty() ? Room::rest_of_line : Room::lines);
+              comments.empty() ? Room::rest_of_line : room_for(argument.value(), Room::lines));
   bool is_first = true;
   for (; !comments_.rest.empty(); comments_.rest = comments_.rest.after(comments_.rest.front()))
     write_trailing_comment(comments_.rest.front().as_comment(), exchange_value(is_first, false));
@@ -143,6 +143,23 @@ TFPP_INLINE void HclValueWriter::check_unusual_name() {
     fail_to_write(block_, argument_,
                   {"native syntax requires an identifier as the name; rename it, or write JSON"});
   needs_spacing_ = true;
+}
+
+TFPP_INLINE void HclValueWriter::with_inner_comments(const CommentedItem& commented,
+                                                     FunctionRef<void()> write) {
+  comments_ = {commented.items.after(commented.item)};
+  write();
+  comments_ = {};
+}
+
+TFPP_INLINE HclValueWriter::Room HclValueWriter::room_for(ValueRef value,
+                                                          Room room) const noexcept {
+  const CommentRef next = comments_.rest.front().as_comment();
+  if (!next || next.origin().kind != CommentOrigin::native_line) return room;
+  const bool follows = next.attachment() == Attachment::previous_argument
+                           ? comments_.position == 0
+                           : next.elements_before() == comments_.position + positions_in(value);
+  return follows ? Room::one_line : room;
 }
 
 TFPP_INLINE bool HclValueWriter::has_comment_within(std::size_t count) const noexcept {
@@ -183,7 +200,7 @@ TFPP_NOINLINE TFPP_FLATTEN TFPP_INLINE void HclValueWriter::write_list(ValueRef 
     if (tall) new_line();
     if (!tall && !is_first) put(", ");
     const std::size_t start = out_.view().size();
-    write_value(element, reading, tall ? Room::lines : Room::one_line);
+    write_value(element, reading, tall ? room_for(element, Room::lines) : Room::one_line);
     // `[for` would start a for expression.
     if (is_first && starts_with_for(out_.view().substr(start))) enclose_from(start, reading);
     if (tall) out_.append(',');
@@ -237,8 +254,10 @@ TFPP_NOINLINE TFPP_FLATTEN TFPP_INLINE void HclValueWriter::write_object(ValueRe
       continue;
     }
     new_line();
-    write_member(members_[i], reading, has_comment_within(1) ? Room::lines : Room::rest_of_line,
-                 width, i == first);
+    write_member(
+        members_[i], reading,
+        room_for(members_[i].value, has_comment_within(1) ? Room::lines : Room::rest_of_line),
+        width, i == first);
   }
   members_.truncate(first);
   if (!tall && first != last) out_.append(' ');
@@ -246,7 +265,7 @@ TFPP_NOINLINE TFPP_FLATTEN TFPP_INLINE void HclValueWriter::write_object(ValueRe
 }
 
 TFPP_INLINE void HclValueWriter::push_members(ValueRef object) {
-  if (options_.order == Order::sorted && (comments_.rest.empty() || comments_.are_sorted)) {
+  if (options_.order == Order::sorted) {
     const PlainArray<MemberRef> sorted = sorted_members(object.members());
     return members_.append(sorted.data(), sorted.size());
   }

@@ -158,22 +158,22 @@ TFPP_INLINE bool HclWriter::are_separated(const Entry& a, const Entry& b) noexce
 }
 
 TFPP_NOINLINE TFPP_INLINE void HclWriter::write_entry(Entry entry, std::size_t width) {
+  if (entry.tag == Tag::block && entry.item.as_argument()) {
+    const BlockExpansion expansion(hcl_.block(), {entry.items, entry.item});
+    for (const ItemRef item : expansion.items()) {
+      if (item != expansion.items().front()) {
+        hcl_.put('\n');
+        hcl_.new_line();
+      }
+      item.as_block() ? write_block(item.as_block()) : hcl_.write_comment(item.as_comment());
+    }
+    return;
+  }
   for (const CommentRef comment : entry.items.before(entry.item).comments())
     hcl_.write_comment_above(comment);
   if (const CommentRef comment = entry.item.as_comment()) return hcl_.write_comment(comment);
   if (const BlockRef block = entry.item.as_block()) return write_block(block);
-  const ArgumentRef argument = entry.item.as_argument();
-  if (entry.tag == Tag::argument) return hcl_.write_argument({entry.items, argument}, width);
-  for (const CommentRef comment : entry.items.after(argument).comments())
-    hcl_.write_comment_above(comment);
-  const BlockExpansion expansion(hcl_.block(), argument);
-  for (const BlockRef block : expansion.items().blocks()) {
-    if (block != expansion.items().front()) {
-      hcl_.put('\n');
-      hcl_.new_line();
-    }
-    write_block(block);
-  }
+  hcl_.write_argument({entry.items, entry.item}, width);
 }
 
 TFPP_INLINE void HclWriter::reorder(std::size_t first) {

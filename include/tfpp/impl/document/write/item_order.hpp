@@ -33,11 +33,7 @@ inline PlainArray<ItemRef> sorted_by(Items items,
   const auto key = [&](std::size_t i) {
     return std::string_view(keys.c_str() + starts[i], std::size_t{starts[i + 1] - starts[i]});
   };
-  PlainArray<ItemRef> sorted;
-  for (const std::uint32_t i :
-       sorted_indexes(all.size(), [&](std::size_t a, std::size_t b) { return key(a) < key(b); }))
-    sorted.push_back(all[i]);
-  return sorted;
+  return sorted_copy(all, [&](std::size_t a, std::size_t b) { return key(a) < key(b); });
 }
 
 /// Appends the name of an item, and those of its labels that do not matter to the order of blocks.

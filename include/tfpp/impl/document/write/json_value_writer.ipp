@@ -133,7 +133,7 @@ TFPP_INLINE void JsonValueWriter::write_expression(ValueRef value, TextForm form
 }
 
 TFPP_INLINE void JsonValueWriter::write_comment_line(const CommentLines::Line& line) {
-  if (!line.value) return quote(line.text);
+  if (!line.value) return quote(line.with_path());
   write_value(line.value, TextForm::bare);
 }
 

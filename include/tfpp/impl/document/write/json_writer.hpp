@@ -37,9 +37,6 @@ class JsonWriter {
   /// Returns the writer for everything other than blocks. It shares the output and the indentation.
   [[nodiscard]] JsonValueWriter& values() noexcept { return json_; }
 
-  /// Writes each comment in place under its own key. Such output is only meant for comparison.
-  JsonWriter& keep_comments_apart() noexcept;
-
   /// Writes a whole file: the comments and values in `header`, then the blocks.
   void write_document(const Tape& header, const Tape& tape, const BlockTree& tree);
 
@@ -80,17 +77,12 @@ class JsonWriter {
     bool written = false;
   };
 
-  static PlainArray<ItemRef> comments_in(Items items);
-
-  /// Writes the comments at the start of `items`, and returns the rest.
-  Items write_comments(Items items, bool& first);
-
   /// Writes all comments of the current body or file, unless they were already written.
-  void write_comment(ItemRef comment, bool& first);
+  void write_comments(bool& first);
 
-  /// Like `write_comment`, if a program has placed the comment. Its key then comes first, but that
-  /// of loaded comments stays where the first of them is.
-  void write_if_placed(CommentRef comment, bool& first);
+  /// Like `write_comments`, unless `comment` is on the block itself. Such a comment comes first
+  /// anyway, except in loaded JSON, where its key keeps its position.
+  void write_comments_first(CommentRef comment, bool& first);
 
   /// Writes one `"//"` property. Multiple comments or lines become an array.
   void write_comment_property(const PlainArray<ItemRef>& comments, bool& first);
@@ -132,7 +124,7 @@ class JsonWriter {
   /// Whether blocks must contain everything that Terraform requires.
   bool checks_required_;
   Comments comments_{};
-  bool comments_apart_ = false;
+
   /// The parent of the current block.
   BlockRef around_{};
   /// The type of the previous resource, and its position in the table.

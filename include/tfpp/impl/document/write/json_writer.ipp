@@ -19,11 +19,6 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-TFPP_INLINE JsonWriter& JsonWriter::keep_comments_apart() noexcept {
-  comments_apart_ = true;
-  return *this;
-}
-
 TFPP_INLINE void JsonWriter::write_document(const Tape& header, const Tape& tape,
                                             const BlockTree& tree) {
   if (order_ != Order::sorted) return write_file(header.items(), tape, tree);
@@ -55,7 +50,7 @@ TFPP_INLINE std::string JsonWriter::sorted_text(BlockRef block) {
 }
 
 TFPP_INLINE void JsonWriter::write_file(Items header, const Tape& tape, const BlockTree& tree) {
-  PlainArray<ItemRef> comments = comments_in(header);
+  PlainArray<ItemRef> comments = comments_among(header, order_ != Order::sorted);
   for (std::uint32_t id = tree.root().first_child; id != BlockTree::none;
        id = tree.group(id).next_sibling) {
     if (tree.group(id).is_comment) comments.push_back(tape.cursor<ItemRef>(tree.group(id).key));
@@ -63,7 +58,7 @@ TFPP_INLINE void JsonWriter::write_file(Items header, const Tape& tape, const Bl
   comments_ = {&comments, {}, false};
   json_.open('{');
   bool first = true;
-  for (const ItemRef comment : comments) write_if_placed(comment.as_comment(), first);
+  for (const ItemRef comment : comments) write_comments_first(comment.as_comment(), first);
   write_plain_items(header, first);
   first = write_members(tape, tree, tree.root(), first);
   json_.close('}', !first);
@@ -134,52 +129,26 @@ TFPP_INLINE void JsonWriter::write_labeled(BlockRef block) {
   for (std::size_t i = 0; i < block.label_count(); ++i) json_.close('}', true);
 }
 
-TFPP_INLINE PlainArray<ItemRef> JsonWriter::comments_in(Items items) {
-  PlainArray<ItemRef> comments;
-  for (const CommentRef comment : items.comments()) comments.push_back(comment);
-  return comments;
-}
-
-TFPP_INLINE Items JsonWriter::write_comments(Items items, bool& first) {
-  const auto is_text = [](ItemRef item) { return item.as_comment() && !item.as_comment().value(); };
-  while (const CommentRef comment = items.front().as_comment()) {
-    Items rest = items.after(comment);
-    if (comments_apart_ && is_text(comment)) {
-      // Consecutive lines are one comment.
-      while (is_text(rest.front())) rest = rest.after(rest.front());
-      write_comment_property(comments_in(items.before(rest.front())), first);
-    } else {
-      write_comment(comment, first);
-    }
-    items = rest;
-  }
-  return items;
-}
-
-TFPP_INLINE void JsonWriter::write_comment(ItemRef comment, bool& first) {
-  if (comments_apart_) return write_comment_property(PlainArray<ItemRef>(1, comment), first);
+TFPP_INLINE void JsonWriter::write_comments(bool& first) {
   if (exchange_value(comments_.written, true)) return;
   if (comments_.all != nullptr) return write_comment_property(*comments_.all, first);
-  write_comment_property(comments_in(comments_.body), first);
+  write_comment_property(comments_among(comments_.body, order_ != Order::sorted), first);
 }
 
-TFPP_INLINE void JsonWriter::write_if_placed(CommentRef comment, bool& first) {
-  if (comment.is_placed() && !comments_apart_) write_comment(comment, first);
+TFPP_INLINE void JsonWriter::write_comments_first(CommentRef comment, bool& first) {
+  if (comment.attachment() != Attachment::block) write_comments(first);
 }
 
 TFPP_INLINE void JsonWriter::write_comment_property(const PlainArray<ItemRef>& comments,
                                                     bool& first) {
   json_.next(exchange_value(first, false));
   json_.comment_key();
-  if (comments.size() == 1) {
-    const CommentRef only = comments[0].as_comment();
-    if (only.value()) return json_.write_value(only.value(), TextForm::bare);
-    if (only.text().find('\n') == std::string_view::npos) return json_.quote(only.text());
-  }
+  if (const ValueRef value = comments[0].as_comment().value(); value && comments.size() == 1)
+    return json_.write_value(value, TextForm::bare);
   CommentLines all;
   for (const ItemRef comment : comments) all.add_item(comment.as_comment());
   const PlainArray<CommentLines::Line>& lines = all.lines();
-  if (lines.size() == 1 && !lines[0].value) return json_.quote(lines[0].text);
+  if (lines.size() == 1 && !lines[0].value) return json_.write_comment_line(lines[0]);
   json_.write_array(lines,
                     [this](const CommentLines::Line& line) { json_.write_comment_line(line); });
 }
@@ -190,7 +159,8 @@ TFPP_INLINE Items JsonWriter::write_plain_items(Items items, bool& first) {
       items = items.after(argument);
       json_.write_argument(argument, exchange_value(first, false));
     } else {
-      items = write_comments(items, first);
+      write_comments(first);
+      items = items.after(items.front());
     }
   }
   return items;
@@ -206,7 +176,7 @@ TFPP_NOINLINE TFPP_INLINE void JsonWriter::write_any_body(Items items) {
   const Comments outer = exchange_value(comments_, {nullptr, items, false});
   json_.open('{');
   bool first = true;
-  for (const CommentRef comment : items.comments()) write_if_placed(comment, first);
+  for (const CommentRef comment : items.comments()) write_comments_first(comment, first);
   first = write_items(items, first);
   json_.close('}', !first);
   comments_ = outer;
@@ -257,7 +227,7 @@ TFPP_INLINE bool JsonWriter::write_members(TapeOrigin base, const BlockTree& tre
   for (std::uint32_t id = parent.first_child; id != BlockTree::none;
        id = tree.group(id).next_sibling) {
     if (tree.group(id).is_comment) {
-      write_comment(base.cursor<ItemRef>(tree.group(id).key), first);
+      write_comments(first);
       continue;
     }
     // The processor cannot predict the next block, because types alternate on the tape. These

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/model/argument_comments.hpp>
 #include <tfpp/impl/document/model/attribute_positions.hpp>
-#include <tfpp/impl/document/model/comment_functions.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
-#include <tfpp/impl/document/write/block_likeness.hpp>
+#include <tfpp/impl/document/write/assumed_blocks.hpp>
 
 #include <cstddef>
 #include <string_view>
@@ -20,7 +20,8 @@ class ListBlocks {
   explicit ListBlocks(Tape& out) noexcept : out_(out), builder_(out) {}
 
   /// Appends a copy of `block`, which is at the position `at`, and returns it.
-  BlockRef append(BlockRef block, const AttributeBlocks& at) {
+  /// @param was_object whether the block was an element of such a list
+  BlockRef append(BlockRef block, const AttributeBlocks& at, bool was_object = false) {
     const std::size_t start = builder_.open_like(block);
     for (Items rest = block.items(); !rest.empty();) {
       const CommentedItem next = take_item(rest);
@@ -29,9 +30,14 @@ class ListBlocks {
         append(nested, attributes_of(nested, at));
       } else if (argument && (argument.has_block_syntax() || at[argument.name()].is_attribute()) &&
                  is_list_of_bodies(argument.value())) {
-        argument_ = argument;
-        comments_ = comments_of(next);
-        append_blocks(argument.name(), argument.value(), at[argument.name()]);
+        has_changed_ = true;
+        const BlockExpansion expansion(block, next);
+        for (const ItemRef item : expansion.items()) {
+          if (item.as_comment()) out_.append(item);
+          if (item.as_block()) append(item.as_block(), at[item.name()], /*was_object=*/true);
+        }
+      } else if (argument && was_object) {
+        append_member(argument, comments_of(next));
       } else {
         out_.append(next.items);
       }
@@ -40,7 +46,7 @@ class ListBlocks {
   }
 
   /// Returns whether any list has become blocks.
-  [[nodiscard]] bool has_changed() const noexcept { return static_cast<bool>(argument_); }
+  [[nodiscard]] bool has_changed() const noexcept { return has_changed_; }
 
  private:
   /// An empty list stays, because it removes all rules, which leaving out the blocks does not.
@@ -50,45 +56,17 @@ class ListBlocks {
     return value.is_list() && likeness_of(value) != BlockLikeness::impossible;
   }
 
-  void append_blocks(std::string_view type, ValueRef list, const AttributeBlocks& at) {
-    for (const ValueRef object : list.elements()) {
-      const std::size_t start =
-          builder_.open_block(grammar::provider_nested_block, type, {}, argument_.where());
-      if (object == list.elements().front()) {
-        append_comments_on(list, CommentPlace::above, Attachment::block);
-        append_comments_on(list, CommentPlace::opening, Attachment::block);
-      }
-      append_comments_on(object, CommentPlace::above, Attachment::block);
-      append_comments_on(object, CommentPlace::opening, Attachment::opening_brace);
-      for (const auto [key, value] : object.members())
-        append_member(key.text(), value, at[key.text()]);
-      append_comments_on(object, CommentPlace::closing, Attachment::none);
-      append_comments_on(object, CommentPlace::after, Attachment::closing_brace);
-      builder_.close_block(start);
-    }
-    append_comments_on(list, CommentPlace::closing, Attachment::none);
-    append_comments_on(list, CommentPlace::after, Attachment::none);
-  }
-
-  void append_member(std::string_view name, ValueRef value, const AttributeBlocks& at) {
-    if (name == comment_property) return builder_.comment(value);
-    if (at.is_attribute() && is_list_of_bodies(value)) return append_blocks(name, value, at);
-    const ValueComments own = comments_.moved_to(argument_.value(), value, value);
-    if (value.is_null() && own.empty()) return;
-    const std::size_t start = builder_.argument(name, grammar::Reading::expression, &no_location);
-    out_.append(value);
-    attach_comments(out_, start, own);
-  }
-
-  void append_comments_on(ValueRef part, CommentPlace place, Attachment attachment) {
-    append_comments(out_, argument_.value(), comments_, part, place, attachment);
+  void append_member(ArgumentRef member, const ValueComments& comments) {
+    if (member.value().is_null() && comments.empty()) return;
+    const std::size_t start = builder_.argument_like(member);
+    builder_.mark_known(start, /*accepts_blocks=*/false);
+    out_.append(member.value());
+    attach_comments(out_, start, comments);
   }
 
   Tape& out_;
   TapeBuilder builder_;
-  /// The argument that is being converted, and its comments.
-  ArgumentRef argument_{};
-  ValueComments comments_{};
+  bool has_changed_ = false;
 };
 
 }  // namespace detail

@@ -152,7 +152,8 @@ class PlainJsonWriter {
                        forms_[node.aux & 0xFFU], line);
     }
     // Several comments or lines would have to be collected in an array.
-    if (!is_first || (node.flags & (CommentFlag::holds_value | text::json_escape)) != 0)
+    if (!is_first || (node.flags & (CommentFlag::holds_value | CommentFlag::has_numbers |
+                                    text::json_escape)) != 0)
       return nullptr;
     return put_quoted(put_key(out, "//"), item, node);
   }

@@ -52,7 +52,7 @@ class Assumptions {
         add(path, joined({route, "/", argument.name()}), is_blocks ? "a block" : "an argument",
             "JSON spells blocks and objects alike.");
       if (!is_blocks) continue;
-      const BlockExpansion blocks(block, argument);
+      const BlockExpansion blocks(block, {{}, argument});
       for (const BlockRef nested : blocks.items().blocks())
         find_undecided(nested, path + '.', NamedPlaces::route_into(route, nested));
     }

@@ -192,7 +192,7 @@ class BlockTranslator {
     for (const CommentedItem& at : commented_items(block.items())) {
       const ArgumentRef own = at.item.as_argument();
       if (own && type != nullptr && grammar::has_word(type->leading, own.name())) {
-        for (std::string& call : ArgumentComments(at).on(own.value()).calls(own.name()))
+        for (std::string& call : CommentCalls(at).on(own.value()).calls(own.name()))
           out.push_back(std::move(call));
         continue;
       }
@@ -202,8 +202,8 @@ class BlockTranslator {
         out.push_back(item(block, type, at));
         continue;
       }
-      const BlockExpansion blocks(block, own);
-      for (const BlockRef each : blocks.items().blocks()) out.push_back(nested(type, each));
+      const BlockExpansion blocks(block, at);
+      for (const ItemRef each : blocks.items()) out.push_back(item(block, type, {{}, each}));
     }
     return out;
   }
@@ -289,8 +289,8 @@ class BlockTranslator {
     if (!is_flat(block, /*with_comments=*/true)) return {};
     for (const CommentedItem& entry : commented_items(block.items())) {
       const ArgumentRef provider = entry.item.as_argument();
-      const ArgumentComments comments(entry);
-      if (comments.has_end()) return {};
+      const CommentCalls comments(entry);
+      if (comments.has_end(provider.value())) return {};
       Pieces parts;
       std::string order;
       for (const std::string_view name : {"source", "version", "configuration_aliases"}) {
@@ -328,7 +328,7 @@ class BlockTranslator {
     const std::string_view name = at.name();
     const ValueRef own = at.value();
     const grammar::Reading reading = at.reading();
-    const ArgumentComments comments(commented);
+    const CommentCalls comments(commented);
     const ValueTranslator values = values_.with(comments);
     if (parent && !is_set_unchanged(parent.row(), name, own)) {
       return called(".set", {literal(name),

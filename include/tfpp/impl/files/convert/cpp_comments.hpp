@@ -8,7 +8,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -50,42 +49,46 @@ inline std::string call_for_end(const Pieces& texts) {
   return texts.empty() ? "" : called(".comment_here", {literal(separated(texts, "\n"))});
 }
 
-/// The comments of an argument, by the parts of its value.
-class ArgumentComments {
+/// Reads the comments of an argument as the builder's calls can place them.
+class CommentCalls {
  public:
-  ArgumentComments() = default;
-  explicit ArgumentComments(const CommentedItem& argument) {
-    if (argument.items.comments().empty()) return;
-    for_each_comment(argument, [&](CommentRef comment, const CommentSlot& slot) {
-      texts_at(slot).emplace_back(comment.own_text());
-    });
+  explicit CommentCalls(const CommentedItem& argument)
+      : root_(argument.item.as_argument().value()), comments_(comments_of(argument)) {}
+
+  [[nodiscard]] bool empty() const noexcept { return comments_.empty(); }
+  [[nodiscard]] bool are_inside(ValueRef item) const { return comments_.are_inside(root_, item); }
+  /// Returns whether `item` or any part of it ends in a comment.
+  [[nodiscard]] bool has_end(ValueRef item) const {
+    for (const ValueRef part : item.parts())
+      if (has_end(part)) return true;
+    return !at_end_of(item).empty();
   }
 
-  [[nodiscard]] bool empty() const noexcept { return on_.empty() && at_end_.empty(); }
-  /// Returns whether there are comments on other items than `root`, or between its brackets.
-  [[nodiscard]] bool are_inside(ValueRef root) const {
-    return !at_end_.empty() || on_.size() > on_.count(root);
-  }
-  [[nodiscard]] bool has_end() const noexcept { return !at_end_.empty(); }
-
+  /// A comment on the first of several lines goes above the item, where scanners also find it.
   [[nodiscard]] ItemComments on(ValueRef item) const {
-    const auto found = on_.find(item);
-    return found == on_.end() ? ItemComments() : found->second;
+    ItemComments out;
+    if (!root_.contains(item)) return out;
+    for (const CommentPlace place :
+         {CommentPlace::above, CommentPlace::opening, CommentPlace::after}) {
+      comments_.for_each(root_, item, place, [&](std::string_view text, CommentOrigin origin) {
+        const bool follows =
+            place == CommentPlace::after && origin.kind != CommentOrigin::native_line;
+        (follows ? out.after : out.above).emplace_back(text);
+      });
+    }
+    return out;
   }
   [[nodiscard]] Pieces at_end_of(ValueRef compound) const {
-    const auto found = at_end_.find(compound);
-    return found == at_end_.end() ? Pieces() : found->second;
+    Pieces out;
+    if (!root_.contains(compound)) return out;
+    comments_.for_each(root_, compound, CommentPlace::closing,
+                       [&](std::string_view text, CommentOrigin) { out.emplace_back(text); });
+    return out;
   }
 
  private:
-  Pieces& texts_at(const CommentSlot& slot) {
-    const ValueRef item = slot.described_item();
-    if (slot.place == CommentPlace::above || item != slot.item) return on_[item].above;
-    return slot.place == CommentPlace::after ? on_[item].after : at_end_[item];
-  }
-
-  std::map<NodeRef, ItemComments> on_{};
-  std::map<NodeRef, Pieces> at_end_{};
+  ValueRef root_;
+  ValueComments comments_;
 };
 
 /// The comments inside the text of an expression or template.
@@ -94,21 +97,12 @@ class InnerComments {
   /// @param source must outlive this object
   explicit InnerComments(std::string_view source = {},
                          Lexer::Start start = Lexer::Start::expression)
-      : source_(source) {
-    if (!has_line_break(source) && source.find("/*") == std::string_view::npos) return;
-    Lexer lexer(source, start);
-    for (std::size_t done = 0;; done = lexer.token().end) {
-      const Token token = lexer.next();
-      for (TextSpan found; (found = find_comment(source, {done, token.begin})).begin != token.begin;
-           done = found.end)
-        spans_.push_back(found);
-      if (token.type == TokenType::line_comment) spans_.push_back({token.begin, token.end});
-      if (token.type == TokenType::end) return;
-    }
-  }
+      : source_(source), spans_(find_comments(source, start)) {}
 
-  /// Returns whether `code` has all the comments. If not, the expression must stay a string.
+  /// Returns whether `code` has all the comments. If not, the expression must stay a string. So it
+  /// must with a comment on its first line, which no call can place.
   [[nodiscard]] bool are_in(std::string_view code) const {
+    if (!spans_.empty() && !has_line_break(source_.substr(0, spans_[0].begin))) return false;
     return static_cast<std::size_t>(std::ranges::count(code, char{comment_start})) == spans_.size();
   }
 
@@ -120,7 +114,7 @@ class InnerComments {
     for (std::size_t next = 0; !spans_.empty() && next <= values.size(); ++next) {
       const std::size_t begin = next == 0 ? all.begin : places[next - 1].end;
       const std::size_t end = next == values.size() ? all.end : places[next].begin;
-      for (auto at = std::ranges::lower_bound(spans_, begin, {}, &TextSpan::begin);
+      for (const auto* at = std::ranges::lower_bound(spans_, begin, {}, &TextSpan::begin);
            at != spans_.end() && at->begin < end; ++at) {
         const bool follows = next != 0 && !has_line_break(TextSpan{begin, at->begin}.in(source_));
         ItemComments& item = items[follows ? next - 1 : next];
@@ -137,7 +131,7 @@ class InnerComments {
 
  private:
   std::string_view source_;
-  std::vector<TextSpan> spans_{};
+  PlainArray<TextSpan> spans_;
 };
 
 }  // namespace detail::cpp

@@ -176,11 +176,7 @@ class Program {
     CodeScope scope([&](const std::string& address) { return find(address, file); }, parameters_);
     const BlockTranslator untyped(ValueTranslator(scope, file.keeps_spelling));
     const auto add_item = [&](const CommentedItem& at) {
-      const CommentRef comment = at.item.as_comment();
-      const bool heads_file =
-          comment && !comment.value() && !comment.is_placed() && file.statements.empty();
-      file.statements.push_back(
-          {heads_file ? called(".comment", {literal(comment.text())}) : untyped.item({}, at)});
+      file.statements.push_back({untyped.item({}, at)});
     };
     for (const CommentedItem& item : commented_items(document.header().items())) add_item(item);
     document.tree().for_each(

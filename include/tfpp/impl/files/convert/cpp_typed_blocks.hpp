@@ -171,7 +171,7 @@ class TypedClasses {
       const bool has_objects = innermost(item.type()).kind() == SchemaType::Kind::object;
       const bool is_map = item.type().kind() == SchemaType::Kind::map;
       constexpr grammar::Reading reading = grammar::Reading::expression;
-      if (const ArgumentComments comments(commented); !comments.empty())
+      if (const CommentCalls comments(commented); !comments.empty())
         return Given{
             untyped.values().with(comments).commented(value, reading, /*is_braced=*/false)};
       if (item.type().is_collection() && !is_map && !has_objects && value.is_list() &&

@@ -26,7 +26,7 @@ class ValueTranslator {
       : scope_(&scope), keeps_spelling_(keeps_spelling) {}
 
   /// Returns a translator that keeps the `comments` inside a value. They must outlive it.
-  [[nodiscard]] ValueTranslator with(const ArgumentComments& comments) const {
+  [[nodiscard]] ValueTranslator with(const CommentCalls& comments) const {
     ValueTranslator out = *this;
     out.comments_ = &comments;
     return out;
@@ -152,7 +152,7 @@ class ValueTranslator {
 
   CodeScope* scope_;
   bool keeps_spelling_;
-  const ArgumentComments* comments_ = nullptr;
+  const CommentCalls* comments_ = nullptr;
 };
 
 }  // namespace detail::cpp

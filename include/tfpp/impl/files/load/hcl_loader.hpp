@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/model/comment_slots.hpp>
+#include <tfpp/impl/document/write/hcl_value_writer.hpp>
 #include <tfpp/impl/files/load/block_loader.hpp>
 #include <tfpp/impl/files/load/hcl_value_loader.hpp>
 #include <tfpp/impl/files/load/node_encoder.hpp>
@@ -39,7 +41,7 @@ class HclLoader {
     const TextSpan value = argument.extent(argument.tree.root()).outer;
     const bool is_misplaced = is_at_top() && !holds_values(*state_.context().file);
     append_comments_before(argument.name.begin,
-                           is_misplaced ? Attachment::none : Attachment::next_argument);
+                           is_misplaced ? Attachment::none : Attachment::next_argument, name);
     state_.set_token(argument.name.begin);
     if (is_misplaced) {
       reporter_.unknown_property(*state_.context().file, name, state_.token(), Tag::argument);
@@ -51,11 +53,9 @@ class HclLoader {
     properties_.begin_value();
     values_.append_value(argument, places_);
     properties_.finish();
-    for (const HclValueLoader::InnerComment& comment : values_.inner_comments())
-      append_comment(
-          comment.group.span,
-          comment.group.is_trailing ? Attachment::after_element : Attachment::above_element,
-          comment.position);
+    if (!values_.inner_comments().empty()) append_inner_comments();
+    last_name_ = name;
+    last_value_ = value;
     done_ = value.end;
     trailing_ = Attachment::previous_argument;
   }
@@ -87,6 +87,7 @@ class HclLoader {
     if (places_ != nullptr) note_head(head);
     for (std::size_t i = own; i < groups_.size(); ++i)
       append_comment(groups_[i].span, Attachment::block);
+    append_comment_of_one_line(head.brace);
     trailing_ = Attachment::opening_brace;
   }
 
@@ -209,17 +210,23 @@ class HclLoader {
 
   /// Appends the comments up to `offset`. Those directly above it get the attachment `above`.
   /// A block's own comments go inside it, so they stay in `groups_`, from the returned index on.
-  std::size_t append_comments_before(std::size_t offset, Attachment above) {
+  /// @param name the argument at `offset`, if that is one
+  std::size_t append_comments_before(std::size_t offset, Attachment above,
+                                     std::string_view name = {}) {
     groups_.clear();
     comments_.find({done_, offset}, groups_);
     for (std::size_t i = 0; i < groups_.size(); ++i) {
       const CommentGroup& group = groups_[i];
-      if (group.is_trailing) {
+      if (group.is_trailing && trailing_ == Attachment::previous_argument) {
+        append_comment(group.span, trailing_, last_name_,
+                       origin_after(state_.property_value(), last_value_));
+      } else if (group.is_trailing) {
         append_comment(group.span, trailing_);
       } else if (group.is_detached || (done_ == 0 && i == 0 && is_license(group.span))) {
-        append_comment(group.span, Attachment::none);
+        append_comment(group.span, done_ == 0 && i == 0 ? Attachment::block : Attachment::none);
       } else if (above != Attachment::block) {
-        append_comment(group.span, above);
+        append_comment(group.span, done_ == 0 && i == 0 && name.empty() ? Attachment::block : above,
+                       name);
       } else {
         return i;
       }
@@ -233,20 +240,75 @@ class HclLoader {
     return lines_.starts_with("Copyright") || lines_.starts_with("SPDX-");
   }
 
+  /// Returns the comment that ends the line directly after `offset`, or an empty span.
+  [[nodiscard]] TextSpan comment_after(std::size_t offset) const {
+    const std::size_t at = text_.find_first_not_of(" \t", offset);
+    if (at == std::string_view::npos || (text_[at] != '#' && text_.substr(at, 2) != "//"))
+      return {};
+    return find_comment(text_, {at, text_.size()});
+  }
+
   void append_closing_comment() {
-    const std::size_t at = text_.find_first_not_of(" \t", done_);
-    if (at == std::string_view::npos || (text_[at] != '#' && text_.substr(at, 2) != "//")) return;
-    const TextSpan span = find_comment(text_, {at, text_.size()});
-    append_comment(span, Attachment::closing_brace);
+    const TextSpan span = comment_after(done_);
+    if (span.end == 0) return;
+    if (span.end != taken_comment_) append_comment(span, Attachment::closing_brace);
     done_ = span.end;
   }
 
-  void append_comment(TextSpan span, Attachment attachment, std::uint16_t position = 0) {
+  /// The writer gives `a { b = 1 } # text` three lines. Scanners look for the comment on the first.
+  void append_comment_of_one_line(std::size_t brace) {
+    const std::size_t first = text_.find_first_not_of(" \t", brace + 1);
+    if (first == std::string_view::npos || text::identifier_length(text_.substr(first)) == 0)
+      return;
+    Lexer lexer(text_.substr(first), Lexer::Start::expression);
+    for (int depth = 1; depth != 0; depth += nesting_change(lexer.token().type))
+      if (lexer.next().type == TokenType::end || has_line_break(lexer.text(lexer.token()))) return;
+    const TextSpan span = comment_after(first + lexer.token().end);
+    taken_comment_ = span.end;
+    if (span.end != 0) append_comment(span, Attachment::opening_brace);
+  }
+
+  /// Returns the origin of a comment after `value`, which is at `span`.
+  [[nodiscard]] CommentOrigin::Kind origin_after(ValueRef value, TextSpan span) const {
+    // Aligning its `=` can push a shorter line past the usual width of 100.
+    constexpr std::size_t safe_width = 80;
+    const std::string_view source = span.in(text_);
+    const bool is_long =
+        span.end > safe_width && !has_line_break(text_.substr(span.end - safe_width, safe_width));
+    const bool has_brackets =
+        !source.starts_with('"') && source.find_first_of("[{") != std::string_view::npos;
+    const bool may_break = HclValueWriter::is_tall(value) || (is_long && has_brackets);
+    return may_break && !has_line_break(source) ? CommentOrigin::native_line
+                                                : CommentOrigin::native;
+  }
+
+  void append_inner_comments() {
+    // Appending may move the original.
+    Tape copy;
+    copy.append(state_.tape().cursor<ArgumentRef>(state_.property().at));
+    const HclValueLoader::InnerComment* next = values_.inner_comments().begin();
+    CommentSlots::for_each(copy.cursor<ArgumentRef>(), [&](const CommentSlot& slot) {
+      for (; next != values_.inner_comments().end(); ++next) {
+        const Attachment side =
+            next->group.is_trailing ? Attachment::after_element : Attachment::above_element;
+        if (!slot.reaches(side, next->position)) break;
+        append_comment(next->group.span, slot.attachment(), slot.path,
+                       slot.place == CommentPlace::after ? origin_after(slot.item, next->after)
+                                                         : CommentOrigin::native,
+                       slot.position);
+      }
+    });
+  }
+
+  void append_comment(TextSpan span, Attachment attachment, std::string_view path = {},
+                      CommentOrigin::Kind origin = CommentOrigin::native,
+                      std::size_t position = 0) {
     const std::size_t at = state_.tape().size();
     note_place(span, span);
     if (attachment > Attachment::none || !append_value_comment(span.in(text_), attachment)) {
       read_comment_text(lines_, text_, span);
-      NodeEncoder(state_.tape()).comment(lines_, attachment, position);
+      if (attachment >= Attachment::next_argument) lines_ = joined({path, ": ", lines_});
+      NodeEncoder(state_.tape()).comment(lines_, attachment, origin, position);
     }
     if (is_in_header_) {
       DocumentAccess::header(state_.document()).append_items(state_.tape().items(at));
@@ -266,7 +328,7 @@ class HclLoader {
       const Value value =
           literal.node.kind() == SyntaxKind::tuple ? raw(List{literal}) : raw(literal);
       NodeEncoder nodes(state_.tape());
-      const std::size_t at = nodes.open_comment(attachment);
+      const std::size_t at = nodes.open_comment(attachment, CommentOrigin::native);
       state_.tape().append(value.node());
       nodes.close_comment(at);
       return true;
@@ -297,6 +359,11 @@ class HclLoader {
   PlainArray<CommentGroup> groups_{};
   /// What a comment on the current line belongs to.
   Attachment trailing_ = Attachment::none;
+  /// The name and the value of the most recent argument.
+  std::string_view last_name_{};
+  TextSpan last_value_{};
+  /// The end of the comment that `append_comment_of_one_line` took last.
+  std::size_t taken_comment_ = 0;
   std::string lines_{};
 };
 

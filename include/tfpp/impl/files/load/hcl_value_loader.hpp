@@ -29,7 +29,9 @@ class HclValueLoader {
   /// A comment inside a list or object; see `Attachment::above_element`.
   struct InnerComment {
     CommentGroup group{};
-    std::uint16_t position = 0;
+    std::size_t position = 0;
+    /// The value that ended last before it.
+    TextSpan after{};
   };
 
   /// @param source The text being loaded.
@@ -76,12 +78,13 @@ class HclValueLoader {
   void collect_comments(std::size_t end) {
     groups_.clear();
     comments_.find({done_, end}, groups_);
-    for (const CommentGroup& group : groups_) inner_comments_.push_back({group, position_});
+    for (const CommentGroup& group : groups_)
+      inner_comments_.push_back({group, position_, last_value_});
   }
   /// Like `pass`, for the start of an element or for a closing bracket.
   void pass_position(TextSpan span) {
     pass(span);
-    if (position_ != UINT16_MAX) ++position_;
+    ++position_;
   }
 
   /// Appends a value or key, and returns its depth.
@@ -97,6 +100,7 @@ class HclValueLoader {
       if (node.kind() == SyntaxKind::object && (is_bare || !repeats_key(node)))
         return append_object(node, reading);
     }
+    last_value_ = extent.outer;
     if (is_bare) {
       append_unquoted(node, reading);
     } else if (append_literal(node, is_key)) {
@@ -121,6 +125,7 @@ class HclValueLoader {
   }
   std::uint16_t close_compound(std::size_t at, const SyntaxNode& node, std::uint16_t depth) {
     pass_position({node.end_offset() - 1, node.end_offset()});
+    last_value_ = {node.begin_offset(), node.end_offset()};
     nodes_.close_value(at, ++depth);
     return depth;
   }
@@ -309,7 +314,8 @@ class HclValueLoader {
   std::vector<HclPlace>* places_ = nullptr;
   /// The offset up to which comments have been collected.
   std::size_t done_ = 0;
-  std::uint16_t position_ = 0;
+  std::size_t position_ = 0;
+  TextSpan last_value_{};
   PlainArray<InnerComment> inner_comments_{};
 
   // Buffers that keep their memory between uses.

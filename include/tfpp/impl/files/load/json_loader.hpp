@@ -51,7 +51,9 @@ class JsonLoader {
   /// Returns the most recently read token.
   [[nodiscard]] TokenIndex last_token() const noexcept { return state_.token(); }
   /// Returns whether `JsonReading` may have anything to change.
-  [[nodiscard]] bool needs_reading() const noexcept { return needs_reading_; }
+  [[nodiscard]] bool needs_reading() const noexcept {
+    return needs_reading_ || properties_.has_paths();
+  }
   [[nodiscard]] bool must_stop() const noexcept { return values_.is_too_deep(); }
 
   void begin_object() { begin(Tag::object); }

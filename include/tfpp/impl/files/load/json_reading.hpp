@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/write/assumed_blocks.hpp>
 #include <tfpp/impl/document/write/generated_once.hpp>
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
@@ -12,11 +13,16 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The JSON loader stores one item for each property. This pass then undoes the spelling of
-/// generated_once.hpp, so that the document has the plain blocks that its writer had.
+/// The JSON loader stores one item for each property. This pass then restores the items that the
+/// writer had: plain blocks for the spelling of generated_once.hpp, and comments beside their
+/// items.
 class JsonReading {
  public:
   static void apply(Document& document) {
+    Tape header;
+    header.append(document.header().items());
+    JsonComments::attach(header, 0);
+    DocumentAccess::header(document).replace_items(header.items());
     DocumentEditor(document).rebuild([](BlockRef block, std::uint32_t /*entry*/, Tape& out) {
       JsonReading(out).append(block, attributes_of(block));
       return DocumentEditor::Fate::rewritten;
@@ -44,6 +50,7 @@ class JsonReading {
     const std::size_t start =
         content ? builder.open_block(grammar::provider_nested_block, at.name(), {}, no_location)
                 : builder.open_like(block);
+    const std::size_t items = out_.size();
     for (const ItemRef item : body.items()) {
       if (const BlockRef nested = item.as_block()) {
         append(nested, attributes_of(nested, at));
@@ -52,6 +59,7 @@ class JsonReading {
         out_.append(item);
       }
     }
+    JsonComments::attach(out_, items);
     builder.close_block(start);
   }
 
@@ -61,7 +69,7 @@ class JsonReading {
         !argument.may_hold_text(once_iterator) ||
         likeness_of(argument.value()) == BlockLikeness::impossible)
       return false;
-    const BlockExpansion expansion(parent, argument);
+    const BlockExpansion expansion(parent, {{}, argument});
     for (const BlockRef block : expansion.items().blocks()) {
       const std::size_t start = out_.size();
       append(block, at);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/utf8.hpp>
+#include <tfpp/impl/document/tape/item_encoder.hpp>
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 #include <tfpp/impl/files/load/loaded_form.hpp>
 
@@ -56,15 +57,21 @@ class NodeEncoder {
 
   // Comments. For `position`, see `CommentRef::elements_before`.
 
-  void comment(std::string_view lines, Attachment attachment, std::uint16_t position = 0) {
-    append_source(Node{Tag::comment, static_cast<std::uint8_t>(attachment), position}, lines);
+  void comment(std::string_view lines, Attachment attachment, CommentOrigin::Kind origin,
+               std::size_t position = 0) {
+    try {
+      append_comment(tape_, lines, attachment, {origin}, position);
+    } catch (const Error&) {
+      append_comment(tape_, as_utf8(lines), attachment, {origin}, position);
+    }
   }
   /// Starts a comment that holds data, and returns its offset. Append the value next.
-  std::size_t open_comment(Attachment attachment) {
+  std::size_t open_comment(Attachment attachment, CommentOrigin::Kind origin) {
     const std::size_t at = tape_.size();
-    tape_.append(
-        Node{Tag::comment, static_cast<std::uint8_t>(static_cast<std::uint8_t>(attachment) |
-                                                     CommentFlag::holds_value)});
+    tape_.append(Node{
+        Tag::comment,
+        static_cast<std::uint8_t>(static_cast<std::uint8_t>(attachment) | CommentFlag::holds_value),
+        origin});
     return at;
   }
   void close_comment(std::size_t at) {
@@ -76,6 +83,13 @@ class NodeEncoder {
     return form == LoadedForm::raw ? ValueFlag::verbatim : std::uint8_t{0};
   }
 
+  static std::string as_utf8(std::string_view source) {
+    std::string valid(source);
+    for (std::size_t at = 0; at < valid.size(); at += text::decode_utf8(valid, at).length)
+      if (text::decode_utf8(valid, at).length == 0) valid[at] = '?';
+    return valid;
+  }
+
   /// Appends a node whose text may contain comments, where Terraform tolerates invalid UTF-8.
   template <std::uint8_t Sought = text::json_escape>
   void append_source(Node node, std::string_view source) {
@@ -83,10 +97,7 @@ class NodeEncoder {
     try {
       tape_.append_scanned<Sought>(node, source);
     } catch (const Error&) {
-      std::string valid(source);
-      for (std::size_t at = 0; at < valid.size(); at += text::decode_utf8(valid, at).length)
-        if (text::decode_utf8(valid, at).length == 0) valid[at] = '?';
-      tape_.append_scanned<Sought>(node, valid);
+      tape_.append_scanned<Sought>(node, as_utf8(source));
     }
   }
 

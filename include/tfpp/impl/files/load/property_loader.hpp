@@ -79,7 +79,7 @@ class PropertyLoader {
     OpenProperty& property = state_.property();
     property.value_token = state_.token();
     if (property.type == PropertyType::comment) [[unlikely]]
-      property.at = NodeEncoder(state_.tape()).open_comment(Attachment::block);
+      property.at = NodeEncoder(state_.tape()).open_comment(Attachment::block, CommentOrigin::json);
     property.value = state_.tape().size();
   }
 
@@ -95,6 +95,9 @@ class PropertyLoader {
     reporter_.set_muted(false);
     if (!reporter_.findings().empty()) foreign_.report(reporter_);
   }
+
+  /// Returns whether a comment may have a line `path: text`.
+  [[nodiscard]] bool has_paths() const noexcept { return has_paths_; }
 
   /// Returns the name of the most recent unknown top-level property.
   [[nodiscard]] std::string_view unknown_type() const noexcept { return unknown_type_; }
@@ -236,10 +239,12 @@ class PropertyLoader {
 
   void finish_comment() {
     OpenProperty& property = state_.property();
+    if (!state_.property_value().is_object() && state_.property_value().may_hold_text(": "))
+      has_paths_ = true;
     std::string lines;
     if (read_comment_lines(state_.property_value(), lines)) {
       state_.tape().truncate(property.at);
-      NodeEncoder(state_.tape()).comment(lines, Attachment::block);
+      NodeEncoder(state_.tape()).comment(lines, Attachment::block, CommentOrigin::json);
     } else {
       NodeEncoder(state_.tape()).close_comment(property.at);
     }
@@ -270,6 +275,7 @@ class PropertyLoader {
   SeenNames::Seen conflict_{};
   std::string unknown_type_{};
   ForeignDocument foreign_{};
+  bool has_paths_ = false;
 };
 
 }  // namespace detail

@@ -23,6 +23,7 @@ struct ItemPlace {
 /// The items of a body, for random access.
 using BodyItems = std::vector<ItemRef>;
 
+/// Leaves out the comments, which `JsonReading` may have moved away from their property.
 BodyItems items_of(Items items);
 inline BodyItems items_of(BlockRef block) { return items_of(block.items()); }
 

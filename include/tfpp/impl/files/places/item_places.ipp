@@ -15,7 +15,8 @@ namespace detail {
 
 TFPP_INLINE BodyItems items_of(Items items) {
   BodyItems out;
-  for (const ItemRef item : items) out.push_back(item);
+  for (const ItemRef item : items)
+    if (!item.as_comment()) out.push_back(item);
   return out;
 }
 

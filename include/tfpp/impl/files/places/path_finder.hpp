@@ -51,7 +51,6 @@ class PathFinder {
   const ItemPlace* find_item(BlockRef block, const BodyPlaces& places) {
     BlockNumbers numbers;
     for (const ItemPlace& place : places.places()) {
-      if (place.item.as_comment()) continue;
       const BlockRef nested = place.item.as_block();
       if (!contains_offset(place.value)) {
         if (nested) numbers.next(nested);

@@ -7,6 +7,7 @@
 #include <tfpp/impl/files/rewrite/json_editor.hpp>
 #include <tfpp/impl/files/rewrite/piece_writer.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -45,6 +46,8 @@ class BodyRewriter {
   /// keeps it, unless its labels changed and cannot be renamed in place.
   void rewrite_items(const BodyPlaces& places, std::vector<ChangedItem> after) {
     const std::vector<ItemPlace>& before = places.places();
+    const Id leading_comment = rewrite_comments(places, after);
+    std::erase_if(after, [](const ChangedItem& changed) { return !!changed.item.as_comment(); });
     ItemMatching(before, after, keeps_order_);
     for (const Id part : places.parts()) editor_.keep_empty(part);
     if (layout_.is_array(places.body())) editor_.keep_some(places.body());
@@ -66,9 +69,9 @@ class BodyRewriter {
       }
     }
     for (std::size_t i = 0; i < before.size(); ++i) {
-      if (!stays[i]) editor_.remove(before[i].value);
+      if (!stays[i] && !before[i].item.as_comment()) editor_.remove(before[i].value);
     }
-    insert_new(places, after);
+    insert_new(places, after, leading_comment);
   }
 
   /// Updates `place`, the text of the value `before`, to match the value `after`.
@@ -104,7 +107,7 @@ class BodyRewriter {
     if (const ArgumentRef argument = changed.item.as_argument())
       return rewrite_value(old.as_argument().value(), argument.value(), before.value,
                            PieceWriter::form_of_argument(argument));
-    if (changed.item.as_comment()) return rewrite_comment(old.as_comment(), changed, before.value);
+
     const BlockRef block = changed.item.as_block();
     if (!rename_block(old.as_block(), block, before.value)) {
       changed.match = unmatched;
@@ -113,35 +116,69 @@ class BodyRewriter {
     }
   }
 
-  [[nodiscard]] static std::string written(const ChangedItem& comment) {
-    const ValueRef value = comment.item.as_comment().value();
-    return value ? PieceWriter::value(value, TextForm::bare)
-                 : PieceWriter::comment(comment.comment);
+  using Lines = PlainArray<CommentLines::Line>;
+
+  /// Updates the `"//"` of a body line by line. A text may repeat that key, and a new line then
+  /// joins the line before it. Returns the last `"//"` that stays before all other items, if any.
+  Id rewrite_comments(const BodyPlaces& places, const std::vector<ChangedItem>& after) {
+    BodyParts old(/*with_comments=*/true);
+    BodyParts now(/*with_comments=*/true);
+    // For each old line, the index of its item.
+    std::vector<std::size_t> owners;
+    for (std::size_t i = 0; i < places.places().size(); ++i) {
+      old.add_item(places.places()[i].item, grammar::unplaced_body);
+      owners.resize(old.comments().lines().size(), i);
+    }
+    for (const ChangedItem& changed : after) now.add_item(changed.item, grammar::unplaced_body);
+    const Lines& lines = (have_same_comments(old, now) ? old : now).comments().lines();
+    const auto is_comment = [](const ItemPlace& place) { return !!place.item.as_comment(); };
+    const auto first = std::ranges::find_if(places.places(), is_comment);
+    if (first == places.places().end()) {
+      if (!lines.empty())
+        editor_.insert(places.parts().front(), none, "\"//\":" + PieceWriter::comment(lines));
+      return none;
+    }
+    const Matches matches = match_lines(old.comments().lines(), lines);
+    std::vector<Lines> by_item(places.places().size());
+    auto owner = static_cast<std::size_t>(first - places.places().begin());
+    for (std::size_t j = 0; j < lines.size(); ++j) {
+      if (matches[j] != unmatched) owner = owners[matches[j]];
+      by_item[owner].push_back(lines[j]);
+    }
+    Id leading = none;
+    bool is_leading = true;
+    for (std::size_t i = 0; i < by_item.size(); ++i) {
+      const ItemPlace& place = places.places()[i];
+      is_leading = is_leading && is_comment(place);
+      if (is_comment(place)) rewrite_comment(place, by_item[i]);
+      if (is_leading && !by_item[i].empty()) leading = place.value;
+    }
+    return leading;
   }
 
-  void rewrite_comment(CommentRef before, const ChangedItem& changed, Id place) {
-    const ValueRef value = changed.item.as_comment().value();
-    if (before.value() && value) return rewrite_value(before.value(), value, place, TextForm::bare);
-    if (!before.value() && !value &&
-        (before.text() == changed.comment || rewrite_lines(before.text(), changed.comment, place)))
-      return;
-    editor_.replace(place, written(changed));
+  static Matches match_lines(const Lines& old, const Lines& now) {
+    return Alignment::align(old.size(), now.size(), [&](std::size_t i, std::size_t j) {
+      return is_same_line(old[i], now[j]);
+    });
   }
 
-  /// Updates a comment line by line. Returns false if it is not written as a list of lines.
-  bool rewrite_lines(std::string_view before, std::string_view after, Id place) {
-    const std::vector<std::string_view> old = lines_of_comment(before);
-    const std::vector<std::string_view> now = lines_of_comment(after);
-    if (!layout_.is_array(place) || layout_.children(place) != old.size()) return false;
-    const Matches matches = Alignment::align(
-        old.size(), now.size(), [&](std::size_t i, std::size_t j) { return old[i] == now[j]; });
-    rewrite_children(
-        place, matches, old.size(),
-        [&](std::size_t i, std::size_t j, Id child) {
-          if (old[i] != now[j]) editor_.replace(child, PieceWriter::quoted(now[j]));
-        },
-        [&](std::size_t j) { return PieceWriter::quoted(now[j]); });
-    return true;
+  void rewrite_comment(const ItemPlace& place, const Lines& now) {
+    CommentLines property;
+    property.add_item(place.item.as_comment());
+    const Lines& old = property.lines();
+    if (std::equal(old.begin(), old.end(), now.begin(), now.end(), is_same_line)) return;
+    if (now.empty()) return editor_.remove(place.value);
+    const auto rewrite_line = [&](std::size_t i, std::size_t j, Id at) {
+      if (old[i].value && now[j].value)
+        return rewrite_value(old[i].value, now[j].value, at, TextForm::bare);
+      if (!is_same_line(old[i], now[j])) editor_.replace(at, PieceWriter::comment_line(now[j]));
+    };
+    if (layout_.is_object(place.value) && now.size() == 1) return rewrite_line(0, 0, place.value);
+    if (now.size() == 1 || !layout_.is_array(place.value) ||
+        layout_.children(place.value) != old.size())
+      return editor_.replace(place.value, PieceWriter::comment(now));
+    rewrite_children(place.value, match_lines(old, now), old.size(), rewrite_line,
+                     [&](std::size_t j) { return PieceWriter::comment_line(now[j]); });
   }
 
   /// Renames a block's labels in place. Returns false if another block shares one of the affected
@@ -169,10 +206,10 @@ class BodyRewriter {
     return true;
   }
 
-  void insert_new(const BodyPlaces& places, const std::vector<ChangedItem>& after) {
+  /// @param property the property after which a new first item is inserted, or `none`
+  void insert_new(const BodyPlaces& places, const std::vector<ChangedItem>& after, Id property) {
     std::optional<BlockInsertion> blocks;
-    // The next new property is inserted after this one.
-    Id property = none;
+
     for (std::uint32_t j = 0; j < after.size(); ++j) {
       const ChangedItem& changed = after[j];
       const Tag tag = changed.item.tag();
@@ -184,8 +221,6 @@ class BodyRewriter {
       std::string text;
       if (tag == Tag::argument) {
         text = PieceWriter::argument(changed.item.as_argument());
-      } else if (tag == Tag::comment) {
-        text = joined({"\"//\":", written(changed)});
       } else {
         if (!blocks) {
           blocks.emplace(layout_, editor_, places.places(), after);

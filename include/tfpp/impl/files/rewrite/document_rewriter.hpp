@@ -69,7 +69,7 @@ class DocumentRewriter {
   }
   void write_compact(const Document& document, Output& out) const {
     JsonWriter(out, options_with(Layout::compact))
-        .keep_comments_apart()
+
         .write_document(document.header(), document.tape(), document.tree());
   }
   void write_from_scratch(const Document& document, Output& out) const {

@@ -62,6 +62,11 @@ class HclEditor {
     const std::string_view rest = text_.substr(next_on_line(at));
     return rest.empty() || rest[0] == '\n' || rest[0] == '#' || rest.starts_with("//");
   }
+  /// Returns whether not even a comment follows `at` on its line.
+  [[nodiscard]] bool is_last_on_line(std::size_t at) const noexcept {
+    const std::size_t next = text_.find_first_not_of(" \t\r", at);
+    return next == npos || text_[next] == '\n';
+  }
   /// Returns the start of the next line. `ends_line(at)` must be true.
   [[nodiscard]] std::size_t next_line(std::size_t at) const noexcept {
     return (std::min)(text_.find('\n', next_on_line(at)), text_.size() - 1) + 1;
@@ -85,6 +90,11 @@ class HclEditor {
     changes_.insert(at, styled(joined({lacks_line_break ? "\n" : "", lines}), margin));
   }
 
+  /// Inserts whole lines directly above the line of `at`, below any others that are inserted there.
+  void insert_above(std::size_t at, std::string_view lines) {
+    changes_.insert(line_begin(at), styled(lines, indentation(at)), Rank::opening);
+  }
+
   /// Removes a span, and its lines if nothing else is on them.
   void remove(TextSpan span) {
     const std::size_t next = (std::min)(text_.find_first_not_of(" \t\r", span.end), text_.size());
@@ -100,13 +110,9 @@ class HclEditor {
   }
 
   /// Removes an element of a list or object, which may share its lines with others.
-  /// @param keeps_comment whether a comment after it, at the end of the line, stays
-  void remove_element(TextSpan span, bool keeps_comment) {
+  void remove_element(TextSpan span) {
     if (starts_line(span.begin) && ends_line(span.end)) return remove_lines(span);
-    const std::size_t end = ends_line(span.end) && !keeps_comment
-                                ? text_.find_last_not_of("\r\n", next_line(span.end) - 1) + 1
-                                : text_.find_first_not_of(" \t", span.end);
-    changes_.replace(span.begin, end, {});
+    changes_.replace(span.begin, text_.find_first_not_of(" \t", span.end), {});
   }
 
   void write(Output& out) {

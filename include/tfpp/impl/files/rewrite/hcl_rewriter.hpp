@@ -47,7 +47,7 @@ class HclRewriter {
     const std::size_t start = editor_.line_begin(0);
     rewrite_items({.before = items_of_file(before_.document),
                    .after = items_of_file(document),
-                   .above = start,
+
                    .start = start});
     editor_.write(out);
   }
@@ -61,31 +61,28 @@ class HclRewriter {
     ItemList after{};
     /// The changed block, or null for the file.
     BlockRef block{};
-    /// Where a comment about the block goes, and where a first item goes.
-    std::size_t above = 0;
+    HclCommentRewriter::Anchors anchors{};
+    /// Where a first item goes.
     std::size_t start = 0;
     std::string margin{};
   };
 
-  static ItemList list_of(Items items) { return {items.begin(), items.end()}; }
-
-  /// Lists `items`. An argument that a program has commented on is written anew, with its comments.
-  ItemList without_rewritten_comments(Items items) {
+  /// Lists `items` without the comments on arguments, which `commented` then returns.
+  ItemList list_of(Items items) {
     ItemList out;
     while (!items.empty()) {
       const CommentedItem next = take_item(items);
-      if (next.item.as_argument() && has_placed_comment(next.items)) {
-        commented_[next.item] = next;
-        out.push_back(next.item);
-      } else {
-        out.insert(out.end(), next.items.begin(), next.items.end());
-      }
+      if (next.item.as_argument() && !next.items.comments().empty()) commented_[next.item] = next;
+      out.push_back(next.item);
     }
     return out;
   }
-
+  [[nodiscard]] CommentedItem commented(ItemRef item) const {
+    const auto found = commented_.find(item);
+    return found == commented_.end() ? CommentedItem{{}, item} : found->second;
+  }
   ItemList items_of_file(const Document& file) {
-    ItemList items = without_rewritten_comments(file.header().items());
+    ItemList items = list_of(file.header().items());
     const auto add = [&](std::size_t at) { items.push_back(file.tape().cursor<ItemRef>(at)); };
     file.tree().for_each(add, [&](std::uint32_t entry) { add(file.tree().entry(entry).block); });
     return items;
@@ -107,11 +104,9 @@ class HclRewriter {
              likeness_of(argument.value()) != BlockLikeness::impossible;
     };
     ItemList out;
-    for (const ItemRef item : without_rewritten_comments(block.items())) {
+    for (const ItemRef item : list_of(block.items())) {
       if (const ArgumentRef argument = item.as_argument(); argument && is_blocks(argument)) {
-        if (const auto found = commented_.find(item); found != commented_.end())
-          for (const CommentRef comment : found->second.items.comments()) out.push_back(comment);
-        const BlockExpansion& blocks = expansions_.emplace_back(block, argument);
+        const BlockExpansion& blocks = expansions_.emplace_back(block, commented(argument));
         for (const ItemRef each : blocks.items()) out.push_back(each);
       } else {
         out.push_back(item);
@@ -143,7 +138,7 @@ class HclRewriter {
       if (body.after[j].tag() != Tag::comment && matches[j] == unmatched)
         matching.add_after(matching_key(body.after[j]), j);
     matching.run([&](std::uint32_t i,
-                     std::uint32_t j) { return spells_same_item(body.before[i], body.after[j]); },
+                     std::uint32_t j) { return has_same_content(body.before[i], body.after[j]); },
                  [&](std::uint32_t i, std::uint32_t j) { matches[j] = i; });
     // A block that has overtaken another in its sequence is written anew.
     std::unordered_map<std::string_view, std::uint32_t> last;
@@ -155,8 +150,7 @@ class HclRewriter {
       if (latest != matches[j]) matches[j] = unmatched;
     }
     if (body.before.size() == body.after.size()) match_renamed_arguments(body, matches);
-    for (std::size_t j = 0; j < matches.size(); ++j)
-      if (commented_.contains(body.after[j])) matches[j] = unmatched;
+    if (!body.block && !is_loaded_) match_renamed_blocks(body.before, body.after, matches);
     return matches;
   }
 
@@ -188,88 +182,54 @@ class HclRewriter {
     }
   }
 
-  // Comments. They are compared line by line, because JSON joins those of a body.
+  // The comments of a block or file itself.
 
-  struct CommentLine {
-    std::size_t item = 0;
-    std::string text{};
-  };
-
-  std::vector<CommentLine> comment_lines(const ItemList& items) {
-    std::vector<CommentLine> out;
-    for (std::size_t i = 0; i < items.size(); ++i) {
-      CommentLines lines;
-      if (const CommentRef comment = items[i].as_comment()) lines.add_item(comment);
-      for (const CommentLines::Line& line : lines.lines()) {
-        writer_.enter({}, 0);
-        writer_.write_comment_line(line);
-        out.push_back({i, joined({writer_.take(), "\n"})});
-      }
+  HclCommentLines own_lines(const BodyPair& body, const ItemList& items,
+                            decltype(&HclCommentRewriter::add_old) add) {
+    HclCommentLines out;
+    std::size_t done = 0;
+    for (const ItemRef item : items) {
+      const CommentRef comment = item.as_comment();
+      if (comment)
+        (comments_.*add)(out, comment, body.block ? place_of(comment) : CommentPlace::closing);
+      for (; !comment && done < out.size(); ++done)
+        if (out[done].place == CommentPlace::closing) out[done].next_item = matching_key(item);
     }
     return out;
   }
 
-  /// Removes the comments that are gone and matches the others. Returns the new lines of each
-  /// changed item.
-  std::vector<std::string> update_comments(const BodyPair& body, Matches& matches,
-                                           const std::vector<bool>& stays) {
-    const std::vector<CommentLine> old = comment_lines(body.before);
-    const std::vector<CommentLine> now = comment_lines(body.after);
-    KeyMatching matching;
-    for (std::uint32_t i = 0; i < old.size(); ++i) matching.add_before(old[i].text, i);
-    for (std::uint32_t j = 0; j < now.size(); ++j) matching.add_after(now[j].text, j);
-    Matches lines(now.size(), unmatched);
-    std::vector<std::size_t> missing(body.before.size());
-    for (const CommentLine& line : old) ++missing[line.item];
-    // Of several equal lines, prefer the one with the same neighbors.
-    const auto is_alike = [&](std::uint32_t i, std::uint32_t j) {
-      return has_same_context(body, old[i].item, now[j].item);
-    };
-    matching.run(is_alike, [&](std::uint32_t i, std::uint32_t j) {
-      lines[j] = i;
-      --missing[old[i].item];
-    });
-    for (std::size_t i = 0, owner = 0; i < missing.size(); ++i) {
-      const CommentRef comment = body.before[i].as_comment();
-      if (!comment) owner = i;
-      // Only the text shows whether such a comment shared its line with an element that stays.
-      const bool is_in_edited_value = is_loaded_ && stays[owner] && comment &&
-                                      comment.attachment() >= Attachment::above_element;
-      if (missing[i] != 0 && !is_in_edited_value) editor_.remove(place(comment).whole);
-    }
+  static CommentPlace place_of(CommentRef comment) noexcept {
+    if (comment.attachment() == Attachment::block) return CommentPlace::above;
+    if (comment.attachment() == Attachment::opening_brace) return CommentPlace::opening;
+    return comment.attachment() == Attachment::closing_brace ? CommentPlace::after
+                                                             : CommentPlace::closing;
+  }
+
+  /// Updates and matches these comments. Returns, by item, the new ones that stand alone.
+  std::vector<std::string> update_comments(const BodyPair& body, Matches& matches) {
+    const HclCommentLines old = own_lines(body, body.before, &HclCommentRewriter::add_old);
+    const HclCommentLines now = own_lines(body, body.after, &HclCommentRewriter::add_new);
+    const Matches lines = comments_.update(old, now, body.anchors);
     std::vector<std::string> added(body.after.size());
-    for (std::size_t j = 0; j < now.size(); ++j) {
-      if (lines[j] == unmatched || missing[old[lines[j]].item] != 0) {
-        added[now[j].item] += now[j].text;
-      } else {
-        matches[now[j].item] = static_cast<std::uint32_t>(old[lines[j]].item);
+    for (std::uint32_t line = 0, i = 0, j = 0; line < now.size(); ++line) {
+      while (body.after[j] != now[line].comment) ++j;
+      if (lines[line] == unmatched) {
+        if (now[line].place == CommentPlace::closing) added[j] += now[line].text + '\n';
+      } else if (old[lines[line]].place == CommentPlace::closing) {
+        while (body.before[i] != old[lines[line]].comment) ++i;
+        matches[j] = i;
       }
     }
     return added;
   }
 
-  /// Returns whether two comments are equal and belong to the same argument, if to any.
-  static bool has_same_context(const BodyPair& body, std::size_t i, std::size_t j) {
-    const auto owner = [](const ItemList& items, std::size_t at) {
-      const Attachment attachment = items[at].as_comment().attachment();
-      at = attachment == Attachment::next_argument ? at + 1 : at - 1;
-      return attachment >= Attachment::next_argument && at < items.size() &&
-                     items[at].tag() == Tag::argument
-                 ? items[at].name()
-                 : std::string_view();
-    };
-    return spells_same_item(body.before[i], body.after[j]) &&
-           owner(body.before, i) == owner(body.after, j);
-  }
-
   // Editing.
 
-  /// Returns the start of a block, including the comments above it.
+  /// Returns the start of a block or an argument, including the comments above it.
   [[nodiscard]] std::size_t begin_of(ItemRef item) const {
     const std::size_t begin = place(item).whole.begin;
-    const BlockRef block = item.as_block();
-    if (!block || block.items().empty()) return begin;
-    return (std::min)(begin, place(block.items().front()).whole.begin);
+    const Items items = item.as_block() ? item.as_block().items() : commented(item).items;
+    return items.empty() ? begin : (std::min)(begin, place(items.front()).whole.begin);
   }
 
   void rewrite_block(BlockRef parent, BlockRef before, BlockRef after) {
@@ -278,12 +238,12 @@ class HclRewriter {
     BodyPair body{.before = list_of(before.items()), .block = after};
     body.after = changed_items(after, body.before);
     writer_.enter(parent, editor_.indentation(own.whole.begin).size());
-    if (!editor_.ends_line(own.core.begin + 1) &&
-        (!has_same_names(body) || has_placed_comment(after.items()))) {
+    if (!editor_.ends_line(own.core.begin + 1) && !fits_on_its_line(body)) {
       // A block on one line has no room for more.
-      const std::size_t end = body.before.empty() ? 0 : place(body.before.back()).whole.end;
+      std::size_t end = own.whole.end;
+      for (const ItemRef item : body.before) end = (std::max)(end, place(item).whole.end);
       blocks_.write_block(after);
-      return editor_.replace({begin_of(before), (std::max)(end, own.whole.end)}, writer_.take());
+      return editor_.replace({begin_of(before), end}, writer_.take());
     }
     if (!same_labels(before, after)) {
       writer_.write_type_and_labels(after);
@@ -291,8 +251,7 @@ class HclRewriter {
           {own.whole.begin, place(key_of_block(before, before.label_count())).whole.end},
           writer_.take());
     }
-    body.above = editor_.line_begin(editor_.starts_line(own.whole.begin) ? own.whole.begin
-                                                                         : begin_of(before));
+    body.anchors = {own.whole, own.core};
     body.start = editor_.next_line(own.core.begin + 1);
     const auto sample =
         std::ranges::find_if(body.before, [](ItemRef item) { return item.tag() != Tag::comment; });
@@ -302,10 +261,17 @@ class HclRewriter {
     rewrite_items(body);
   }
 
-  static bool has_same_names(const BodyPair& body) {
-    return std::ranges::equal(body.before, body.after, [](ItemRef a, ItemRef b) {
-      return a.as_argument() && b.as_argument() ? a.name() == b.name() : spells_same_item(a, b);
-    });
+  /// Returns whether a block has the same argument as before, if any, and no comment beside it.
+  [[nodiscard]] bool fits_on_its_line(const BodyPair& body) const {
+    const auto inside = [this](const ItemList& items) {
+      std::string out;
+      for (const ItemRef item : items) {
+        if (!item.as_comment() || is_comment_on(item, Attachment::none)) out += matching_key(item);
+        for (const CommentRef comment : commented(item).items.comments()) out += comment.text();
+      }
+      return out;
+    };
+    return inside(body.before) == inside(body.after);
   }
 
   void rewrite_items(const BodyPair& body) {
@@ -322,13 +288,12 @@ class HclRewriter {
       }
       if (before.name() != after.name())
         editor_.replace(place(before).core, after.name(), /*realigns=*/true);
-      values_.rewrite_value(body.block, before.as_argument().value(), after.as_argument().value(),
-                            after.as_argument().reading());
+      values_.rewrite_argument(body.block, commented(before), commented(after));
     }
     for (std::size_t i = 0; i < stays.size(); ++i)
       if (!stays[i] && body.before[i].tag() != Tag::comment)
         editor_.remove_lines({begin_of(body.before[i]), place(body.before[i]).whole.end});
-    const std::vector<std::string> comments = update_comments(body, matches, stays);
+    const std::vector<std::string> comments = update_comments(body, matches);
     insert_new(body, matches, comments);
   }
 
@@ -350,19 +315,14 @@ class HclRewriter {
     for (std::size_t j = 0; j < matches.size(); ++j) {
       const ItemRef item = body.after[j];
       const Tag tag = item.tag();
-      if (const ItemRef kept = matches[j] == unmatched ? ItemRef() : body.before[matches[j]];
-          kept && (tag != Tag::comment || is_comment_on(kept, Attachment::none))) {
-        const std::size_t end = place(kept).whole.end;
+      if (matches[j] != unmatched) {
+        const std::size_t end = place(body.before[matches[j]]).whole.end;
         const Cursor below{editor_.next_line(end), tag};
         if (below.at > any.at && editor_.ends_line(end)) any = below;
         if (tag == Tag::argument || (tag == Tag::comment && !body.block))
           argument = tag == Tag::argument ? below : any;
       }
       if (tag == Tag::comment ? comments[j].empty() : matches[j] != unmatched) continue;
-      if (body.block && is_comment_on(item, Attachment::block)) {
-        editor_.insert_lines(body.above, comments[j], editor_.indentation(body.above));
-        continue;
-      }
       Cursor cursor = tag == Tag::argument ? argument : any;
       if (limits[j] < cursor.at) cursor = {limits[j]};
       added.push_back({cursor, tag, tag == Tag::comment ? comments[j] : written(body, item)});
@@ -414,7 +374,7 @@ class HclRewriter {
       Tag previous = item->cursor.previous;
       std::string lines;
       for (; item != items.end() && item->cursor.at == at; previous = item++->tag) {
-        if (previous != Tag::null && (previous != item->tag || previous == Tag::block))
+        if (previous != Tag::null && (previous != item->tag || previous != Tag::argument))
           lines += '\n';
         lines += item->lines;
       }
@@ -433,6 +393,7 @@ class HclRewriter {
   HclEditor editor_;
   HclWriter blocks_{options_};
   HclValueWriter& writer_ = blocks_.values();
+  HclCommentRewriter comments_{before_, editor_, writer_};
   HclValueRewriter values_{before_, editor_, writer_};
   /// Where each top-level block of the changed document began in the text.
   std::unordered_map<NodeRef, std::uint32_t, NodeHash> origins_{};

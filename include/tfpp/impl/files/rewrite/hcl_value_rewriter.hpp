@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/document/write/hcl_value_writer.hpp>
 #include <tfpp/impl/files/load/reload.hpp>
 #include <tfpp/impl/files/rewrite/changed_names.hpp>
+#include <tfpp/impl/files/rewrite/hcl_comment_rewriter.hpp>
 #include <tfpp/impl/files/rewrite/hcl_editor.hpp>
 #include <tfpp/impl/files/rewrite/item_matching.hpp>
 #include <tfpp/impl/meaning/compare/canonical_form.hpp>
@@ -13,6 +15,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -25,38 +28,132 @@ class HclValueRewriter {
  public:
   /// @param before the loaded form of the text that `editor` edits
   HclValueRewriter(const Reloaded& before, HclEditor& editor, HclValueWriter& writer)
-      : before_(before), editor_(editor), writer_(writer) {}
+      : before_(before), editor_(editor), writer_(writer), comments_(before, editor, writer) {}
 
   [[nodiscard]] HclPlace place(NodeRef node) const {
     return before_.places.of(before_.document, node);
   }
 
-  /// @param block the changed block that contains the value, or null in a file of values
-  /// @param is_element whether a comma may follow the value, as in a list
-  void rewrite_value(BlockRef block, ValueRef before, ValueRef after, grammar::Reading reading,
-                     bool is_element = false) {
-    if (is_same(before, after, reading) || replace_names(before, after)) return;
-    if (before.is_compound() && before.tag() == after.tag() &&
-        rewrite_elements(block, before, after, reading))
-      return;
-    const TextSpan span = place(before).whole;
-    const std::string_view old = span.in(editor_.text());
-    const bool stays_flat = !has_line_break(old) && ((before.is_compound() && !before.empty()) ||
-                                                     !editor_.ends_line(after_comma(span.end)));
-    const std::string_view next = editor_.text().substr(span.end, 2);
-    const bool allows_heredoc = !is_element && (next.starts_with('\n') || next == "\r\n");
-    writer_.enter(block, stays_flat ? 0 : editor_.indentation(span.begin).size());
-    writer_.start_at(span.begin - editor_.line_begin(span.begin));
-    writer_.write_value(after, reading,
-                        stays_flat       ? Room::one_line
-                        : allows_heredoc ? Room::rest_of_line
-                                         : Room::lines);
-    const std::string_view piece = writer_.take();
-    editor_.replace(span, piece, has_line_break(old) != has_line_break(piece));
+  /// Updates the value and the comments of an argument.
+  /// @param block the changed block that contains it, or null in a file of values
+  void rewrite_argument(BlockRef block, const CommentedItem& before, const CommentedItem& after) {
+    old_ = read_comments(before, &HclCommentRewriter::add_old);
+    now_ = read_comments(after, &HclCommentRewriter::add_new);
+    rewrite_item(block, old_.root, now_.root, after.item.as_argument().reading(),
+                 place(before.item).whole);
   }
 
  private:
   using Room = HclValueWriter::Room;
+
+  /// The comments of one version of the current argument.
+  struct Comments {
+    ValueRef root{};
+    ValueComments all{};
+    std::unordered_map<NodeRef, HclCommentLines, NodeHash> lines{};
+
+    [[nodiscard]] bool are_inside(ValueRef item) const { return all.are_inside(root, item); }
+  };
+
+  Comments read_comments(const CommentedItem& argument,
+                         decltype(&HclCommentRewriter::add_old) add) {
+    Comments out{argument.item.as_argument().value(), comments_of(argument)};
+    if (out.all.empty()) return out;
+    for_each_comment(argument, [&](CommentRef comment, const CommentSlot& slot) {
+      (comments_.*add)(out.lines[slot.item], comment, slot.place);
+    });
+    return out;
+  }
+
+  /// Updates an argument, a member or an element, which is at `span`.
+  /// @param is_element whether a comma may follow the value, as in a list
+  void rewrite_item(BlockRef block, ValueRef before, ValueRef after, grammar::Reading reading,
+                    TextSpan span, bool is_element = false) {
+    HclCommentLines& old = old_.lines[before];
+    HclCommentLines& now = now_.lines[after];
+    if (!edit_value(block, before, after, reading)) {
+      const auto is_inside = [](const HclCommentLine& line) {
+        return line.place >= CommentPlace::opening;
+      };
+      std::erase_if(old, is_inside);
+      std::erase_if(now, is_inside);
+      replace_value(block, before, after, reading, is_element || has_comment_after(after));
+    }
+    if (HclCommentRewriter::are_same(old, now)) return;
+    const TextSpan brackets = place(before).core;
+    const Matches matches = comments_.update(old, now, {span, brackets});
+    for (std::size_t j = 0; j < now.size(); ++j) {
+      if (matches[j] != unmatched || now[j].place != CommentPlace::closing) continue;
+      editor_.insert_lines(editor_.line_begin(brackets.end - 1), now[j].text + '\n',
+                           editor_.inner_indentation(brackets.end - 1));
+    }
+  }
+
+  [[nodiscard]] bool has_comment_after(ValueRef changed) {
+    const HclCommentLines& lines = now_.lines[changed];
+    return !lines.empty() && lines.back().place == CommentPlace::after;
+  }
+
+  /// Makes small edits inside a value. Returns false if it has to be replaced.
+  bool edit_value(BlockRef block, ValueRef before, ValueRef after, grammar::Reading reading) {
+    if (before.is_compound() && before.tag() == after.tag()) {
+      const bool has_comments = old_.are_inside(before) || now_.are_inside(after);
+      if (!has_comments && spells_same(before, after)) return true;
+      // Equal values can have other elements where Terraform reads a set.
+      if (!has_comments && reading != grammar::Reading::expression &&
+          is_same(before, after, reading))
+        return true;
+      return rewrite_elements(block, before, after, reading) ||
+             (!has_comments && is_same(before, after, reading));
+    }
+    if (spells_same(before, after)) return true;
+    return !old_.are_inside(before) && !now_.are_inside(after) &&
+           comments_in_source(before) == comments_in_source(after) &&
+           (is_same(before, after, reading) || replace_names(before, after));
+  }
+
+  /// Returns the lines of the comments that are a part of an expression's text.
+  static std::string comments_in_source(ValueRef value) {
+    std::string all;
+    if (!value.is_expression() || value.is_template()) return all;
+    std::string lines;
+    for (const TextSpan span : find_comments(value.text(), Lexer::Start::expression)) {
+      read_comment_text(lines, value.text(), span);
+      all.append(without_outer_space(lines)) += '\n';
+    }
+    return all;
+  }
+
+  /// Calls `write`, which writes `changed`, so that the writer adds the comments inside it.
+  void with_inner_comments(ValueRef changed, FunctionRef<void()> write) {
+    if (!now_.are_inside(changed)) return write();
+    Tape argument;
+    TapeBuilder(argument).argument("value", grammar::Reading::expression);
+    argument.append(changed);
+    attach_comments(argument, 0, now_.all.moved_to(now_.root, changed, changed));
+    Items items = argument.items();
+    writer_.with_inner_comments(take_item(items), write);
+  }
+
+  /// @param is_followed whether a comma or a comment may follow the value
+  void replace_value(BlockRef block, ValueRef before, ValueRef after, grammar::Reading reading,
+                     bool is_followed) {
+    const TextSpan span = place(before).whole;
+    const std::string_view old = span.in(editor_.text());
+    const bool stays_flat =
+        !has_line_break(old) && !now_.are_inside(after) &&
+        ((before.is_compound() && !before.empty()) || !editor_.ends_line(after_comma(span.end)));
+    const std::string_view next = editor_.text().substr(span.end, 2);
+    const bool allows_heredoc = !is_followed && (next.starts_with('\n') || next == "\r\n");
+    writer_.enter(block, stays_flat ? 0 : editor_.indentation(span.begin).size());
+    writer_.start_at(span.begin - editor_.line_begin(span.begin));
+    const Room room = stays_flat       ? Room::one_line
+                      : allows_heredoc ? Room::rest_of_line
+                                       : Room::lines;
+    with_inner_comments(after, [&] { writer_.write_value(after, reading, room); });
+    const std::string_view piece = writer_.take();
+    editor_.replace(span, piece, has_line_break(old) != has_line_break(piece));
+  }
 
   static bool is_same(ValueRef a, ValueRef b, grammar::Reading reading) {
     return spells_same(a, b) || CanonicalForm<>::same(a, b, reading);
@@ -110,7 +207,7 @@ class HclValueRewriter {
   static Matches match(const Elements& old, const Elements& now, grammar::Reading reading) {
     if (!old[0].is_member())
       return Alignment::align(old.size(), now.size(), [&](std::size_t i, std::size_t j) {
-        return spells_same(old[i].value, now[j].value);
+        return is_same(old[i].value, now[j].value, element_reading(reading));
       });
     const auto name = [reading](const Element& member) {
       std::string form;
@@ -189,6 +286,7 @@ class HclValueRewriter {
     const Elements old = elements_in(before);
     const Elements now = elements_in(after);
     const HclPlace own = place(before);
+    if (old.empty() && now.empty()) return has_room_for_own_comments(before, after);
     if (old.empty() || now.empty() || place(old[0].first).at == own.at) return false;
     Matches matches = match(old, now, reading);
     match_renamed_keys(old, now, matches);
@@ -202,19 +300,49 @@ class HclValueRewriter {
       return false;
 
     const ElementEdit edit{block, reading, old, now, matches, own.core};
+    if (!has_room_for_own_comments(before, after) || !has_room_for_comments(edit, is_by_line))
+      return false;
     if (is_by_line) {
       update_lines(edit);
     } else {
       update_within_lines(edit);
     }
     const std::vector<bool> stays = staying(old, matches);
-    bool shares_line = false;
     for (std::size_t i = 0; i < old.size(); ++i) {
-      shares_line = stays[i] || (shares_line && !editor_.starts_line(span_of(old[i]).begin));
-      if (!stays[i]) editor_.remove_element(span_of(old[i]), /*keeps_comment=*/shares_line);
+      if (stays[i]) continue;
+      editor_.remove_element(span_of(old[i]));
+      comments_.update(old_.lines[old[i].value], {}, {});
     }
     const auto first = std::ranges::find(stays, true);
     if (first != stays.end()) quote_loop_word(old[static_cast<std::size_t>(first - stays.begin())]);
+    return true;
+  }
+
+  /// A new comment before a closing bracket needs a line of its own.
+  bool has_room_for_own_comments(ValueRef before, ValueRef after) {
+    const HclCommentLines& now = now_.lines[after];
+    return std::ranges::count(now, CommentPlace::closing, &HclCommentLine::place) == 0 ||
+           HclCommentRewriter::are_same(old_.lines[before], now) ||
+           editor_.starts_line(place(before).core.end - 1);
+  }
+
+  /// Returns whether each element whose comments change has a line for them.
+  bool has_room_for_comments(const ElementEdit& edit, bool is_by_line) {
+    for (std::size_t j = 0; j < edit.now.size(); ++j) {
+      const HclCommentLines& now = now_.lines[edit.now[j].value];
+      if (edit.matches[j] == unmatched) {
+        if (!is_by_line && (!now.empty() || now_.are_inside(edit.now[j].value))) return false;
+        continue;
+      }
+      const Element& kept = edit.old[edit.matches[j]];
+      const bool follows_new = !is_by_line && j != 0 && edit.matches[j - 1] == unmatched;
+      if (follows_new && !now.empty() && now[0].place == CommentPlace::above) return false;
+      if (now.empty() || HclCommentRewriter::are_same(old_.lines[kept.value], now)) continue;
+      const bool is_one_after = now.size() == 1 && now[0].place == CommentPlace::after;
+      if (!editor_.ends_line(span_of(kept).end) ||
+          !(is_one_after || editor_.starts_line(span_of(kept).begin)))
+        return false;
+    }
     return true;
   }
 
@@ -248,8 +376,8 @@ class HclValueRewriter {
     const Element& changed = edit.now[j];
     if (kept.is_member() && !spells_same(kept.first, changed.first))
       replace_names(kept.first, changed.first, /*realigns=*/true);
-    rewrite_value(edit.block, kept.value, changed.value, kept.reading(edit.reading),
-                  may_precede_comma);
+    rewrite_item(edit.block, kept.value, changed.value, kept.reading(edit.reading), span_of(kept),
+                 may_precede_comma);
   }
 
   /// Rewrites the kept elements, and gives each new element a line.
@@ -306,14 +434,28 @@ class HclValueRewriter {
     const std::string_view margin = editor_.indentation(sample.begin);
     const bool has_comma = !element.is_member() || editor_.text()[sample.end - 1] == ',';
     writer_.enter(block, margin.size());
-    write_element(element, reading, has_comma ? Room::lines : Room::rest_of_line);
-    editor_.insert_lines(editor_.next_line(after),
-                         joined({writer_.take(), has_comma ? ",\n" : "\n"}), margin);
+    const Room room =
+        has_comma || has_comment_after(element.value) ? Room::lines : Room::rest_of_line;
+    with_inner_comments(element.value, [&] { write_element(element, reading, room); });
+    std::string above;
+    std::string line = joined({writer_.take(), has_comma ? "," : ""});
+    const HclCommentLines& comments = now_.lines[element.value];
+    for (const HclCommentLine& comment : comments) {
+      if (comment.place == CommentPlace::after && &comment == &comments.back()) {
+        line += ' ' + comment.text;
+      } else if (comment.place < CommentPlace::opening) {
+        above += comment.text + '\n';
+      }
+    }
+    editor_.insert_lines(editor_.next_line(after), joined({above, line, "\n"}), margin);
   }
 
   const Reloaded& before_;
   HclEditor& editor_;
   HclValueWriter& writer_;
+  HclCommentRewriter comments_;
+  Comments old_{};
+  Comments now_{};
 };
 
 }  // namespace detail

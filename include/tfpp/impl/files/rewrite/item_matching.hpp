@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/files/places/item_places.hpp>
 #include <tfpp/impl/files/rewrite/same_spelling.hpp>
+#include <tfpp/impl/meaning/compare/body_comparison.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -25,8 +26,6 @@ struct ChangedItem {
   std::uint32_t match = unmatched;
   /// Whether the item is already known to be identical to the original.
   bool is_same = false;
-  /// For a comment, the part of the item's text that this entry covers.
-  std::string_view comment{};
 };
 
 /// Returns the key for matching an item: an argument's name, or a block's type and first labels.
@@ -100,15 +99,62 @@ class KeyMatching {
   std::vector<Keyed> after_{};
 };
 
-/// Fills in `ChangedItem::match` for the items of a body.
+/// Returns whether two arguments are spelled the same, or the bodies of two blocks mean the same.
+inline bool has_same_content(ItemRef a, ItemRef b) {
+  if (spells_same_item(a, b)) return true;
+  if (!a.as_block() || !b.as_block()) return false;
+  BodyParts x(/*with_comments=*/true);
+  BodyParts y(/*with_comments=*/true);
+  x.add_block(a.as_block());
+  y.add_block(b.as_block());
+  NoListener silent;
+  return BodyComparison<NoListener>(/*with_comments=*/true, silent)
+      .bodies(x, y, a.as_block().row());
+}
+
+/// Matches left-over blocks that differ in their last label, if they have the same content, or
+/// follow the same block.
+inline void match_renamed_blocks(const BodyItems& before, const BodyItems& after,
+                                 Matches& matches) {
+  const auto kind_of = [](ItemRef item) {
+    const BlockRef block = item.as_block();
+    const bool has_name = block && block.row().uniqueness == grammar::Uniqueness::labels &&
+                          !block.row().ordered && block.label_count() != 0;
+    return has_name ? matching_key(item, block.label_count() - 1) : std::string();
+  };
+  std::vector<std::string> free_kinds;
+  for (const ItemRef item : before) free_kinds.push_back(kind_of(item));
+  for (const std::uint32_t i : matches)
+    if (i != unmatched) free_kinds[i].clear();
+  KeyMatching matching;
+  for (std::uint32_t i = 0; i < before.size(); ++i)
+    if (!free_kinds[i].empty()) matching.add_before(free_kinds[i], i);
+  for (std::uint32_t j = 0; j < after.size(); ++j)
+    if (matches[j] == unmatched) matching.add_after(kind_of(after[j]), j);
+  const auto same = [&](std::uint32_t i, std::uint32_t j) {
+    return has_same_content(before[i], after[j]);
+  };
+  matching.run(same, [&](std::uint32_t i, std::uint32_t j) {
+    if (same(i, j)) free_kinds[matches[j] = i].clear();
+  });
+  for (std::uint32_t i = 0, j = 0; j < after.size(); ++j) {
+    while (i < before.size() && !before[i].as_block()) ++i;
+    if (matches[j] == unmatched && i < before.size() && !free_kinds[i].empty() &&
+        free_kinds[i] == kind_of(after[j]))
+      free_kinds[matches[j] = i].clear();
+    if (matches[j] != unmatched) i = matches[j] + 1;
+  }
+}
+
+/// Fills in `ChangedItem::match` for the arguments and blocks of a body.
 class ItemMatching {
  public:
   /// Runs the matching. Existing matches in `after` are kept unless the item has to move.
   ItemMatching(const std::vector<ItemPlace>& before, std::vector<ChangedItem>& after,
                bool keeps_order)
       : before_(before), after_(after) {
-    match_comments();
     match_named();
+    if (!keeps_order) match_renamed();
     if (keeps_order)
       release_moved([](ItemRef item) { return std::string_view(item.as_argument() ? "=" : ""); });
     release_moved(
@@ -117,88 +163,6 @@ class ItemMatching {
 
  private:
   static bool is_comment(ItemRef item) noexcept { return item.tag() == Tag::comment; }
-  static bool holds_value(ItemRef comment) noexcept {
-    return static_cast<bool>(comment.as_comment().value());
-  }
-  static std::string_view comment_text(ItemRef comment) noexcept {
-    return comment.as_comment().text();
-  }
-
-  /// Matches comments. Adjacent comments may have been joined into one, which is split again here.
-  void match_comments() {
-    std::vector<std::uint32_t> old;
-    for (std::uint32_t i = 0; i < before_.size(); ++i) {
-      if (is_comment(before_[i].item)) old.push_back(i);
-    }
-    std::vector<ChangedItem> out;
-    std::size_t next = 0;
-    std::size_t first_unmatched = 0;
-    for (ChangedItem& changed : after_) {
-      if (!is_comment(changed.item)) {
-        out.push_back(changed);
-        continue;
-      }
-      const std::size_t matched = next;
-      if (holds_value(changed.item)) {
-        if (next < old.size() && spells_same_item(before_[old[next]].item, changed.item))
-          changed.match = old[next++];
-        out.push_back(changed);
-      } else {
-        split_comment(changed, old, next, out);
-      }
-      if (next != matched) first_unmatched = out.size() - (out.back().match == unmatched ? 1 : 0);
-    }
-    after_ = std::move(out);
-    match_other_comments(old, next, first_unmatched);
-  }
-
-  void split_comment(const ChangedItem& changed, const std::vector<std::uint32_t>& old,
-                     std::size_t& next, std::vector<ChangedItem>& out) const {
-    const std::string_view all = comment_text(changed.item);
-    // The offsets of the last matched part and of the unmatched remainder.
-    std::size_t last = all.size();
-    std::size_t at = 0;
-    while (next < old.size() && !holds_value(before_[old[next]].item)) {
-      const std::string_view text = comment_text(before_[old[next]].item);
-      const std::string_view rest = all.substr(at);
-      const bool is_rest = rest.size() == text.size();
-      if (!rest.starts_with(text) || (!is_rest && rest[text.size()] != '\n')) break;
-      out.push_back({changed.item, old[next++], true, text});
-      if (is_rest) return;
-      last = at;
-      at += text.size() + 1;
-    }
-    // Only adjacent comments can have been joined.
-    const bool is_end = next == old.size() || (next != 0 && old[next] != old[next - 1] + 1) ||
-                        holds_value(before_[old[next]].item);
-    if (last < at && is_end) {
-      // The remainder continues the last comment.
-      out.back().is_same = false;
-      out.back().comment = all.substr(last);
-    } else {
-      out.push_back({changed.item, unmatched, false, all.substr(at)});
-    }
-  }
-
-  /// Aligns the comments that follow the last exact match.
-  void match_other_comments(const std::vector<std::uint32_t>& old, std::size_t next,
-                            std::size_t first_unmatched) {
-    std::vector<std::size_t> left;
-    for (std::size_t j = first_unmatched; j < after_.size(); ++j) {
-      if (is_comment(after_[j].item)) left.push_back(j);
-    }
-    const Matches matches =
-        Alignment::align(old.size() - next, left.size(), [&](std::size_t i, std::size_t j) {
-          return same_comment(before_[old[next + i]].item, after_[left[j]]);
-        });
-    for (std::size_t j = 0; j < left.size(); ++j) {
-      if (matches[j] != unmatched) after_[left[j]].match = old[next + matches[j]];
-    }
-  }
-  static bool same_comment(ItemRef before, const ChangedItem& after) {
-    if (holds_value(before) || holds_value(after.item)) return spells_same_item(before, after.item);
-    return comment_text(before) == after.comment;
-  }
 
   void match_named() {
     std::vector<bool> is_taken(before_.size(), false);
@@ -215,8 +179,21 @@ class ItemMatching {
         matching.add_after(matching_key(after_[j].item), j);
     }
     matching.run([&](std::uint32_t i,
-                     std::uint32_t j) { return spells_same_item(before_[i].item, after_[j].item); },
+                     std::uint32_t j) { return has_same_content(before_[i].item, after_[j].item); },
                  [&](std::uint32_t i, std::uint32_t j) { after_[j].match = i; });
+  }
+
+  void match_renamed() {
+    BodyItems old;
+    BodyItems now;
+    Matches matches;
+    for (const ItemPlace& place : before_) old.push_back(place.item);
+    for (const ChangedItem& changed : after_) {
+      now.push_back(changed.item);
+      matches.push_back(changed.match);
+    }
+    match_renamed_blocks(old, now, matches);
+    for (std::size_t j = 0; j < matches.size(); ++j) after_[j].match = matches[j];
   }
 
   /// Unmatches items that moved although their order matters, so that they are inserted again.

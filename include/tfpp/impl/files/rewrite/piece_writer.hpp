@@ -13,16 +13,6 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-inline std::vector<std::string_view> lines_of_comment(std::string_view text) {
-  std::vector<std::string_view> lines;
-  while (true) {
-    const std::size_t end = text.find('\n');
-    lines.push_back(text.substr(0, end));
-    if (end == std::string_view::npos) return lines;
-    text.remove_prefix(end + 1);
-  }
-}
-
 /// Formats individual parts of a loaded document as compact JSON.
 class PieceWriter {
  public:
@@ -49,12 +39,17 @@ class PieceWriter {
     return written([&](JsonWriter& out) { out.values().quote(text); });
   }
 
-  /// Returns a comment as a string, or as a list of strings if it has several lines.
-  static std::string comment(std::string_view text) {
-    if (text.find('\n') == std::string_view::npos) return quoted(text);
+  static std::string comment_line(const CommentLines::Line& line) {
+    return written([&](JsonWriter& out) { out.values().write_comment_line(line); });
+  }
+
+  /// Returns the value of a `"//"` with these lines.
+  static std::string comment(const PlainArray<CommentLines::Line>& lines) {
+    if (lines.size() == 1 && !(lines[0].value && lines[0].value.is_list()))
+      return comment_line(lines[0]);
     return written([&](JsonWriter& out) {
-      out.values().write_array(lines_of_comment(text),
-                               [&](std::string_view line) { out.values().quote(line); });
+      out.values().write_array(
+          lines, [&](const CommentLines::Line& line) { out.values().write_comment_line(line); });
     });
   }
 

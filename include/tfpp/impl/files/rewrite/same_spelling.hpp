@@ -38,6 +38,7 @@ inline bool spells_same_item(ItemRef a, ItemRef b) {
            all_same(block.items(), b.as_block().items(), spells_same_item);
   const CommentRef x = a.as_comment();
   const CommentRef y = b.as_comment();
+  if (x.attachment() != y.attachment()) return false;
   if (x.value() && y.value()) return spells_same(x.value(), y.value());
   return !x.value() && !y.value() && x.text() == y.text();
 }

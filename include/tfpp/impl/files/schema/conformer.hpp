@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/document/model/body_object.hpp>
 #include <tfpp/impl/document/model/comment_functions.hpp>
+#include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/files/schema/legacy_bodies.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
@@ -106,11 +107,13 @@ class Conformer {
         builder_.open_block(*body.row, type, {labels, body.label_count}, property.where);
     if (const BlockRef block = body.at.as_block()) builder_.copy_flags(at, block);
     const ValueRef object = body.at.as_value();
+    const std::size_t items = tape_.size();
     append_comments_on(object, CommentPlace::above, Attachment::block);
     append_comments_on(object, CommentPlace::opening, Attachment::opening_brace);
     append_items(*body.row, schema, properties_of(body));
     append_comments_on(object, CommentPlace::closing, Attachment::none);
     append_comments_on(object, CommentPlace::after, Attachment::closing_brace);
+    if (object) JsonComments::attach(tape_, items);
     if (body.row == grammar::provider_nested_block && schema.is_block()) {
       builder_.mark_known_block(at);
       builder_.set_in_array(at, schema.max_items() != 1 && schema.nesting() != NestingMode::map);
@@ -196,8 +199,7 @@ class Conformer {
 
   void append_comment(const Property& comment) {
     if (comment.item) return tape_.append(comment.commented);
-    if (comment.value.is_text()) return builder_.comment(comment.value.text());
-    builder_.comment(comment.value);
+    append_json_comment(tape_, comment.value);
   }
 
   // Arguments.
@@ -228,8 +230,7 @@ class Conformer {
       if (const BlockRef nested = each.as_block()) {
         move_comments_out(nested, item[nested.type()], out);
       } else {
-        const CommentRef comment = each.as_comment();
-        (comment && !comment.is_placed() && is_map ? tape_ : out).append(each);
+        (is_comment_on(each, Attachment::block) && is_map ? tape_ : out).append(each);
       }
     }
     TapeBuilder(out).close_block(at);
@@ -240,7 +241,7 @@ class Conformer {
                           const Tape& blocks) {
     Tape stripped;
     for (const BlockRef block : blocks.items().blocks()) move_comments_out(block, item, stripped);
-    const Value body(BodyObject{stripped.items(), &comment_code(), /*is_data=*/true});
+    const Value body(BodyObject{stripped.items(), &comment_code(), BodyObject::Meaning::data});
     read_comments(body.node(), comments_in(comments_of(body)));
     first.item = {};
     first.value = body.node().member(first.name);

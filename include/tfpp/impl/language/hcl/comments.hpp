@@ -75,6 +75,21 @@ class CommentFinder {
   std::size_t slash_;
 };
 
+/// Returns the comments in the text of an expression or template.
+inline PlainArray<TextSpan> find_comments(std::string_view source, Lexer::Start start) {
+  PlainArray<TextSpan> spans;
+  if (!has_line_break(source) && source.find("/*") == std::string_view::npos) return spans;
+  Lexer lexer(source, start);
+  for (std::size_t done = 0;; done = lexer.token().end) {
+    const Token token = lexer.next();
+    for (TextSpan found; (found = find_comment(source, {done, token.begin})).begin != token.begin;
+         done = found.end)
+      spans.push_back(found);
+    if (token.type == TokenType::line_comment) spans.push_back({token.begin, token.end});
+    if (token.type == TokenType::end) return spans;
+  }
+}
+
 /// Appends the lines between `/*` and `*/`, without their indentation and leading stars.
 inline void append_block_comment_lines(std::string& out, std::string_view inner) {
   if (inner.starts_with('*')) inner.remove_prefix(1);

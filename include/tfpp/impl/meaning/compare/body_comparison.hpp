@@ -29,7 +29,8 @@ class BodyComparison : public ValueComparison<Listener> {
   /// Compares two bodies of the grammar row `row`. Takes O(n log n) time in the number of items and
   /// recurses once per level of nesting.
   bool bodies(BodyParts& a, BodyParts& b, const grammar::BlockType& row) {
-    bool all_same = comments(a.comments(), b.comments());
+    bool all_same = have_same_comments(a, b);
+    if (!all_same) report_comments(a.comments(), b.comments());
     if (!all_same && !Listener::listens) return false;
     a.sort();
     b.sort();
@@ -44,8 +45,7 @@ class BodyComparison : public ValueComparison<Listener> {
     return all_same;
   }
 
-  bool comments(const CommentLines& a, const CommentLines& b) {
-    if (are_same_lines(a, b)) return true;
+  void report_comments(const CommentLines& a, const CommentLines& b) {
     const std::size_t mark = this->listener().enter(comment_property);
     const Fragment before{.kind = Fragment::Kind::comments, .comments = &a};
     const Fragment after{.kind = Fragment::Kind::comments, .comments = &b};
@@ -57,7 +57,6 @@ class BodyComparison : public ValueComparison<Listener> {
       this->listener().changed(before, after);
     }
     this->listener().leave(mark);
-    return false;
   }
 
   [[nodiscard]] bool with_comments() const noexcept { return with_comments_; }

@@ -72,8 +72,7 @@ class BodyParts {
 
   PlainArray<BodyPart> parts_{};
   CommentLines comments_{};
-  /// The paths of loaded comments.
-  StringArena paths_{};
+
   bool with_comments_;
 };
 

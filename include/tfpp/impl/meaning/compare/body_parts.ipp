@@ -40,17 +40,7 @@ TFPP_INLINE void BodyParts::add_item(ItemRef item, const grammar::BlockType& row
 }
 
 TFPP_INLINE void BodyParts::add_items(Items items, const grammar::BlockType& row) {
-  while (!items.empty()) {
-    const CommentedItem next = take_item(items);
-    if (!with_comments_ || !next.item.as_argument() || next.items.comments().empty()) {
-      for (const ItemRef item : next.items) add_item(item, row);
-      continue;
-    }
-    add_item(next.item, row);
-    for_each_comment(next, [&](CommentRef comment, const CommentSlot& slot) {
-      comments_.add_item(comment, paths_.keep(slot.path));
-    });
-  }
+  for (const ItemRef item : items) add_item(item, row);
 }
 
 TFPP_INLINE void BodyParts::add_value(ValueRef value, const grammar::BlockType& row) {

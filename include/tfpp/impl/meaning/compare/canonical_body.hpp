@@ -27,7 +27,7 @@ class CanonicalBody {
       if (line.value) {
         CanonicalForm<Tree>::append(out, line.value, grammar::Reading::literal_data);
       } else {
-        CanonicalForm<Tree>::append_sized(out, line.text);
+        CanonicalForm<Tree>::append_sized(out, line.with_path());
       }
     }
     for (const BodyPart& part : parts.parts()) {

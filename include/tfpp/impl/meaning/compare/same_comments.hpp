@@ -3,70 +3,54 @@
 
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/document/model/comment_lines.hpp>
+#include <tfpp/impl/document/model/comment_slots.hpp>
+#include <tfpp/impl/document/model/generated_order.hpp>
+#include <tfpp/impl/meaning/compare/body_parts.hpp>
 #include <tfpp/impl/meaning/compare/value_comparison.hpp>
 
 #include <cstddef>
 #include <string_view>
 
-/// Compares the comments of two bodies. The same comment is `text` beside its item in native
-/// syntax, and `path: text` in JSON.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-using CommentLine = CommentLines::Line;
-
-/// Returns whether the text of `json` is that of `line` after its path.
-inline bool spells_with_path(const CommentLine& json, const CommentLine& line) noexcept {
-  const std::size_t size = line.path.size();
-  return size != 0 && json.text.starts_with(line.path) &&
-         json.text.substr(size).starts_with(": ") && json.text.substr(size + 2) == line.own_text();
+inline bool is_same_line(const CommentLines::Line& a, const CommentLines::Line& b) {
+  if (!a.value && !b.value) return a.path == b.path && a.text == b.text;
+  NoListener silent;
+  return a.value && b.value &&
+         ValueComparison<NoListener>(silent).values(a.value, b.value,
+                                                    grammar::Reading::literal_data);
 }
 
-inline bool is_same_line(const CommentLine& a, const CommentLine& b) {
-  if (a.value || b.value) {
-    NoListener silent;
-    return a.value && b.value &&
-           ValueComparison<NoListener>(silent).values(a.value, b.value,
-                                                      grammar::Reading::literal_data);
+/// Returns the lines of a body's comments, grouped by their items. As in JSON, a line of the block
+/// itself that starts with a path counts for that item.
+inline PlainArray<CommentLines::Line> lines_by_item(const BodyParts& body) {
+  NameNumbers names;
+  names.add("");
+  for (const BodyPart& part : body.parts()) names.add(part.name);
+  PlainArray<CommentLines::Line> lines = body.comments().lines();
+  for (CommentLines::Line& line : lines) {
+    const std::string_view path = path_in(line.text);
+    if (line.path.empty() && !path.empty() && names.contains(first_name_of(path)))
+      line = {line.text.substr(path.size() + 2), {}, path};
   }
-  return a.text == b.text || a.own_text() == b.text || a.text == b.own_text() ||
-         spells_with_path(a, b) || spells_with_path(b, a);
+  return sorted_copy(lines,
+                     [&](std::size_t a, std::size_t b) { return lines[a].path < lines[b].path; });
 }
 
-/// Returns the lines grouped by their items. A line from JSON belongs to the item that it names, if
-/// `other` has a comment on that.
-inline PlainArray<CommentLine> lines_by_item(const CommentLines& own, const CommentLines& other) {
-  const auto by_path = [](const CommentLine& a, const CommentLine& b) { return a.path < b.path; };
-  PlainArray<CommentLine> known = other.lines();
-  sort(known, by_path);
-  PlainArray<CommentLine> lines = own.lines();
-  for (CommentLine& line : lines) {
-    const std::size_t end = line.text.find(": ");
-    if (!line.path.empty() || end == std::string_view::npos) continue;
-    const std::string_view path = line.text.substr(0, end);
-    std::size_t first = 0;
-    for (std::size_t last = known.size(); first != last;) {
-      const std::size_t middle = first + (last - first) / 2;
-      known[middle].path < path ? first = middle + 1 : last = middle;
-    }
-    if (first != known.size() && known[first].path == path) line.path = path;
-  }
-  sort(lines, by_path);
-  return lines;
-}
-
-/// The order of arguments has no meaning, so comments may change their order along with them.
-inline bool are_same_lines(const CommentLines& a, const CommentLines& b) {
-  const std::size_t count = a.lines().size();
-  if (b.lines().size() != count) return false;
+/// Returns whether each item has the same lines in both bodies, on whichever side of it they are.
+inline bool have_same_comments(const BodyParts& a, const BodyParts& b) {
+  const std::size_t count = a.comments().lines().size();
+  if (b.comments().lines().size() != count) return false;
   std::size_t same = 0;
-  while (same < count && is_same_line(a.lines()[same], b.lines()[same])) ++same;
+  while (same < count && is_same_line(a.comments().lines()[same], b.comments().lines()[same]))
+    ++same;
   if (same == count) return true;
-  const PlainArray<CommentLine> x = lines_by_item(a, b);
-  const PlainArray<CommentLine> y = lines_by_item(b, a);
+  const PlainArray<CommentLines::Line> x = lines_by_item(a);
+  const PlainArray<CommentLines::Line> y = lines_by_item(b);
   for (std::size_t i = 0; i < count; ++i)
-    if (x[i].path != y[i].path || !is_same_line(x[i], y[i])) return false;
+    if (!is_same_line(x[i], y[i])) return false;
   return true;
 }
 

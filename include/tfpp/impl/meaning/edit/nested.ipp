@@ -139,7 +139,12 @@ class BodyReplacer {
     auto replacement = replacements.begin();
     for (const ValueRef object : argument.value().elements_or_self()) {
       if (const BodyStore* const body = *replacement++) {
-        const Value value(BodyValue{{body->items(), &comment_code(), is_data}, is_list});
+        // A loaded `"//"` shows that the object is a block, which holds the comments of its items.
+        using enum BodyObject::Meaning;
+        const ValueRef comment = object.member(comment_property);
+        const auto meaning = is_data ? data : comment && comment.is_verbatim() ? block : unknown;
+        const Value value(BodyValue{
+            {body->items(), meaning == block ? nullptr : &comment_code(), meaning}, is_list});
         comments.append_part(comments_in(comments_of(value)), tape_.size() - root, 0);
         tape_.append(value.node());
       } else {

@@ -272,12 +272,6 @@ class ScopeAddition {
 
   [[nodiscard]] BodyStore locals_with_prefix(const BlockView& block) const {
     Locals locals(block.where());
-    const std::vector<std::string> texts = block.comments();
-    auto text = texts.begin();
-    for (const CommentRef comment : block.items().comments()) {
-      if (comment.attachment() == Attachment::block) locals.comment(*text);
-      ++text;
-    }
     Tape items;
     for (Items rest = block.items(); !rest.empty();) {
       const CommentedItem next = take_item(rest);
@@ -286,7 +280,7 @@ class ScopeAddition {
         one.set(scope_.name(local.name()), Stored{local.value()}, local.where());
         append_commented(items, detail::store_of(one).items().front().as_argument(),
                          comments_of(next));
-      } else if (!is_comment_on(next.item, Attachment::block)) {
+      } else {
         items.append(next.items);
       }
     }

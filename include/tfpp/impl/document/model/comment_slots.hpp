@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/function_ref.hpp>
+#include <tfpp/impl/base/text/escape.hpp>
+#include <tfpp/impl/base/text/identifier.hpp>
+#include <tfpp/impl/document/model/block_node.hpp>
+#include <tfpp/impl/document/tape/item_encoder.hpp>
+#include <tfpp/impl/document/tape/sorted_members.hpp>
+#include <tfpp/impl/document/tape/value_comments.hpp>
+#include <tfpp/impl/language/grammar/readings.hpp>
+#include <tfpp/impl/language/hcl/text.hpp>
+
+#include <charconv>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Returns `a` for the key `${"a"}`, which `node_to_mark` explains. Otherwise returns nothing.
+inline std::string_view marked_name(ValueRef key) noexcept {
+  const std::string_view source = key.text();
+  if (!key.is_expression() || source.size() <= 5 || !source.starts_with("${\"") ||
+      !source.ends_with("\"}"))
+    return {};
+  const std::string_view name = source.substr(3, source.size() - 5);
+  return text::is_identifier(name) || name == comment_property ? name : std::string_view();
+}
+
+/// Appends the name of an argument, or a key that is a string, to the path of a comment.
+inline void append_to_path(std::string& path, std::string_view key, bool is_expression = false) {
+  if (!is_expression && text::is_identifier(key)) {
+    path.append(path.empty() ? "" : ".").append(key);
+    return;
+  }
+  text::ShortText quoted;
+  if (!is_expression) text::append_quoted(quoted, key);
+  path += '[';
+  for (const char c : is_expression ? key : quoted.view()) {
+    const bool is_space = c == ' ' || c == '\n' || c == '\r';
+    path.append(!is_space ? std::string_view(&c, 1) : path.back() == ':' ? "\\u0020" : " ");
+  }
+  path += ']';
+}
+inline void append_to_path(std::string& path, ValueRef key) {
+  const std::string_view name = marked_name(key);
+  name.empty() ? append_to_path(path, key.text(), key.is_expression()) : append_to_path(path, name);
+}
+
+/// Returns what would be the path in a line `path: text`. It is empty for any other line.
+inline std::string_view path_in(std::string_view line) noexcept {
+  const std::size_t end = line.find(": ");
+  return line.substr(0, end == std::string_view::npos ? 0 : end);
+}
+
+/// Returns the name that a path starts with. It is empty if that name is quoted.
+inline std::string_view first_name_of(std::string_view path) noexcept {
+  return path.substr(0, path.find_first_of(".["));
+}
+
+/// Counts the elements, members and closing brackets in `value`, at any depth.
+inline std::size_t positions_in(ValueRef value) noexcept {
+  if (!value.is_compound()) return 0;
+  std::size_t count = 1;
+  for (const ValueRef element : value.elements()) count += 1 + positions_in(element);
+  for (const MemberRef member : value.members()) count += 1 + positions_in(member.value);
+  return count;
+}
+
+/// A place for comments in an argument.
+struct CommentSlot {
+  ValueRef item;
+  CommentPlace place;
+  /// See `CommentRef::elements_before`.
+  std::size_t position;
+  /// Such as `readers[1]`. It has no line break, and no space after a colon.
+  std::string_view path;
+  /// Whether the slot is above or after the whole argument.
+  bool is_outside = false;
+
+  [[nodiscard]] bool ends_line() const noexcept {
+    return place == CommentPlace::after || place == CommentPlace::opening;
+  }
+  [[nodiscard]] Attachment attachment() const noexcept {
+    if (is_outside) return ends_line() ? Attachment::previous_argument : Attachment::next_argument;
+    return ends_line() ? Attachment::after_element : Attachment::above_element;
+  }
+  /// Returns whether a comment that is stored after the argument is in this slot or an earlier one.
+  [[nodiscard]] bool reaches(Attachment other, std::size_t elements_before) const noexcept {
+    if (is_outside) return ends_line();
+    if (other == Attachment::previous_argument) return false;
+    return elements_before < position ||
+           (elements_before == position && (!ends_line() || other == Attachment::after_element));
+  }
+};
+
+/// Lists the slots of an argument in the order of its text.
+class CommentSlots {
+ public:
+  using Visitor = FunctionRef<void(const CommentSlot&)>;
+
+  /// @param sorts whether the members of objects are written in the order of their keys
+  static void for_each(ArgumentRef argument, Visitor visit, bool sorts = false) {
+    CommentSlots walk(visit, sorts);
+    append_to_path(walk.path_, argument.name());
+    walk.pass(argument.value(), /*is_part=*/false);
+  }
+
+ private:
+  CommentSlots(Visitor visit, bool sorts) : visit_(visit), sorts_(sorts) {}
+
+  void pass(ValueRef item, bool is_part) {
+    visit_({item, CommentPlace::above, position_, path_, !is_part});
+    if (is_part) ++position_;
+    if (item.is_compound()) {
+      visit_({item, CommentPlace::opening, position_, path_});
+      pass_parts(item);
+      visit_({item, CommentPlace::closing, position_, path_});
+      ++position_;
+    }
+    visit_({item, CommentPlace::after, position_, path_, !is_part});
+  }
+
+  void pass_parts(ValueRef compound) {
+    const std::size_t size = path_.size();
+    std::size_t index = 0;
+    for (const ValueRef element : compound.elements()) {
+      path_.append("[").append(std::to_string(index++)) += ']';
+      pass(element, /*is_part=*/true);
+      path_.resize(size);
+    }
+    for (const MemberRef member : members_in_order(compound, sorts_)) {
+      append_to_path(path_, member.key);
+      pass(member.value, /*is_part=*/true);
+      path_.resize(size);
+    }
+  }
+
+  Visitor visit_;
+  bool sorts_;
+  std::size_t position_ = 0;
+  std::string path_{};
+};
+
+/// Returns the part of `compound` that the next step of `path` names, or a null cursor.
+/// @param done the part of `path` that leads to `compound`; the step is appended
+/// @param position advances over the earlier parts
+inline ValueRef take_step(ValueRef compound, std::string_view path, std::string& done,
+                          std::size_t& position) {
+  const std::size_t size = done.size();
+  const std::string_view rest = path.substr(size + 1);
+  const auto is_reached = [&] {
+    if (path.starts_with(done) && first_name_of(path.substr(done.size())).empty()) return true;
+    done.resize(size);
+    return false;
+  };
+  std::size_t index = 0;
+  std::from_chars(rest.data(), rest.data() + rest.size(), index);
+  std::size_t skipped = 0;
+  for (const ValueRef element : compound.elements()) {
+    if (skipped++ == index) {
+      done.append("[").append(std::to_string(index)) += ']';
+      return is_reached() ? element : ValueRef();
+    }
+    position += 1 + positions_in(element);
+  }
+  // Spelling each key would take most of the time.
+  const std::string_view plain = rest.substr(rest.starts_with('"') ? 1 : 0);
+  const bool has_escapes = plain.find_first_of("\\{") != std::string_view::npos;
+  for (const auto [key, value] : compound.members()) {
+    if (has_escapes || key.is_expression() || plain.starts_with(key.text())) {
+      append_to_path(done, key);
+      if (is_reached()) return value;
+    }
+    position += 1 + positions_in(value);
+  }
+  return {};
+}
+
+/// Returns the slot above or after the item at `path`, which starts with the name of `argument`.
+/// Its item is null if there is none.
+inline CommentSlot slot_at(ArgumentRef argument, std::string_view path, CommentPlace place) {
+  CommentSlot slot{argument.value(), place, 0, path, /*is_outside=*/true};
+  for (std::string done(argument.name()); slot.item && done.size() < path.size(); ++slot.position) {
+    slot.item = take_step(slot.item, path, done, slot.position);
+    slot.is_outside = false;
+  }
+  if (slot.is_outside || !slot.item) return slot;
+  slot.position = slot.ends_line() ? slot.position + positions_in(slot.item) : slot.position - 1;
+  return slot;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
