@@ -327,6 +327,12 @@ class FluentBody : public detail::BodyStore {
     return self();
   }
 
+  /// Removes the lines of comments that start with `start`. Requires <tfpp/edit.hpp>.
+  ///
+  ///     web.erase_comments("Generated");
+  template <detail::Included = detail::EditHeader>
+  Derived& erase_comments(std::string_view start = {}) TFPP_LIFETIMEBOUND;
+
   /// Adds a comment that holds data instead of text, as some generators write for other tools.
   ///
   ///     .comment_value({{"stack", "web"}})  // "//": {"stack": "web"}

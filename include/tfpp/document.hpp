@@ -213,6 +213,8 @@ class Document : public detail::Printable, private detail::Watched {
   template <class Condition, detail::Included = detail::EditHeader>
   std::size_t erase_if(Condition&& condition);
   template <detail::Included = detail::EditHeader>
+  Document& erase_comments(std::string_view start = {}) TFPP_LIFETIMEBOUND;
+  template <detail::Included = detail::EditHeader>
   Document& rename(std::string_view from, std::string_view to,
                    const RenameOptions& options) TFPP_LIFETIMEBOUND;
   template <detail::Included = detail::EditHeader>

@@ -4,6 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/blocks/changes.hpp>
 #include <tfpp/blocks/locals.hpp>
+#include <tfpp/edit/comments.hpp>
 #include <tfpp/edit/deep_merge.hpp>
 #include <tfpp/edit/member.hpp>
 #include <tfpp/edit/nested.hpp>

@@ -94,6 +94,7 @@
 #include <tfpp/impl/meaning/compare/diff.ipp>
 #include <tfpp/impl/meaning/compare/difference_recorder.ipp>
 #include <tfpp/impl/meaning/edit/block_pattern.ipp>
+#include <tfpp/impl/meaning/edit/comments.ipp>
 #include <tfpp/impl/meaning/edit/deep_merge.ipp>
 #include <tfpp/impl/meaning/edit/edit.ipp>
 #include <tfpp/impl/meaning/edit/member.ipp>

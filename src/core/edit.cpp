@@ -3,6 +3,7 @@
 #include <tfpp/impl/base/separate.hpp>
 // The definitions:
 #include <tfpp/impl/meaning/edit/block_pattern.ipp>
+#include <tfpp/impl/meaning/edit/comments.ipp>
 #include <tfpp/impl/meaning/edit/deep_merge.ipp>
 #include <tfpp/impl/meaning/edit/edit.ipp>
 #include <tfpp/impl/meaning/edit/member.ipp>
