@@ -248,6 +248,8 @@ tfpp_add_test(laws RANDOM
   edit/callbacks.test.cpp
   edit/nested.test.cpp
   laws/calls.test.cpp
+  laws/loading.test.cpp
+  load/comments.test.cpp
   laws/views.test.cpp)
 tfpp_add_test(load RANDOM
   write/attribute_blocks.test.cpp
