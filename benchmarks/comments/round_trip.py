@@ -7,7 +7,8 @@
 TFPP is the command, ARCHIVE is libtfpp_compiled.a, and INCLUDE is the folder of their headers. TREES/OWNER__NAME must
 hold each repository at its listed commit; nothing is downloaded. A folder that tfpp refuses as invalid is named and
 skipped. Exits with 1 if fewer than 97 % of the comment lines are in place, one is lost, or `tfpp diff` finds a
-difference. judge.py says what is in place.
+difference. judge.py says what is in place. Each program also rewrites its original files with the documents that it
+builds, and 99 % of them must keep every byte.
 """
 import argparse
 import json
@@ -22,7 +23,18 @@ from judge import Score, judge_files, tf_files  # noqa: E402
 
 INCLUDE_LINE = re.compile(r"^#include <.*>$", re.MULTILINE)
 MAIN = re.compile(r"^int main\(\)", re.MULTILINE)
+SAVE = re.compile(r'^  (.+)\.save\(\s*("[^"]+\.tf")', re.MULTILINE)
 MINIMUM_LINES = 500
+REWRITE = """#include <tfpp/rewrite.hpp>
+#include <fstream>
+#include <sstream>
+static std::string original_folder;
+static const tfpp::Document& also_rewritten(const tfpp::Document& document, const std::string& name) {
+  std::ostringstream text;
+  text << std::ifstream(original_folder + "/" + name, std::ios::binary).rdbuf();
+  std::ofstream(name + ".rewritten", std::ios::binary) << tfpp::rewrite(text.str(), document, {.name = name});
+  return document;
+}"""
 
 
 def run(*command: str | Path, cwd: Path | None = None) -> "subprocess.CompletedProcess[str]":
@@ -51,11 +63,13 @@ def join(programs: dict[Path, str]) -> str:
         includes.update(dict.fromkeys(INCLUDE_LINE.findall(head)))
         body = INCLUDE_LINE.sub("", head) + using + rest
         main = list(MAIN.finditer(body))[-1]
+        saves = SAVE.sub(r"  also_rewritten(\1, \2).save(\2", body[main.end():])
         parts.append(f"namespace folder{index} {{\n#line 1 {json.dumps(f'{folder}.cpp')}\n"
-                     f"{body[:main.start()]}auto run_folder(){body[main.end():]}}}")
+                     f"{body[:main.start()]}auto run_folder(){saves}}}")
     cases = [f"case {index}: folder{index}::run_folder(); break;" for index in range(len(programs))]
-    return "\n".join([*includes, "#include <cstdlib>", *parts,
-                      "int main(int, char** argv) { switch (std::atoi(argv[1])) {", *cases, "} }\n"])
+    return "\n".join([*includes, "#include <cstdlib>", REWRITE, *parts,
+                      "int main(int, char** argv) { original_folder = argv[2];",
+                      "switch (std::atoi(argv[1])) {", *cases, "} }\n"])
 
 
 def build(programs: dict[Path, str], library: Path, include: Path, scratch: Path) -> Path:
@@ -85,7 +99,7 @@ def measure(arguments: argparse.Namespace, scratch: Path) -> bool:
         kept.mkdir(parents=True, exist_ok=True)
         (kept / "main.cpp").write_text(text, "utf-8")
         (results / folder).mkdir(parents=True, exist_ok=True)
-        done = run(program, str(index), cwd=results / folder)
+        done = run(program, str(index), trees / folder, cwd=results / folder)
         if done.returncode != 0:
             sys.exit(f"the program for {folder} failed:\n{done.stderr}")
     for folder in programs:
@@ -102,11 +116,17 @@ def measure(arguments: argparse.Namespace, scratch: Path) -> bool:
     for name, score in (*scores.items(), ("total", total)):
         print(f"{name:{max(map(len, names))}} {score}")
     print(f"{differing} of {len(programs)} folders differ")
+    converted = [file for name in names for file in files[name] if file.parent in programs]
+    changed = [file for file in converted
+               if (trees / file).read_bytes() != (results / f"{file}.rewritten").read_bytes()]
+    for file in changed:
+        print(f"rewriting changes: {file}")
+    print(f"rewriting keeps every byte of {len(converted) - len(changed)} of {len(converted)} files")
     if arguments.own:
-        return 0 < total.lines == total.in_place and differing == 0
+        return 0 < total.lines == total.in_place and differing == 0 and not changed
     if total.lines < MINIMUM_LINES:
         print(f"fewer than {MINIMUM_LINES} lines were judged")
-    return total.passes() and differing == 0 and total.lines >= MINIMUM_LINES
+    return total.passes() and differing == 0 and total.lines >= MINIMUM_LINES and 100 * len(changed) <= len(converted)
 
 
 def main() -> int:

@@ -119,9 +119,34 @@ inline Seconds mixed_blocks_of_one_type(int count) { return time_mixed_blocks("d
 
 inline Seconds mixed_blocks_of_many_types(int count) { return time_mixed_blocks("d#", count); }
 
+inline Seconds set_arguments_again(int count) {
+  tfpp::Locals locals;
+  for (int i = 0; i < count; ++i) locals.set(numbered("k#", i), i);
+  return timed([&] {
+    for (int i = 0; i < count; ++i) locals.set(numbered("k#", i), "longer text");
+  });
+}
+
+/// @param sets whether each call sets the whole map anew, instead of commenting on one entry
+inline Seconds time_entries(int count, bool sets) {
+  tfpp::Object entries;
+  for (int i = 0; i < count; ++i) entries.set(numbered("k#", i), i);
+  auto locals = tfpp::Locals().set("map", entries);
+  return timed([&] {
+    for (int i = 0; i < count; ++i)
+      sets ? locals.set("map", tfpp::raw(entries))
+           : locals.comment_after(numbered("map.k#", i), "why");
+  });
+}
+
 inline Comparisons document_comparisons() {
   return {
       linear("document/set_arguments", set_arguments, 100'000),
+      // Each of these calls moves the bytes after its item, so they are not quite linear.
+      {"document/set_arguments_again", [] { return set_arguments_again(8'000); },
+       [] { return set_arguments(8'000); }, 30},
+      {"document/comment_by_path", [] { return time_entries(1'000, false); },
+       [] { return time_entries(1'000, true); }, 0.5},
       linear("document/add_blocks", add_blocks, 50'000),
       linear("document/edit_blocks", edit_blocks, 20'000),
       linear("document/edit_inside_for_each", edit_inside_for_each, 3'000),
