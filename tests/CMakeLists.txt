@@ -407,6 +407,7 @@ tfpp_add_test(project RANDOM
   impl/project/save/branch_links.test.cpp
   impl/project/states/root_state.test.cpp
   laws/states.test.cpp
+  load/broken_files.test.cpp
   impl/project/plan/offline_planner.test.cpp
   impl/project/plan/plan_conditions.test.cpp
   impl/project/plan/plan_references.test.cpp

@@ -30,7 +30,7 @@ class BackendConfig : public detail::ValuesFile<BackendConfig, FileKind::backend
 
   /// Takes over a loaded file, keeping its text for `Layout::as_loaded`.
   ///
-  ///     BackendConfig config(*load_file("prod.s3.tfbackend.json"));
+  ///     BackendConfig config(load_file("prod.s3.tfbackend.json").value());
   ///
   /// @throws Error if `document` is a different kind of file.
   explicit BackendConfig(Document document) : ValuesFile(std::move(document)) {}

@@ -43,6 +43,8 @@ struct Source {
   /// The schemas that were used for loading; see `schemas_of`.
   Opaque schemas{};
   Syntax syntax = Syntax::json;
+  /// Says which text the loader had to drop, here or in a document that was added. Otherwise empty.
+  std::string loss{};
 };
 
 struct DocumentAccess;
@@ -293,6 +295,13 @@ struct DocumentAccess {
   static BodyStore& header(Document& document) noexcept { return document.header_; }
   static Source& source(Document& document) noexcept { return document.source_; }
   static const Source& source(const Document& document) noexcept { return document.source_; }
+  static const std::string& loss(const Document& document) noexcept {
+    return document.source_.loss;
+  }
+  /// Call this when `document` takes in the content of `other`.
+  static void inherit_loss(Document& document, const Document& other) {
+    if (loss(document).empty()) document.source_.loss = loss(other);
+  }
   static const Declarations& declarations(const Document& document) noexcept {
     return document.declarations_;
   }

@@ -47,6 +47,10 @@ struct LoadOptions {
 ///     auto loaded = load_file("main.tf.json");
 ///     if (!loaded) { std::cerr << loaded.diagnostics(); return 1; }
 ///     loaded->save("main.tf.json");
+///
+/// If the loader had to drop text, as after a syntax error, the document is incomplete. So is any
+/// document that it is copied, added or merged into. `save` then throws, and `verify`, `check` and
+/// the predicates fail. A missing file gives an empty document, which can be saved.
 class Loaded {
  public:
   /// Combines a `document` with the `diagnostics` from loading it.
@@ -59,6 +63,15 @@ class Loaded {
     return diagnostics_;
   }
   [[nodiscard]] Diagnostics diagnostics() && noexcept { return std::move(diagnostics_); }
+
+  /// Returns the document if there are no errors.
+  ///
+  ///     Document doc = load_file("main.tf").value();
+  ///
+  /// @throws Error with the text of the diagnostics otherwise, also if the file is missing.
+  Document& value() & TFPP_LIFETIMEBOUND;
+  const Document& value() const& TFPP_LIFETIMEBOUND;
+  Document value() && { return std::move(value()); }
 
   /// Returns the document. After an error, it contains as much as could be read.
   [[nodiscard]] Document& operator*() & noexcept TFPP_LIFETIMEBOUND { return document_; }
@@ -114,7 +127,7 @@ Loaded load_json(std::string text, const LoadOptions& options, const SchemasOpti
 ///
 ///     const Loaded loaded = load(R"({"output": {"id": {}}})");
 ///     loaded.diagnostics()[0].summary   // "Missing required argument"
-///     load("locals { a = 1 }", {.name = "main.tf"})->local("a")   // 1
+///     load("locals { a = 1 }", {.name = "main.tf"}).value().local("a")   // 1
 ///
 /// Invalid input does not throw. All problems are reported together, with Terraform's summaries.
 ///

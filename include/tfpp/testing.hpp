@@ -9,7 +9,7 @@
 ///     BOOST_TEST(references(doc, "aws_subnet.a", "aws_vpc.main"));
 ///     BOOST_TEST(checks_clean(doc));
 ///     BOOST_TEST(round_trips(doc));
-///     BOOST_TEST(diff(doc, *load_file("main.tf.json")) == no_changes);
+///     BOOST_TEST(diff(doc, load_file("main.tf.json").value()) == no_changes);
 ///
 /// A predicate takes a `Subject` (a document, loaded JSON, a file or a directory) and compares
 /// values using `Matcher`s. It returns a `Verdict`, which works with Boost.Test, GoogleTest, Catch2

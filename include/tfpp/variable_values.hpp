@@ -34,7 +34,7 @@ class VariableValues : public detail::ValuesFile<VariableValues, FileKind::varia
 
   /// Takes over a loaded file, keeping its text for `Layout::as_loaded`.
   ///
-  ///     VariableValues values(*load_file("prod.tfvars.json"));
+  ///     VariableValues values(load_file("prod.tfvars.json").value());
   ///
   /// @throws Error if `document` is a different kind of file.
   explicit VariableValues(Document document) : ValuesFile(std::move(document)) {}

@@ -55,7 +55,7 @@ class Verification {
 
 /// Writes the document, loads the text again, and compares the result with the original. Success
 /// shows that nothing was lost or changed, and that the text follows Terraform's syntax and block
-/// structure. Takes linear time.
+/// structure. An incomplete document (see `Loaded`) fails. Takes linear time.
 ///
 ///     if (const Verification verified = verify(doc); !verified) std::cerr << verified.text();
 ///

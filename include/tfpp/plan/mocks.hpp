@@ -210,7 +210,7 @@ class Mocks {
   /// Adds the mocks, overrides and variables of a `MockFile` or a `TestFile`, apart from those in
   /// `run` blocks.
   ///
-  ///     .add(*load_file("aws.tfmock.hcl"))
+  ///     .add(load_file("aws.tfmock.hcl").value())
   ///
   /// @throws Error for any other kind of document, or one that was loaded with errors.
   Mocks& add(const Document& file) TFPP_LIFETIMEBOUND;

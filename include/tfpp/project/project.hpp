@@ -121,7 +121,8 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
   ///
   ///     has_resource(project.documents().at("app/main.tf.json"), "aws_subnet")
   ///
-  /// @throws Error like `save`, apart from errors about the folder and about shared states.
+  /// @throws Error like `save`, apart from errors about the folder, shared states and incomplete
+  ///   documents.
   [[nodiscard]] std::map<std::string, Document, std::less<>> documents() const;
 
   /// Makes `folder` contain the project. Writes the files that differ, and removes those that an

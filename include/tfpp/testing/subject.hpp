@@ -58,7 +58,9 @@ class Subject {
   ~Subject();
 
   /// Returns why the subject is not completely loaded, or an empty string.
-  [[nodiscard]] const std::string& problem() const noexcept TFPP_LIFETIMEBOUND { return problem_; }
+  [[nodiscard]] const std::string& problem() const noexcept TFPP_LIFETIMEBOUND {
+    return problem_.empty() ? detail::DocumentAccess::loss(*document_) : problem_;
+  }
   /// Returns the document, which may be incomplete after a load error. For a project, it has the
   /// blocks of all folders under test.
   [[nodiscard]] const Document& document() const noexcept { return *document_; }

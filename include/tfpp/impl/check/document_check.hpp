@@ -8,6 +8,7 @@
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/check/presentation.hpp>
 #include <tfpp/impl/check/rule_selection.hpp>
+#include <tfpp/impl/files/load/loss.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/rewrite.hpp>
 
@@ -54,7 +55,11 @@ class DocumentCheck {
   }
 
   [[nodiscard]] Diagnostics check_text(std::string text) {
+    const bool is_original = source_.is_loaded && source_.has_errors && text == source_.text;
     const Loaded loaded = load_with_schemas(std::move(text), load_options());
+    // The text has no trace of what an added document has lost.
+    if (!is_original && !source_.loss.empty() && DocumentAccess::loss(*loaded).empty())
+      return loss_diagnostics(source_.loss);
     Diagnostics found = enabled(loaded.diagnostics(), options_);
     const LoadErrors errors(found);
     if (!errors.are_fatal()) {

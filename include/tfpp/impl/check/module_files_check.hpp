@@ -5,6 +5,7 @@
 #include <tfpp/impl/check/built_document.hpp>
 #include <tfpp/impl/check/built_lint.hpp>
 #include <tfpp/impl/check/directory_check.hpp>
+#include <tfpp/impl/files/load/loss.hpp>
 #include <tfpp/rewrite.hpp>
 
 #include <algorithm>
@@ -70,6 +71,11 @@ class ModuleFilesCheck {
     load.target = options_.target;
     const LoadedDirectory module =
         load_module(options_.TFPP_RENAMED(directory, folder), std::move(texts), load);
+    for (std::size_t i = 0; i < files_.size(); ++i) {
+      const std::string& loss = DocumentAccess::loss(*files_[i].document);
+      if (!loss.empty() && DocumentAccess::loss(module.files()[i].document).empty())
+        return loss_diagnostics(loss);
+    }
     LoadedFolders called;
     Diagnostics found = with_lines(check_directory(module, options_, called), module);
     if (options_.lint) found.add(enabled(lint_built(files_, *module), options_));

@@ -28,6 +28,7 @@ class Stamp {
       shares_.push_back(tape->share());
     }
     add(nullptr, document.tree().entries().size());
+    add(DocumentAccess::loss(document));
     add(DocumentAccess::checkpoints(document));
   }
   /// An edit in progress may still be undone.

@@ -230,6 +230,8 @@ class Assembly {
                                     bool with_source_maps = false) const {
     FileContents out = files_;
     for (const auto& [path, document] : documents_) {
+      if (const std::string& loss = DocumentAccess::loss(document); !loss.empty())
+        fail({path, ": ", loss});
       WriteOptions own = options;
       own.override_file = own.override_file || is_override_name(path);
       out[path].is_rendered = true;

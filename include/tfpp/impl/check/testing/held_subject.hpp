@@ -39,6 +39,11 @@ class HeldSubject {
       problem_ = joined({"cannot tell, because ", error.what()});
       return;
     }
+    for (const auto& [path, document] : files_.documents) {
+      if (DocumentAccess::loss(document).empty()) continue;
+      problem_ = joined({path, ": ", DocumentAccess::loss(document)});
+      return;
+    }
     for (const auto& entry : files_.documents) note_file(entry.first);
     for (const auto& entry : files_.texts) note_file(entry.first);
     for (const std::string& path : files_.folders) reach(path);

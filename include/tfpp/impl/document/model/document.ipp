@@ -118,6 +118,7 @@ TFPP_INLINE void Document::append(const Document& other,
     combined.add_items(other.header_);
     header_.swap(combined);
   }
+  DocumentAccess::inherit_loss(*this, other);
   const BlockTree& from = other.tree_;
   std::uint32_t done = 0;
   const auto add_until = [&](std::size_t end) {

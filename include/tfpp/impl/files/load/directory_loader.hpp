@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/files/load/file_selection.hpp>
+#include <tfpp/impl/files/load/loss.hpp>
 #include <tfpp/impl/files/load/module_assembler.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/load.hpp>
@@ -114,6 +115,11 @@ class DirectoryLoader {
   }
 
   LoadedDirectory result(std::string path, Document module) {
+    for (const Diagnostic& one : diagnostics_) {
+      if (one.violates(rules::unreadable_file, rules::unreadable_folder) &&
+          system::type_of(path) != system::FileType::missing)
+        DocumentAccess::source(module).loss = loss_text(one);
+    }
     if (schemas_) set_schemas(DocumentAccess::source(module), schemas_);
     if (schemas_ && !diagnostics_.empty()) {
       std::map<std::string, std::string_view> texts;

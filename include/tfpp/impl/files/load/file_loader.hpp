@@ -9,6 +9,7 @@
 #include <tfpp/impl/files/load/hcl_loader.hpp>
 #include <tfpp/impl/files/load/json_loader.hpp>
 #include <tfpp/impl/files/load/json_reading.hpp>
+#include <tfpp/impl/files/load/loss.hpp>
 #include <tfpp/impl/files/load/reload.hpp>
 
 #include <cstddef>
@@ -72,6 +73,7 @@ class FileLoader {
   Document finish(Diagnostics& diagnostics) {
     DocumentAccess::source(document_) = std::move(source_);
     if (error_ || !findings_.empty()) report(diagnostics);
+    DocumentAccess::source(document_).loss = has_dropped_text_ ? loss_text(diagnostics) : "";
     if (needs_reading_) JsonReading::apply(document_);
     return std::move(document_);
   }
@@ -82,6 +84,7 @@ class FileLoader {
     BodyParser parser(loader);
     parser.read_file(source_.text);
     findings_ = loader.finish(parser.problems());
+    has_dropped_text_ = loader.has_dropped_text() || !parser.problems().empty();
     return parser.problems().empty();
   }
 
@@ -105,6 +108,8 @@ class FileLoader {
     if (value_reading_) loader.expect_value(*value_reading_);
     error_ = parse_json(text, loader, utf8).error;
     stopped_at_ = loader.last_token();
+    const bool is_blank = text.find_first_not_of(" \t\r\n") == std::string_view::npos;
+    has_dropped_text_ = loader.has_dropped_text() || (error_ && !is_blank);
     findings_ = loader.finish();
     needs_reading_ = !value_reading_ && loader.needs_reading();
   }
@@ -160,6 +165,7 @@ class FileLoader {
   /// The last token that the parser delivered.
   TokenIndex stopped_at_ = no_token;
   bool needs_reading_ = false;
+  bool has_dropped_text_ = false;
 };
 
 }  // namespace detail

@@ -45,6 +45,7 @@ class HclLoader {
     state_.set_token(argument.name.begin);
     if (is_misplaced) {
       reporter_.unknown_property(*state_.context().file, name, state_.token(), Tag::argument);
+      has_dropped_text_ = true;
       return skip_to(value.end);
     }
     note_place({argument.name.begin, value.end}, argument.name);
@@ -69,6 +70,7 @@ class HclLoader {
     const std::size_t own = append_comments_before(
         head.type.begin, row == nullptr ? Attachment::none : Attachment::block);
     if (row == nullptr) {
+      has_dropped_text_ = true;
       skipped_ = 1;
       return;
     }
@@ -108,6 +110,9 @@ class HclLoader {
     blocks_.end_block();
     if (state_.bodies().size() == muted_depth_) reporter_.set_muted(false);
   }
+
+  /// Returns whether there was an item that a document cannot hold.
+  [[nodiscard]] bool has_dropped_text() const noexcept { return has_dropped_text_; }
 
   /// Returns the findings. Those that a syntax error may have caused are left out.
   [[nodiscard]] std::vector<LoadProblem> finish(const PlainArray<SyntaxProblem>& errors) {
@@ -351,6 +356,7 @@ class HclLoader {
   PlainArray<OpenBlock> open_{};
   /// The number of open blocks that are not stored.
   std::size_t skipped_ = 0;
+  bool has_dropped_text_ = false;
   /// The number of bodies around the unknown block whose findings are dropped.
   std::size_t muted_depth_ = 0;
   bool is_in_header_ = true;

@@ -55,6 +55,8 @@ class JsonLoader {
     return needs_reading_ || properties_.has_paths();
   }
   [[nodiscard]] bool must_stop() const noexcept { return values_.is_too_deep(); }
+  /// Returns whether something else was found in the place of a block.
+  [[nodiscard]] bool has_dropped_text() const noexcept { return has_dropped_text_; }
 
   void begin_object() { begin(Tag::object); }
   void begin_array() { begin(Tag::list); }
@@ -358,11 +360,13 @@ class JsonLoader {
   }
 
   TFPP_COLD void report_root() {
+    has_dropped_text_ = true;
     reporter_.add(
         {rules::root_not_object, "A configuration must be a JSON object, or an array of objects."},
         state_.token());
   }
   TFPP_COLD void report_type(std::string_view detail) {
+    has_dropped_text_ = true;
     reporter_.add({rules::wrong_json_type, std::string(detail)}, state_.token());
   }
 
@@ -376,6 +380,7 @@ class JsonLoader {
   BlockLoader blocks_{state_, reporter_};
   PlainArray<Bracket> brackets_{};
   bool needs_reading_ = false;
+  bool has_dropped_text_ = false;
 };
 
 }  // namespace detail

@@ -9,6 +9,7 @@
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/load.hpp>
 
+#include <cerrno>
 #include <memory>
 #include <string>
 #include <utility>
@@ -119,12 +120,27 @@ TFPP_INLINE Loaded load_file(const PathText& path, LoadOptions options) {
                                         " cannot be read: ", detail::read_error_text(error), "."}));
   Diagnostics diagnostics;
   diagnostics.add(detail::diagnostic_for_path(finding, path));
-  return {Document(), std::move(diagnostics)};
+  Document empty;
+  // Programs load a file that may be missing, and then create it.
+  if (error != ENOENT) detail::DocumentAccess::source(empty).loss = detail::loss_text(diagnostics);
+  return {std::move(empty), std::move(diagnostics)};
 }
 
 TFPP_INLINE Loaded::Loaded(Document document, Diagnostics diagnostics)
     : document_(std::move(document)), diagnostics_(std::move(diagnostics)) {
   if (diagnostics_.has_errors()) detail::DocumentAccess::source(document_).has_errors = true;
+}
+
+TFPP_INLINE const Document& Loaded::value() const& TFPP_LIFETIMEBOUND {
+  if (*this) return document_;
+  std::string message = diagnostics_.text();
+  message.pop_back();
+  throw Error(message);
+}
+
+TFPP_INLINE Document& Loaded::value() & TFPP_LIFETIMEBOUND {
+  std::as_const(*this).value();
+  return document_;
 }
 
 }  // namespace v1

@@ -25,6 +25,7 @@ class ModuleAssembler {
 
   /// Appends the blocks of an ordinary file.
   void add(const Document& file) {
+    DocumentAccess::inherit_loss(module_, file);
     Tape& tape = DocumentAccess::tape(module_);
     for (const BlockTree::Entry& entry : file.tree().entries()) {
       const std::size_t at = tape.size();

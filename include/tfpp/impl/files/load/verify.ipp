@@ -3,11 +3,13 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
+#include <tfpp/impl/files/load/loss.hpp>
 #include <tfpp/verify.hpp>
 #include <tfpp/write.hpp>
 
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -17,6 +19,8 @@ TFPP_INLINE std::string Verification::text() const {
 }
 
 TFPP_INLINE Verification verify(const Document& document, const WriteOptions& options) {
+  if (const std::string& loss = detail::DocumentAccess::loss(document); !loss.empty())
+    return {detail::loss_diagnostics(loss), Difference(std::vector<Change>())};
   LoadOptions load_options;
   load_options.kind = document.kind();
   load_options.target = options.target;

@@ -104,6 +104,7 @@ class Checkpoint : public DocumentWatch {
     if (!is_open()) return;
     for (Checkpoint& tied : tied_) tied.restore();
     DocumentAccess::header(owner()).replace_items(header_.items());
+    DocumentAccess::source(owner()).loss = loss_;
     if (saved_ || owner().tape().size() != tape_size_) {
       save();
       install(owner(), *saved_);
@@ -163,6 +164,7 @@ class Checkpoint : public DocumentWatch {
 
   void take() {
     header_ = BlockView(DocumentAccess::header(owner()));
+    loss_ = DocumentAccess::loss(owner());
     block_count_ = owner().size();
     tape_size_ = owner().tape().size();
     moves_.clear();
@@ -190,6 +192,7 @@ class Checkpoint : public DocumentWatch {
   }
 
   BlockView header_{};
+  std::string loss_{};
   std::size_t block_count_ = 0;
   std::size_t tape_size_ = 0;
   PlainArray<Move> moves_{};

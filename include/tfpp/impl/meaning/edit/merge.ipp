@@ -133,6 +133,7 @@ TFPP_INLINE std::vector<MergeConflict> merge(Document& into, const Document& fro
   }
   Merger merger(into);
   merger.add_header(from);
+  DocumentAccess::inherit_loss(into, from);
   const BlockTree& tree = from.tree();
   tree.for_each([&](std::size_t at) { merger.add_comment(from.tape().cursor<CommentRef>(at)); },
                 [&](std::uint32_t entry) { merger.add(block_of(from, entry)); });

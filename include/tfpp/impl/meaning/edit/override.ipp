@@ -216,6 +216,7 @@ class Overrider {
 
 TFPP_INLINE std::vector<OverrideProblem> apply_override(Document& base, const Document& override) {
   if (&base == &override) return {};
+  detail::DocumentAccess::inherit_loss(base, override);
   detail::Overrider overrider(base);
   overrider.apply(override);
   return std::move(overrider).problems();

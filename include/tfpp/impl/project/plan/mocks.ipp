@@ -146,6 +146,8 @@ TFPP_INLINE Mocks& Mocks::add(const Document& file) TFPP_LIFETIMEBOUND {
          source.name.empty() ? "this file" : detail::text::printable(source.name),
          ", because it is missing or has errors; print the result of load_file to see why"});
   }
+  if (const std::string& loss = detail::DocumentAccess::loss(file); !loss.empty())
+    detail::fail({"cannot take mocks: ", loss});
   if (file.kind() != FileKind::test && file.kind() != FileKind::mock)
     throw Error("cannot take mocks from this document; it must be a test file or a mock file");
   settings_.has_mock_file = settings_.has_mock_file || file.kind() == FileKind::mock;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/check/testing/held_subject.hpp>
+#include <tfpp/impl/files/load/loss.hpp>
 #include <tfpp/impl/project/folder_access.hpp>
 #include <tfpp/impl/project/refactor/comparison.hpp>
 #include <tfpp/impl/project/refactor/surroundings.hpp>
@@ -58,14 +59,18 @@ inline ComparedVersion version_of(const HeldSubject& held, const std::optional<T
 inline ComparedVersion version_of(const testing::Subject& subject,
                                   const std::optional<Target>& target) {
   if (subject.held() != nullptr) return version_of(*subject.held(), target);
+  const auto as_root = [&](const Document& document) {
+    const std::string& loss = DocumentAccess::loss(document);
+    return loss.empty() ? as_module(document, target)
+                        : LoadedDirectory({}, {}, {}, loss_diagnostics(loss));
+  };
   return subject.visit([&]<class T>(const T& version) -> ComparedVersion {
     if constexpr (std::same_as<T, LoadedDirectory>) {
       return {version, true};
     } else if constexpr (std::same_as<T, Loaded>) {
-      return {version ? as_module(*version, target)
-                      : LoadedDirectory({}, {}, {}, version.diagnostics())};
+      return {version ? as_root(*version) : LoadedDirectory({}, {}, {}, version.diagnostics())};
     } else {
-      return {as_module(version, target)};
+      return {as_root(version)};
     }
   });
 }
