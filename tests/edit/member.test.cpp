@@ -70,7 +70,7 @@ BOOST_AUTO_TEST_CASE(rejects_paths_that_cannot_be_followed) {
              "cannot set l.a: expected an object along the path, but found a list");
   BOOST_TEST(message_of([&] { web.set_in("no[0]", 1); }) ==
              "cannot set no[0]: expected a list along the path, but found nothing");
-  BOOST_TEST(message_of([&] { web.set_in("b.a", 1); }).find("edit_blocks(\"b\"") !=
+  BOOST_TEST(message_of([&] { web.set_in("b[1].a", 1); }).find("edit_blocks(\"b\"") !=
              std::string::npos);
   BOOST_TEST(!message_of([&] { web.set_in("", 1); }).empty());
   BOOST_TEST(!message_of([&] { web.set_in("[0]", 1); }).empty());
@@ -146,6 +146,64 @@ BOOST_AUTO_TEST_CASE(finds_and_keeps_the_key_that_tells_an_object_from_blocks) {
   BOOST_TEST(items(loaded(marked).set_in("b.c", none).set_in("b.e", none)) == R"({"b":"${{}}"})");
   BOOST_TEST(items(loaded(R"({"b":["${{}}"]})").set_in("b[0].c", 1)) ==
              R"({"b":[{"${\"c\"}":1}]})");
+}
+
+/// Sets each string "OLD" by its reported path, and expects no other change.
+template <class B>
+void check_reported_paths(Document document) {
+  std::string expected = to_json(document);
+  std::vector<std::string> paths;
+  document.for_each_value([&](const ValuePosition& at) {
+    if (at.value.is_string() && at.value.as_string() == "OLD") paths.emplace_back(at.path);
+  });
+  BOOST_TEST(!paths.empty());
+  for (const std::string& path : paths)
+    document.edit<B>(document.blocks().front().address(),
+                     [&](B& block) { block.set_in(path, "NEW"); });
+  while (expected.find("OLD") != std::string::npos)
+    expected.replace(expected.find("OLD"), 3, "NEW");
+  BOOST_TEST(to_json(document) == expected);
+}
+
+BOOST_AUTO_TEST_CASE(accepts_the_reported_paths_of_json) {
+  check_reported_paths<Terraform>(
+      *load(R"({"terraform": {"backend": {"local": {"path": "OLD"}}}})"));
+  check_reported_paths<Resource>(*load(R"({"resource": {"a_b": {"c": {
+    "tags": {"a\"]b": "OLD", "c\\n": "OLD", "${var.k}": ["OLD"], "$${x}": "OLD", "": "OLD", "0": "OLD"},
+    "connection": {"host": "OLD"},
+    "provisioner": [{"local-exec": {"command": "OLD"}}, {"local-exec": {"command": "OLD"}}],
+    "dynamic": {"disk": {"for_each": ["OLD"], "content": {"a": {"b": "OLD"}}}},
+    "disk": [{"a": "OLD"}, {"//": "OLD", "a": "OLD", "b": {"//": "why", "c": ["OLD"]}}],
+    "rule": {"a": "OLD"}, "rule": {"b": "OLD", "c": {"d": "OLD"}, "c": {"e": "OLD"}},
+    "outer": {"//": "why", "dynamic": {"d": [{"for_each": [], "content": {"a": "OLD"}}]}}}}}})"));
+}
+
+BOOST_AUTO_TEST_CASE(accepts_the_reported_paths_of_native_syntax) {
+  check_reported_paths<Resource>(*load(R"(resource "a_b" "c" {
+    tags = { (var.k) = "OLD", "${var.k}-a" = "OLD", 1 = "OLD" }
+    # first
+    disk { a = "OLD" }
+    disk {
+      inner "label" {
+        a = "OLD" # why
+      }
+    }
+    lifecycle {
+      precondition {
+        condition     = var.ok
+        error_message = "OLD"
+      }
+    }
+  })",
+                                       {.name = "main.tf"}));
+}
+
+BOOST_AUTO_TEST_CASE(only_a_single_nested_block_needs_no_index) {
+  Resource web = thing().block("b", {{"a", 1}}).set_in("b.c.d", 2).set_in("b.a", std::nullopt);
+  web.block("b", {{"a", 3}}).set_in("b[1].a", comment_after(4, "why"));
+  BOOST_CHECK_THROW(web.set_in("b.a", 5), Error);
+  BOOST_CHECK_THROW(web.set_in("b[0]", 5), Error);
+  BOOST_TEST(items(web) == R"({"b":[{"c":{"d":2}},{"//":"a: why","a":4}]})");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -23,13 +23,17 @@ std::optional<std::string> set_inside(BodyStore& body, std::string_view path,
 
 /// Sets one object member or list element inside an argument and keeps the rest. Missing objects
 /// along the path are created. An empty optional removes the member or element. Takes time linear
-/// in the size of the argument.
+/// in the size of the block.
+///
+/// The path may lead through nested blocks, and may be any that `for_each_value` reports. A block
+/// needs no index if it is the only one of its type.
 ///
 ///     r.set_in("tags.Name", "web");      // "tags": {"Name": "web"}
 ///     r.set_in("tags[\"a.b\"]", 1);      // "tags": {"Name": "web", "a.b": 1}
 ///     r.set_in("rule[0].ports", List{80});
+///     settings.set_in("backend.s3.key", "prod");
 ///
-/// @throws Error if the path is malformed, or leads through an expression, a nested block or a
+/// @throws Error if the path is malformed, or leads through an expression, a missing block or a
 ///   missing list element. Also if a digit after a dot could be an index, as in `rules.0.id`.
 template <class Derived>
 template <detail::Included>

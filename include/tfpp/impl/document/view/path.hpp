@@ -30,6 +30,8 @@ struct PathStep {
   /// Whether it is a digit or `*` after a dot, as in Terraform's older spelling of an index.
   /// Longer numbers are usually keys, such as ports.
   bool may_be_index = false;
+  /// Whether `index` is the position of a member whose key is computed or repeated.
+  bool is_position = false;
 };
 
 /// Splits a path into steps. An empty path has no steps.

@@ -4,6 +4,7 @@
 #include <tfpp/edit/member.hpp>
 #include <tfpp/edit/nested.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/body_object.hpp>
 #include <tfpp/impl/document/view/path.hpp>
 #include <tfpp/impl/meaning/edit/marked_keys.hpp>
 
@@ -27,6 +28,7 @@ class MemberSetter {
   /// @throws Error if the remaining steps cannot be followed.
   [[nodiscard]] Value apply(const ValueReader& before, std::size_t depth) const {
     const PathStep& step = steps_[depth];
+    if (step.is_position) return with_member_at(before, depth);
     return step.is_index ? Value(with_element(before, depth)) : with_member(before, depth);
   }
 
@@ -51,6 +53,24 @@ class MemberSetter {
     }
     const bool loses_mark = member.key.is_expr() && is_last(depth) && value_.is_absent();
     return was_marked_empty || loses_mark ? with_mark(object) : Value(object);
+  }
+
+  /// Edits the tape, because `Object::set` would simplify a computed key.
+  [[nodiscard]] Value with_member_at(const ValueReader& before, std::size_t depth) const {
+    Tape tape;
+    TapeBuilder builder(tape);
+    const std::size_t at = builder.open_like(before.node());
+    std::size_t position = 0;
+    for (const ObjectMember& member : before.members()) {
+      const bool is_selected = position++ == steps_[depth].index;
+      if (is_selected && is_last(depth) && value_.is_absent()) continue;
+      const Value value = !is_selected     ? member.value.to_value()
+                          : is_last(depth) ? Value(value_)
+                                           : apply(member.value, depth + 1);
+      tape.append(member.key.node());
+      tape.append(value.node());
+    }
+    return Stored{builder.close_value(at)};
   }
 
   [[nodiscard]] List<> with_element(const ValueReader& before, std::size_t depth) const {
@@ -95,20 +115,185 @@ class MemberSetter {
   const ValueView& value_;
 };
 
+/// Follows a path through nested blocks to an argument, and sets the value there.
+///
+/// `for_each_value` does not escape keys, so its paths cannot always be parsed. A path is therefore
+/// first matched against what exists, and parsed only if it names something new.
+class PathSetter {
+ public:
+  PathSetter(std::string_view path, const ValueView& value) : path_(path), value_(value) {}
+
+  /// Like `set_inside`.
+  /// @param rest the part of the path that is inside `body`, with its leading dot
+  std::optional<std::string> set(BodyStore& body, std::string_view rest) const {
+    for (const ArgumentRef argument : body.items().arguments()) {
+      std::string_view inner = rest;
+      if (!take_name(inner, argument.name())) continue;
+      std::vector<PathStep> steps{{std::string(argument.name())}};
+      if (!match({argument.value(), place_of(body.node(), argument)}, inner, steps)) continue;
+      if (steps.size() == 1) return steps.front().name;
+      set_in_argument(body, argument, steps);
+      return std::nullopt;
+    }
+    if (const BlockRef nested = take_block(body, rest)) {
+      BodyStore inner = BodyStore::copy_of(nested).with_moving_comments();
+      if (const auto name = set(inner, rest)) inner.set(*name, value_);
+      Tape tape;
+      TapeBuilder(tape).open_like(nested);
+      tape.append(inner.items());
+      TapeBuilder(tape).close_block(0);
+      splice(body, body.items().before(nested), tape.items(), body.items().after(nested));
+      return std::nullopt;
+    }
+    const std::vector<PathStep> steps = read_path(rest.substr(rest.starts_with('.') ? 1 : 0));
+    if (steps.empty() || steps.front().is_index) {
+      fail({"\"", path_,
+            "\" does not begin with the name of an argument; write a path such as tags.Name"});
+    }
+    const std::string& name = steps.front().name;
+    if (steps.size() == 1) return name;
+    reject_nested(body, name, joined({"set ", path_}));
+    set_in_argument(body, body.items().argument(name), steps);
+    return std::nullopt;
+  }
+
+ private:
+  /// Removes `step` from the start of `rest`, if it is a whole step there.
+  static bool take(std::string_view& rest, std::string_view step) {
+    if (!rest.starts_with(step)) return false;
+    const std::string_view next = rest.substr(step.size());
+    if (!next.empty() && next[0] != '.' && next[0] != '[') return false;
+    rest = next;
+    return true;
+  }
+
+  static bool take_name(std::string_view& rest, std::string_view name) {
+    if (rest.starts_with('[')) return take(rest, joined({"[\"", name, "\"]"}));
+    return text::is_identifier(name) && take(rest, joined({".", name}));
+  }
+
+  static bool take_index(std::string_view& rest, std::size_t index) {
+    return take(rest, joined({"[", std::to_string(index), "]"}));
+  }
+
+  /// Removes the steps that lead into a nested block. A block without siblings needs no index.
+  BlockRef take_block(const BodyStore& body, std::string_view& rest) const {
+    BlockRef found;
+    std::string_view inside;
+    std::size_t count = 0;
+    for (const BlockRef block : body.items().blocks()) {
+      std::string_view inner = rest;
+      bool is_named = take_name(inner, block.type());
+      for (const ValueRef label : block.labels())
+        is_named = is_named && take_name(inner, label.text());
+      if (!is_named || inner.empty()) continue;
+      if (take_index(inner, count++) && !inner.empty()) {
+        rest = inner;
+        return block;
+      }
+      found = block;
+      inside = inner;
+    }
+    if (!found || body.items().argument(found.type())) return {};
+    for (const ItemRef item : body.items())
+      if (is_generator_of(item, found.type())) return {};
+    if (count > 1 || !inside.starts_with('.') || text::identifier_length(inside.substr(1)) == 0) {
+      fail({"cannot set ", path_, ": ", found.type(),
+            " is a nested block; follow it with an index below ", std::to_string(count),
+            " in brackets and an argument, or use edit_blocks(\"", found.type(), "\", ...)"});
+    }
+    rest = inside;
+    return found;
+  }
+
+  /// Returns whether `rest` names a part of `value`, and then appends its steps.
+  static bool match(const ValueReader& value, std::string_view rest, std::vector<PathStep>& steps) {
+    if (rest.empty()) return true;
+    std::size_t index = 0;
+    for (const ValueReader element : value) {
+      if (take_index(rest, index)) {
+        steps.push_back({.index = index, .is_index = true});
+        return match(element, rest, steps);
+      }
+      ++index;
+    }
+    const std::size_t depth = steps.size();
+    for (const ObjectMember& member : value.members()) {
+      if (std::string_view inner = rest; take_name(inner, member.name)) {
+        steps.push_back({std::string(member.name)});
+        if (find_member(value, member.name).key.node() != member.key.node())
+          steps.back() = {.index = index, .is_position = true};
+        if (match(member.value, inner, steps)) return true;
+        steps.resize(depth);
+      }
+      ++index;
+    }
+    return false;
+  }
+
+  /// Returns whether the steps lead through an object that is a nested block with a comment.
+  static bool passes_comment(ValueReader value, const std::vector<PathStep>& steps) {
+    for (const PathStep& step : steps)
+      if (step.name == comment_property || step.may_be_index) return false;
+    for (std::size_t i = 1; i < steps.size() && value; ++i) {
+      // `edit_blocks` would rearrange these, and so change the paths of other values.
+      if (steps[i].is_position || value["dynamic"] || value[0].is_list() ||
+          likeness_of(value.node()) == BlockLikeness::impossible)
+        return false;
+      if (value[comment_property]) return text::is_identifier(steps[i].name);
+      value = steps[i].is_index ? value[steps[i].index] : value[steps[i].name];
+    }
+    return false;
+  }
+
+  /// @param argument what the first step names, or null if it is not set
+  void set_in_argument(BodyStore& body, ArgumentRef argument,
+                       const std::vector<PathStep>& steps) const {
+    const std::string& name = steps.front().name;
+    if (steps.size() == 1) return body.set(name, value_);
+    if (!argument && value_.is_absent()) return;
+    const Items all = body.items();
+    if (!argument ||
+        (all.find(name) == argument && !all.after(argument).find(name) && !all.block("dynamic")))
+      return set_in_only_argument(body, steps);
+    // Other items of that name must stay as they are.
+    Items after = all;
+    CommentedItem own = take_item(after);
+    while (own.item != argument) own = take_item(after);
+    BodyStore alone = body.with_items(own.items);
+    set_in_only_argument(alone, steps);
+    splice(body, all.before(own.items.front()), alone.items(), after);
+  }
+
+  void set_in_only_argument(BodyStore& body, const std::vector<PathStep>& steps) const {
+    const std::string& name = steps.front().name;
+    const ValueReader before = body.get(name);
+    if (!passes_comment(before, steps) || body.blocks(name).empty() ||
+        (body.node() && is_built_in_resource(body.node())))
+      return body.set(name, MemberSetter(path_, steps, value_).apply(before, 1));
+    const std::vector<PathStep> inner(steps.begin() + (steps[1].is_index ? 2 : 1), steps.end());
+    std::size_t index = 0;
+    edit_nested(body, name, [&](Body& block) {
+      BodyStore& store = store_of(block);
+      if (index++ == steps[1].index)
+        set_in_argument(store, store.items().argument(inner.front().name), inner);
+    });
+  }
+
+  static void splice(BodyStore& body, Items before, Items changed, Items after) {
+    Tape tape;
+    for (const Items items : {before, changed, after}) tape.append(items);
+    body.replace_items(tape.items());
+  }
+
+  std::string_view path_;
+  const ValueView& value_;
+};
+
 TFPP_INLINE std::optional<std::string> set_inside(BodyStore& body, std::string_view path,
                                                   const ValueView& value) {
-  const std::vector<PathStep> steps = read_path(path);
-  if (steps.empty() || steps.front().is_index) {
-    fail({"\"", path,
-          "\" does not begin with the name of an argument; write a path such as tags.Name"});
-  }
-  const std::string& name = steps.front().name;
-  if (steps.size() == 1) return name;
-  const ValueReader before = body.get(name);
-  reject_nested(body, name, joined({"set ", path}));
-  if (before || !value.is_absent())
-    body.set(name, MemberSetter(path, steps, value).apply(before, 1));
-  return std::nullopt;
+  if (text::is_identifier(path)) return std::string(path);
+  return PathSetter(path, value).set(body, joined({path.starts_with('[') ? "" : ".", path}));
 }
 
 }  // namespace detail
