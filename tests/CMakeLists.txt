@@ -301,6 +301,7 @@ tfpp_add_test(check RANDOM
   evaluate/number.test.cpp
   evaluate/value.test.cpp
   example_values.test.cpp
+  fill.test.cpp
   impl/base/opaque.test.cpp
   impl/check/module/data_files.test.cpp
   impl/check/module/manifest.test.cpp

@@ -7,9 +7,11 @@
 #include <tfpp/compare.hpp>
 #include <tfpp/diff.hpp>
 #include <tfpp/edit.hpp>
+#include <tfpp/fill.hpp>
 #include <tfpp/project.hpp>
 #include <tfpp/tfpp.hpp>
 
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -139,6 +141,24 @@ inline Seconds time_entries(int count, bool sets) {
   });
 }
 
+/// Each block reads a variable of its own, and one entry of a map that all blocks share.
+inline Seconds fill_template(int count) {
+  tfpp::Document document;
+  document.add(tfpp::Variable("sizes").type(tfpp::type("map(number)")));
+  std::map<std::string, tfpp::Value> values;
+  for (int i = 0; i < count; ++i) {
+    const std::string name = numbered("v#", i);
+    values.emplace(name, i);
+    document.add(tfpp::Variable(name), tfpp::Output(name).value(tfpp::tmpl(
+                                           "{}-{}", tfpp::var(name), tfpp::var("sizes")[name])));
+  }
+  values.emplace("sizes", tfpp::Value(values));
+  return timed([&] {
+    tfpp::fill_variables(document, values);
+    require(document.at("output.v1").get("value").as_string() == "1-1");
+  });
+}
+
 inline Comparisons document_comparisons() {
   return {
       linear("document/set_arguments", set_arguments, 100'000),
@@ -151,6 +171,7 @@ inline Comparisons document_comparisons() {
       linear("document/edit_blocks", edit_blocks, 20'000),
       linear("document/edit_inside_for_each", edit_inside_for_each, 3'000),
       linear("document/edit_while_holding_views", edit_while_holding_views, 5'000),
+      linear("document/fill_variables", fill_template, 2'000),
       linear("document/compare_reordered_blocks", compare_reordered_blocks, 10'000),
       linear("document/compare_reordered_locals", compare_reordered_locals, 20'000),
       linear("document/mixed_blocks_of_one_type", mixed_blocks_of_one_type, 3'000),

@@ -17,6 +17,7 @@
 #include <tfpp/evaluate.hpp>
 #include <tfpp/example_values.hpp>
 #include <tfpp/expr.hpp>
+#include <tfpp/fill.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/identifiers.hpp>
 #include <tfpp/implied_providers.hpp>

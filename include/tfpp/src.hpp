@@ -114,6 +114,7 @@
 #include <tfpp/impl/meaning/evaluate/evaluate.ipp>
 #include <tfpp/impl/meaning/evaluate/evaluator.ipp>
 #include <tfpp/impl/meaning/evaluate/example_values.ipp>
+#include <tfpp/impl/meaning/evaluate/fill.ipp>
 #include <tfpp/impl/meaning/evaluate/loops.ipp>
 #include <tfpp/impl/meaning/evaluate/mismatch.ipp>
 #include <tfpp/impl/meaning/evaluate/number.ipp>

@@ -38,6 +38,8 @@ class TypeConstraint {
 
   /// Returns the type, with its optional attributes marked.
   [[nodiscard]] const EvaluatedType& type() const noexcept { return type_; }
+  /// Returns null if no attribute has a default.
+  [[nodiscard]] const TypeDefaults* defaults() const noexcept { return defaults_.get(); }
 
   /// Applies defaults to missing or null attributes, then converts. Terraform does this with every
   /// variable value.

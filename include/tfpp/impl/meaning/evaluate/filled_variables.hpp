@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/access.hpp>
+#include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/meaning/evaluate/typed_spelling.hpp>
+
+#include <cstddef>
+#include <initializer_list>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// A variable and its new value.
+struct FilledVariable {
+  BlockView declaration;
+  ValueReader given;
+  TypeConstraint constraint{};
+  /// The default, if it replaces null.
+  std::optional<EvaluatedValue> fallback{};
+  /// What is known of the converted value.
+  EvaluatedValue value{};
+  bool is_sensitive = false;
+  /// What `given` refers to.
+  std::vector<Reference> uses{};
+
+  [[noreturn]] void reject(std::initializer_list<std::string_view> reason) const {
+    fail({"cannot fill var.", declaration.label(0), ": ", joined(reason)});
+  }
+
+  /// See `TypedSpelling::of`.
+  [[nodiscard]] Value spelled(bool is_exact) const {
+    // Only a literal shows what `any` stands for.
+    const bool is_literal = !may_refer_to_anything(given.node()) && value.is_wholly_known();
+    const Value typed = TypedSpelling(is_literal ? value.type() : constraint.type(),
+                                      constraint.defaults(), fallback ? &*fallback : nullptr)
+                            .of(given, is_exact);
+    const ValueView view(typed);
+    return is_sensitive ? Value(call("sensitive", {&view})) : typed;
+  }
+};
+
+/// Converts and validates the values for a template, and evaluates its expressions with them.
+class FilledVariables final : public EvaluationScope {
+ public:
+  FilledVariables(const Document& document, const ValueReader& values) {
+    std::unordered_map<std::string_view, BlockView> declared;
+    for (const BlockView& variable : document.variables()) declared[variable.label(0)] = variable;
+    for (const BlockView& block : document.blocks(grammar::locals_block.name))
+      for (const auto& [name, value] : block.arguments()) locals_[name].source = value;
+    for (const auto& [name, key, value] : values.members()) {
+      if (!declared.contains(name)) fail_unknown(document, name);
+      prepare(filled_[name] = {declared[name], value});
+    }
+    for (const ObjectMember& member : values.members())
+      for (const BlockView& validation : declared[member.name].blocks("validation"))
+        validate(filled_[member.name], validation);
+  }
+
+  [[nodiscard]] const FilledVariable* find(std::string_view name) const {
+    const auto found = filled_.find(name);
+    return found == filled_.end() ? nullptr : &found->second;
+  }
+  [[nodiscard]] const FilledVariable* find(const Address& address) const {
+    return address.kind == AddressKind::variable ? find(address.name) : nullptr;
+  }
+
+  /// Evaluates `value`. The result is unknown and has no problems unless it uses a filled variable.
+  EvaluatedArgument effect_on(const ValueReader& value) {
+    const std::size_t before = reads_;
+    const EvaluatedArgument result = evaluate_value(value, *this);
+    return reads_ == before ? EvaluatedArgument() : result;
+  }
+
+  ReferencedValue value_of(const SyntaxNode& reference) override {
+    const Address address = read_address(reference).address;
+    if (const FilledVariable* variable = find(address)) {
+      ++reads_;
+      return {variable->value, 1};
+    }
+    const auto found = locals_.find(address.name);
+    if (address.kind != AddressKind::local || found == locals_.end()) return {};
+    Local& local = found->second;
+    if (local.source && depth_ < max_local_depth) {
+      const std::size_t before = reads_;
+      ++depth_;
+      local.value = evaluate_value(std::exchange(local.source, {}), *this).value;
+      --depth_;
+      local.uses_filled = reads_ != before;
+    }
+    if (local.uses_filled) ++reads_;
+    return {local.value, 1};
+  }
+
+  void lacks_library(std::string_view /*operation*/) override { lacks_library_ = true; }
+
+ private:
+  struct Local {
+    /// Absent once evaluation has started, so that a cycle is unknown.
+    ValueReader source{};
+    EvaluatedValue value{};
+    bool uses_filled = false;
+  };
+  static constexpr std::size_t max_local_depth = 16;
+
+  [[noreturn]] static void fail_unknown(const Document& document, std::string_view name) {
+    SimilarNames similar(name);
+    for (const BlockView& variable : document.variables()) similar.consider(variable.label(0));
+    fail({"cannot fill var.", name, ": the document does not declare it",
+          similar.best().empty() ? "" : joined({"; did you mean \"", similar.best(), "\"?"})});
+  }
+
+  /// Returns whether a value or one of its parts is a constant other than null.
+  static bool has_literal(ValueRef value) {
+    for (const ValueRef element : value.elements())
+      if (has_literal(element)) return true;
+    for (const MemberRef member : value.members())
+      if (has_literal(member.value)) return true;
+    if (value.is_null() || value.is_compound()) return false;
+    const ValueReader reader(value, {});
+    EvaluationScope nothing;
+    return !reader.is_expr() || evaluate_value(reader, nothing).value.is_wholly_known();
+  }
+
+  static EvaluatedValue converted(const FilledVariable& variable, const ValueReader& value) {
+    EvaluationScope nothing;
+    EvaluationBudget budget(EvaluationBudget::default_steps + value.node().byte_size());
+    const EvaluatedArgument evaluated = evaluate_value(value, nothing, budget);
+    if (!evaluated.ok()) variable.reject({evaluated.problems.front().detail});
+    const Converted result = variable.constraint.convert(evaluated.value);
+    if (result.problem) variable.reject({result.problem->text()});
+    if (!result.value.is_known() && value.node().is_compound() &&
+        !may_refer_to_anything(value.node()))
+      variable.reject(
+          {"cannot check the type of the value, because it exceeds the limits of evaluation"});
+    return result.value;
+  }
+
+  static void prepare(FilledVariable& variable) {
+    const BlockView& block = variable.declaration;
+    for (const std::string_view mark : {"sensitive", "ephemeral"}) {
+      if (block.get(mark).value_or(false) && has_literal(variable.given.node()))
+        variable.reject({"it is ", mark,
+                         ", and a literal would be written to the file; pass a reference, or leave "
+                         "the variable unfilled"});
+    }
+    variable.is_sensitive = block.get("sensitive").value_or(false);
+    if (const ValueReader type = block.get("type"))
+      variable.constraint = TypeConstraint(type.as_type());
+    variable.value = converted(variable, variable.given);
+    if (may_refer_to_anything(variable.given.node()))
+      variable.uses = references(variable.given.as_expr());
+    if (block.get("nullable").value_or(true)) return;
+    if (const ValueReader value = block.get("default"))
+      variable.fallback = converted(variable, value);
+    if (!variable.value.is_null()) return;
+    if (!variable.fallback)
+      variable.reject({"the value is null, but the variable is not nullable"});
+    variable.value = *variable.fallback;
+  }
+
+  void validate(const FilledVariable& variable, const BlockView& validation) {
+    const ValueReader condition = validation.at("condition");
+    EvaluationBudget budget = conversion_budget(variable.value);
+    const EvaluatedArgument result = evaluate_value(condition, *this, budget);
+    const EvaluatedValue verdict = convert(result.value, EvaluatedType::boolean()).value;
+    if (result.ok() && verdict.has_content() && verdict.as_bool()) return;
+    const std::string subject =
+        joined({"the validation `", to_native(to_expr(syntax(condition.as_expr()), false)), "`"});
+    if (!result.ok()) variable.reject({subject, " fails: ", result.problems.front().detail});
+    if (!verdict.is_known()) {
+      variable.reject(
+          {"cannot decide ", subject, "; ",
+           lacks_library_ ? "link tfpp::functions" : "pass literals for all that it reads",
+           ", or first remove it from the variable with erase_blocks(\"validation\")"});
+    }
+    const EvaluatedValue message = evaluate_value(validation.get("error_message"), *this).value;
+    const bool is_shown = message.has_content() && message.kind() == EvaluatedKind::string &&
+                          message.marks() == EvaluatedMarks::none;
+    variable.reject({subject, " fails", is_shown ? ": " + message.as_string() : ""});
+  }
+
+  std::unordered_map<std::string_view, FilledVariable> filled_{};
+  std::unordered_map<std::string_view, Local> locals_{};
+  /// Counts the evaluated references that depend on a filled variable.
+  std::size_t reads_ = 0;
+  std::size_t depth_ = 0;
+  bool lacks_library_ = false;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
