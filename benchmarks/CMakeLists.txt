@@ -61,6 +61,10 @@ add_test(NAME workload COMMAND check_workload)
 tfpp_add_benchmark(plan_module public_modules/plan_module.cpp)
 target_link_libraries(plan_module PRIVATE tfpp::compiled $<TARGET_NAME_IF_EXISTS:tfpp::functions>)
 
+# Fills one module for templates/same_plans.py.
+tfpp_add_benchmark(fill_module templates/fill_module.cpp)
+target_link_libraries(fill_module PRIVATE tfpp::compiled $<TARGET_NAME_IF_EXISTS:tfpp::functions>)
+
 # Measures how CPU time grows with the input. Its ratios are meaningful without optimization too.
 tfpp_add_benchmark(growth growth/main.cpp)
 target_link_libraries(growth PRIVATE tfpp::compiled)

@@ -15,6 +15,7 @@ from typing import Any
 from examples import HERE, Example, Recording, read_json, write_json
 from install import Checkouts, NotRecorded, argument, blocks, install
 
+PROVIDER_META = re.compile(r"^  provider_meta .*?^  \}", re.M | re.S)
 OFFLINE = os.environ.get("TFPP_TERRAFORM_OFFLINE") or str(HERE.parents[1] / "tests/replay/terraform-offline")
 SCHEMA_FILES = {
     "archive": "archive-v2__rebuilt.json",
@@ -81,7 +82,7 @@ def adapt_to_stub(folders: list[Path], schemas: Any) -> Any:
         if overrides:
             write_json(folder / "stub_override.tf.json", {"data": overrides})
         for file in folder.glob("*.tf"):
-            text = re.sub(r"^  provider_meta .*?^  \}", "", file.read_text("utf-8"), flags=re.M | re.S)
+            text = PROVIDER_META.sub("", file.read_text("utf-8"))
             file.write_text(text, "utf-8")
     return adapted
 

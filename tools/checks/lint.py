@@ -87,7 +87,7 @@ def commands(files: list[Path], scratch: Path) -> list[Command]:
     python = [str(file) for file in files if is_script(file, ".py", b"python3?")]
     typed = [name for name in python if not name.startswith("tests/")]
     # Other benchmarks import from these folders, whether or not their own files are checked.
-    os.environ["MYPYPATH"] = "benchmarks/public_modules:benchmarks/comments"
+    os.environ["MYPYPATH"] = "benchmarks/public_modules:benchmarks/comments:benchmarks/plain_json"
     others = [(["shellcheck", "--external-sources", "--source-path=SCRIPTDIR"], shell),
               (["flake8", "--max-line-length=120"], python),
               (["mypy", "--strict", "--follow-imports=silent", "--allow-untyped-calls", "--scripts-are-modules",
