@@ -82,7 +82,7 @@ BOOST_AUTO_TEST_CASE(renames_in_place) {
 
 BOOST_AUTO_TEST_CASE(rewrite_takes_the_spelling_of_blocks_from_the_text) {
   const Document json =
-      *load(R"({"resource": {"a": {"b": {"//": "Note.", "n": {"x": "2"}, "m": [{}]}}}})");
+      *load(R"({"resource": {"a": {"b": {"//": "m: Note.", "n": {"x": "2"}, "m": [{}]}}}})");
   BOOST_TEST(rewrite("resource a b {\n  m = [{}] // Note.\n  n { x = \"1\" }\n}\n", json,
                      {.name = "a.tf"}) ==
              "resource a b {\n  m = [{}] // Note.\n  n { x = \"2\" }\n}\n");
@@ -108,8 +108,8 @@ BOOST_AUTO_TEST_CASE(elements_that_share_lines_keep_their_comments) {
   BOOST_TEST(body(object, [](Resource& it) { it.set_in("x.c", 3); }) ==
              "  x = { a = 1, # about a\n  b = 2, c = 3 }\n");
   BOOST_TEST(body("  x = [1, 2, # both\n  3]\n", [](Resource& it) {
-               it.set("x", List{0, 1, 3});
-             }) == "  x = [0, 1, # both\n  3]\n");
+               it.set("x", List{0, 2, 3});
+             }) == "  x = [0, 2, # both\n  3]\n");
 }
 
 BOOST_AUTO_TEST_CASE(renaming_replaces_only_the_name) {

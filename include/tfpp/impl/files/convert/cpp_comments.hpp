@@ -100,9 +100,11 @@ class InnerComments {
       : source_(source), spans_(find_comments(source, start)) {}
 
   /// Returns whether `code` has all the comments. If not, the expression must stay a string. So it
-  /// must with a comment on its first line, which no call can place.
+  /// must with a comment on the first of its lines, which no call can place.
   [[nodiscard]] bool are_in(std::string_view code) const {
-    if (!spans_.empty() && !has_line_break(source_.substr(0, spans_[0].begin))) return false;
+    if (!spans_.empty() && has_line_break(source_) &&
+        !has_line_break(source_.substr(0, spans_[0].begin)))
+      return false;
     return static_cast<std::size_t>(std::ranges::count(code, char{comment_start})) == spans_.size();
   }
 

@@ -146,7 +146,7 @@ class BodyRewriter {
       by_item[owner].push_back(lines[j]);
     }
     Id leading = none;
-    bool is_leading = true;
+    bool is_leading = !after.empty() && after[0].item.as_comment();
     for (std::size_t i = 0; i < by_item.size(); ++i) {
       const ItemPlace& place = places.places()[i];
       is_leading = is_leading && is_comment(place);
@@ -174,8 +174,7 @@ class BodyRewriter {
       if (!is_same_line(old[i], now[j])) editor_.replace(at, PieceWriter::comment_line(now[j]));
     };
     if (layout_.is_object(place.value) && now.size() == 1) return rewrite_line(0, 0, place.value);
-    if (now.size() == 1 || !layout_.is_array(place.value) ||
-        layout_.children(place.value) != old.size())
+    if (!layout_.is_array(place.value) || layout_.children(place.value) != old.size())
       return editor_.replace(place.value, PieceWriter::comment(now));
     rewrite_children(place.value, match_lines(old, now), old.size(), rewrite_line,
                      [&](std::size_t j) { return PieceWriter::comment_line(now[j]); });

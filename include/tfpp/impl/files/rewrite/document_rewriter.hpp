@@ -56,8 +56,7 @@ class DocumentRewriter {
  private:
   [[noreturn]] void fail_broken(std::string_view why) const {
     detail::fail({source_.name.empty() ? "the text" : source_.name,
-                  " cannot be written as it was loaded: ", why,
-                  "; fix the JSON, or write the document with a different layout"});
+                  " cannot be written as it was loaded: ", why, "; fix the JSON"});
   }
 
   [[nodiscard]] WriteOptions options_with(Layout layout) const {

@@ -171,7 +171,7 @@ class HclCommentRewriter {
     const std::size_t end = follows_bracket ? anchors.brackets.begin + 1 : anchors.item.end;
     const std::size_t start = editor_.line_begin(end);
     if (line.place == CommentPlace::above || std::ranges::count(full_lines, start) != 0 ||
-        !editor_.ends_line(end) || !is_self_contained(anchors.item.in(editor_.text()))) {
+        !editor_.ends_line(end)) {
       return editor_.insert_above(anchors.item.begin, line.text + '\n');
     }
     full_lines.push_back(start);

@@ -32,8 +32,7 @@ class HclRewriter {
     if (!options_.target) options_.target = source.target;
     if (before_.is_whole) return;
     fail({source.name.empty() ? "the text" : source.name,
-          " cannot be written as it was loaded, because it has syntax errors; fix them, or write "
-          "the document with a different layout"});
+          " cannot be written as it was loaded, because it has syntax errors; fix them"});
   }
 
   /// @param is_loaded whether `document` was loaded from this text, so that renamed blocks can be

@@ -71,7 +71,10 @@ class HclValueRewriter {
                     TextSpan span, bool is_element = false) {
     HclCommentLines& old = old_.lines[before];
     HclCommentLines& now = now_.lines[after];
-    if (!edit_value(block, before, after, reading)) {
+    // No comment can follow a heredoc.
+    const bool lacks_room =
+        has_comment_after(after) && !is_self_contained(place(before).whole.in(editor_.text()));
+    if (lacks_room || !edit_value(block, before, after, reading)) {
       const auto is_inside = [](const HclCommentLine& line) {
         return line.place >= CommentPlace::opening;
       };
