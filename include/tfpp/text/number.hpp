@@ -81,21 +81,25 @@ class NumberText {
   template <Real T>
   explicit NumberText(T value) {
     size_ = static_cast<std::size_t>(std::to_chars(text_, text_ + sizeof text_, value).ptr - text_);
+    check_real(is_zero(value));
+  }
+
+  [[nodiscard]] std::string_view view() const noexcept { return {text_ + first_, size_}; }
+
+ private:
+  void check_real(bool is_really_zero) const {
     // With -ffast-math, only the text shows it.
     if (text_[size_ - 1] < '0' || text_[size_ - 1] > '9') {
       throw Error(
           "NaN and infinity are not numbers in JSON or Terraform; use null or a string instead");
     }
-    if (text_[size_ - 1] == '0' && size_ == (text_[0] == '-' ? 2U : 1U) && !is_zero(value)) {
+    if (text_[size_ - 1] == '0' && size_ == (text_[0] == '-' ? 2U : 1U) && !is_really_zero) {
       throw Error(
           "with -ffast-math, the processor takes a number this small for 0; pass its digits to "
           "number() instead");
     }
   }
 
-  [[nodiscard]] std::string_view view() const noexcept { return {text_ + first_, size_}; }
-
- private:
   /// Looks at the bits, because a comparison may take a subnormal number for 0.
   template <Real T>
   static bool is_zero(T value) noexcept {

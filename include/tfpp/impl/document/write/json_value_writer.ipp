@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
+#include <tfpp/impl/base/text/short_text.hpp>
 #include <tfpp/impl/document/model/generated_order.hpp>
 #include <tfpp/impl/document/tape/sorted_members.hpp>
 #include <tfpp/impl/document/write/block_check.hpp>
@@ -113,9 +114,9 @@ TFPP_INLINE void JsonValueWriter::write_text(ValueRef value, TextForm form) {
   const bool markers = value.needs_template_escape();
   if (markers && form == TextForm::undecided) fail_without_target(block_, argument_, value.text());
   if (!markers || form != TextForm::live) return quote(value.text());
-  std::string escaped;
+  text::ShortText escaped;
   text::append_template_escaped(escaped, value.text());
-  quote(escaped);
+  quote(escaped.view());
 }
 
 TFPP_INLINE void JsonValueWriter::write_expression(ValueRef value, TextForm form) {
