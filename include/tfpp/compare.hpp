@@ -21,8 +21,8 @@ inline namespace v1 {
 
 /// Options for `equal` and `diff`.
 struct CompareOptions {
-  /// Whether to compare comments. The order of a body's comment lines matters, but their position
-  /// among the other items does not.
+  /// Whether to compare comments. Each item must have the same lines in the same order, on
+  /// whichever side of it they are.
   bool comments = true;
   /// Provider schemas to which both documents are conformed first; see `conform`. With them,
   /// `{...}` equals `[{...}]` for a nested block, and its `"//"` is a comment. Blocks and bodies
