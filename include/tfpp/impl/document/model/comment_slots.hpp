@@ -172,11 +172,15 @@ inline ValueRef take_step(ValueRef compound, std::string_view path, std::string&
   const std::string_view plain = rest.substr(rest.starts_with('"') ? 1 : 0);
   const bool has_escapes = plain.find_first_of("\\{") != std::string_view::npos;
   for (const auto [key, value] : compound.members()) {
-    if (has_escapes || key.is_expression() || plain.starts_with(key.text())) {
+    const std::string_view name = key.text();
+    const bool may_match =
+        name.empty() || (name.size() <= plain.size() && plain[name.size() - 1] == name.back() &&
+                         plain.starts_with(name));
+    if (may_match || has_escapes || key.is_expression()) {
       append_to_path(done, key);
       if (is_reached()) return value;
     }
-    position += 1 + positions_in(value);
+    position += value.is_compound() ? 1 + positions_in(value) : 1;
   }
   return {};
 }

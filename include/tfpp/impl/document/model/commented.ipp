@@ -71,15 +71,15 @@ inline bool comment_on_argument(BodyStorage& body, std::string_view path, Commen
     body.splice_argument(start, argument.byte_size(), added, moved);
     return true;
   }
-  std::size_t at = start + argument.byte_size();
+  ItemRef last = argument;
   for (const ItemRef item : body.items().after(argument)) {
     const CommentRef comment = item.as_comment();
     if (!comment || comment.attachment() < Attachment::previous_argument ||
         !slot.reaches(comment.attachment(), comment.elements_before()))
       break;
-    at += comment.byte_size();
+    last = item;
   }
-  body.splice_argument(at, 0, added, start);
+  body.splice_argument(body.tape().offset_of(last) + last.byte_size(), 0, added, start);
   return true;
 }
 
