@@ -51,9 +51,9 @@ Document shuffled_document(Random& random) {
       Terraform().required_version("< 2.0"));
   for (const std::string name : {"ingress", "plain", "rule"}) {
     const Resource group = shuffled_group(random, name);
-    add(group, Provider("aws").alias(name), Locals().set(name, 1), Output(name).value(1),
-        Terraform().required_provider(name, {.source = "acme/" + name}), Import(group).id(name),
-        Moved(resource("aws_security_group", "old_" + name), group),
+    add(group, Provider("aws").alias(name), Locals().comment(name).set(name, 1),
+        Output(name).value(1), Terraform().required_provider(name, {.source = "acme/" + name}),
+        Import(group).id(name), Moved(resource("aws_security_group", "old_" + name), group),
         Removed(resource("aws_vpc", name)));
   }
   return Document().add(shuffled(random, parts));

@@ -117,13 +117,36 @@ class DocumentComparison {
     if (row.merges) {
       BodyParts x(bodies_.with_comments());
       BodyParts y(bodies_.with_comments());
-      for (const TopBlock& block : a) x.add_block(block.block);
-      for (const TopBlock& block : b) y.add_block(block.block);
+      add_merged(x, a);
+      add_merged(y, b);
       return bodies_.bodies(x, y, row);
     }
     if (a.size() != 1 || b.size() != 1) return several(a, b, row);
     if (row.ordered) ordered_.push_back({any.address, row.name, a.first->number, b.first->number});
     return blocks(a.first->block, b.first->block);
+  }
+
+  /// Adds blocks that Terraform merges. Their order has no meaning, so it must not decide that of
+  /// their own comments.
+  void add_merged(BodyParts& parts, const Run& run) const {
+    StringArena strings;
+    PlainArray<ItemRef> all;
+    PlainArray<std::string_view> keys;
+    for (const TopBlock& block : run) {
+      CommentLines comments;
+      for (const CommentRef comment : block.block.items().comments())
+        if (bodies_.with_comments() && comment.path().empty()) comments.add_item(comment);
+      std::string key;
+      for (const CommentLines::Line& line : comments.lines()) {
+        if (line.value) CanonicalForm<>::append(key, line.value, grammar::Reading::literal_data);
+        (key += line.text) += '\n';
+      }
+      all.push_back(block.block);
+      keys.push_back(strings.keep(key));
+    }
+    for (const ItemRef block :
+         sorted_copy(all, [&](std::size_t a, std::size_t b) { return keys[a] < keys[b]; }))
+      parts.add_block(block.as_block());
   }
 
   bool blocks(BlockRef a, BlockRef b) {
