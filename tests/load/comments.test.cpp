@@ -7,6 +7,7 @@
 #include <tfpp/load.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/tfpp.hpp>
+#include <tfpp/variable_values.hpp>
 #include <tfpp/write_hcl.hpp>
 
 #include <boost/test/unit_test.hpp>
@@ -74,6 +75,11 @@ BOOST_AUTO_TEST_CASE(lines_keep_their_order_and_are_listed_as_one_comment) {
   BOOST_TEST(load(json_with(R"("//":["c: 1","b: 2"],"b":1,"c":1)"))->at("t.a").comments() ==
              Texts{"c: 1\nb: 2"});
   BOOST_TEST(native(by_hand).at("t.a").comments() == (Texts{"about\nmore", "first", "why"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_line_follows_its_item_in_a_file_of_values) {
+  VariableValues values(*load(R"({"//":"b[1]: audit","b":[1,2,3]})", {.name = "a.tfvars.json"}));
+  BOOST_TEST(compact(values.set("b", List{2, 3})) == R"({"//":"b[0]: audit","b":[2,3]})");
 }
 
 BOOST_AUTO_TEST_CASE(a_conversion_keeps_the_items) {

@@ -91,6 +91,8 @@ class ValuesFile : public Document {
     }
   }
   explicit ValuesFile(Document document) : Document(std::move(document)) {
+    BodyStore& values = DocumentAccess::header(*this);
+    values = std::move(values).with_moving_comments();
     if (kind() != Kind) fail({file_row(kind()).name, " is not ", file_row(Kind).name});
   }
 
