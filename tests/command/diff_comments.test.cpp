@@ -33,7 +33,7 @@ BOOST_AUTO_TEST_CASE(a_comment_that_stays_with_its_item_gets_no_note) {
   BOOST_TEST(compared("1, # x\n", "0,\n1, # x\n").err == "");
   BOOST_TEST(compared("1, # x\n", "2, # x\n").err == "");
   BOOST_TEST(compared("1, # x\n", "# x\n1,\n").err == "");
-  BOOST_TEST(compared("[ # x\n1],\n", "[\n# x\n1],\n").err == "");
+  BOOST_TEST(compared("[ # x\n1],\n", "# x\n[\n1],\n").err == "");
   BOOST_TEST(compared("1, # x\n", "", "tfpp json a -o c 2>/dev/null && tfpp diff a c").err == "");
 }
 

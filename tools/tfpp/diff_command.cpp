@@ -4,6 +4,7 @@
 #include "moved_comments.hpp"
 #include "needed_files.hpp"
 #include <tfpp/access.hpp>
+#include <tfpp/compare.hpp>
 #include <tfpp/diff.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/shell_word.hpp>
@@ -117,7 +118,10 @@ std::string changes_between(const tfpp::Document& before, const tfpp::Document& 
                                  : options.secrets.changes(options.path, a, b, with_comments);
   };
   std::vector<tfpp::Change> changes = tfpp::detail::with_conformed(before, after, options, compare);
-  if (changes.empty()) return {};
+  // A comment that has only moved gets a note, and scripts rely on the exit code staying 0.
+  if (changes.empty() || equal(with_comments_on_blocks(before), with_comments_on_blocks(after),
+                               {.comments = options.comments, .schemas = options.schemas}))
+    return {};
   for (tfpp::Change& change : changes) {
     change.address = tfpp::detail::text::printable(change.address);
     change.path = tfpp::detail::text::printable(change.path);

@@ -3,9 +3,12 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/impl/document/model/argument_comments.hpp>
+#include <tfpp/impl/document/tape/tape_builder.hpp>
+#include <tfpp/impl/meaning/edit/document_editor.hpp>
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <set>
 #include <string>
@@ -99,6 +102,20 @@ class LinePlaces {
   std::string address_{};
 };
 
+void append_detached(tfpp::detail::Tape& out, tfpp::detail::ItemRef item) {
+  using namespace tfpp::detail;
+  if (const BlockRef block = item.as_block()) {
+    const std::size_t start = TapeBuilder(out).open_like(block);
+    for (const ItemRef inner : block.items()) append_detached(out, inner);
+    TapeBuilder(out).close_block(start);
+    return;
+  }
+  const CommentRef comment = item.as_comment();
+  const bool is_attached =
+      comment && !comment.path().empty() && comment.origin().kind != CommentOrigin::json_line;
+  is_attached ? TapeBuilder(out).comment(comment.own_text()) : out.append(item);
+}
+
 /// Removes the pairs of places from `a` and `b` that agree in `field`.
 void remove_pairs(std::vector<LinePlace>& a, std::vector<LinePlace>& b,
                   std::string LinePlace::*field) {
@@ -126,6 +143,18 @@ std::vector<std::string> moved_comments(const tfpp::Document& before, const tfpp
       notes.insert(joined({"a comment has moved from ", from[i].path, " to ", to[i].path}));
   }
   return {notes.begin(), notes.end()};
+}
+
+tfpp::Document with_comments_on_blocks(tfpp::Document document) {
+  using namespace tfpp::detail;
+  Tape header;
+  for (const ItemRef item : document.header().items()) append_detached(header, item);
+  DocumentAccess::header(document).replace_items(header.items());
+  DocumentEditor(document).rebuild([](BlockRef block, std::uint32_t /*entry*/, Tape& out) {
+    append_detached(out, block);
+    return DocumentEditor::Fate::rewritten;
+  });
+  return document;
 }
 
 }  // namespace tfpp_command
