@@ -41,6 +41,9 @@ struct ProjectOptions {
   /// The addresses that may be destroyed: `aws_sqs_queue.old` in any root, or
   /// `dev:aws_sqs_queue.old` in one. An address covers its instances, and all that is in a module.
   std::vector<std::string> accepted_losses{};
+  /// Updates each existing file as `rewrite` does, so that only the lines of a change differ. A
+  /// change of layout by hand is then no edit. New files are written as `write` says.
+  bool keep_layout = false;
 };
 
 /// What `Project::save` did, or would do. Paths are relative to the project's folder, and sorted.
