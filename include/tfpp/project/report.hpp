@@ -44,6 +44,9 @@ struct ProjectOptions {
   /// Updates each existing file as `rewrite` does, so that only the lines of a change differ. A
   /// change of layout by hand is then no edit. New files are written as `write` says.
   bool keep_layout = false;
+  /// Makes `save` throw before it deletes a configuration file, unless each block of that file is
+  /// still in its folder, has moved, or is among `accepted_losses`.
+  bool refuse_deletions = false;
 };
 
 /// What `Project::save` did, or would do. Paths are relative to the project's folder, and sorted.
