@@ -86,6 +86,15 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
   /// @throws Error if `folder` is empty.
   Project& laid_over(const PathText& folder) TFPP_LIFETIMEBOUND;
 
+  /// Makes a file, a root or a module that has left the program hand-written. The next save keeps
+  /// the files at `path` as they are, and takes them out of the manifest. That save throws if the
+  /// program still has `path`. You can remove the call afterward.
+  ///
+  ///     project.hand_back("prod/outputs.tf");
+  ///
+  /// @throws Error if the path is absolute or contains `..`.
+  Project& hand_back(std::string_view path) TFPP_LIFETIMEBOUND;
+
   /// Says that the `Scope` called `to` was called `from`. Each resource and module call whose name
   /// starts with `to` and an underscore gets a `moved` block, in `moved_scopes.tf.json` of its
   /// folder. Keep the call until every state has been applied.

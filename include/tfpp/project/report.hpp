@@ -72,6 +72,8 @@ struct SaveReport {
   std::vector<std::string> warnings{};
   /// For a dry run with `refuse_losses`: a line for each loss that would stop the save.
   std::vector<std::string> unaccepted{};
+  /// The files that are hand-written from now on; see `Project::hand_back`.
+  std::vector<std::string> handed_back{};
 
   /// Returns whether any file is written or removed.
   [[nodiscard]] bool has_changes() const noexcept { return !written.empty() || !removed.empty(); }

@@ -93,12 +93,16 @@ class Assembly {
   Assembly(const std::vector<Root>& roots, const std::vector<LocalModule>& modules,
            const FolderContent& own, const std::optional<Target>& target,
            const std::shared_ptr<FolderReader>& reader)
-      : order_(root_order(roots)), target_(target), saved_in_(reader->folder()) {
-    if (own.is_laid_over) hand_written_.emplace(reader);
+      : order_(root_order(roots)),
+        target_(target),
+        saved_in_(reader->folder()),
+        handed_back_{own.handed_back} {
     std::map<std::string, const FolderContent*> folders;
     for (const Root& root : roots) claim_folder(folders, root.content());
     for (const LocalModule& module : modules) claim_folder(folders, module.content());
     for (const LocalModule& module : modules) modules_.insert(module.path());
+    for (const auto& folder : folders) handed_back_.folders.insert(folder.second->path);
+    if (own.is_laid_over) hand_written_.emplace(reader, handed_back_);
     add_folder(own);
     for (const auto& [path, file] : files_) loose_.insert(path);
     for (const auto& [path, document] : documents_) loose_.insert(path);
@@ -114,8 +118,11 @@ class Assembly {
   /// Assembles a folder without those that it calls and reads.
   /// @param directory The option of that name.
   explicit Assembly(const FolderContent& folder, const std::string& directory = {})
-      : order_{folder.path}, saved_in_(saved_folder_of(folder, order_, directory)) {
-    if (folder.is_laid_over) hand_written_.emplace(std::make_shared<FolderReader>(saved_in_));
+      : order_{folder.path},
+        saved_in_(saved_folder_of(folder, order_, directory)),
+        handed_back_{folder.handed_back, {folder.path}} {
+    if (folder.is_laid_over)
+      hand_written_.emplace(std::make_shared<FolderReader>(saved_in_), handed_back_);
     for (const FolderLink& call : folder.calls) modules_.insert(call.path);
     add_folder(folder);
   }
@@ -127,6 +134,7 @@ class Assembly {
   [[nodiscard]] const HandWrittenFiles* hand_written() const noexcept {
     return hand_written_ ? &*hand_written_ : nullptr;
   }
+  [[nodiscard]] const HandedBack& handed_back() const noexcept { return handed_back_; }
   [[nodiscard]] const std::optional<Target>& target() const noexcept { return target_; }
   /// Returns whether a file was added to the project itself, and not to a root or module.
   [[nodiscard]] bool is_loose(const std::string& path) const { return loose_.contains(path); }
@@ -363,6 +371,7 @@ class Assembly {
   std::optional<Target> target_{};
   std::shared_ptr<const Schemas> schemas_{};
   std::string saved_in_{};
+  HandedBack handed_back_{};
   std::optional<HandWrittenFiles> hand_written_{};
   mutable std::map<std::string, std::set<std::string>> calls_{};
   std::list<FolderContent> completed_{};

@@ -75,6 +75,8 @@ struct FolderContent {
   std::string saved_in{};
   /// Whether `Project::laid_over` has named it.
   bool is_laid_over = false;
+  /// The paths that `Project::hand_back` has named.
+  std::set<std::string> handed_back{};
   /// Only a project's own folder has these.
   std::vector<MovedScope> moved_scopes{};
   /// Whether `Root::partial_backend` was called.

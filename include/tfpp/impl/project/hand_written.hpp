@@ -16,17 +16,32 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+/// The files that `Project::hand_back` keeps.
+struct HandedBack {
+  std::set<std::string> paths{};
+  /// The roots and modules of the program. They stay generated inside a folder among `paths`.
+  std::set<std::string> folders{};
+
+  [[nodiscard]] bool has(std::string path) const {
+    while (path != "." && !paths.contains(path) && !folders.contains(path)) path = folder_of(path);
+    return paths.contains(path);
+  }
+};
+
 /// The files of a project's folder that a save leaves alone; see `Project::laid_over`.
 class HandWrittenFiles {
  public:
   /// @throws Error if the manifest is damaged.
-  explicit HandWrittenFiles(std::shared_ptr<FolderReader> reader) : reader_(std::move(reader)) {
+  explicit HandWrittenFiles(std::shared_ptr<FolderReader> reader,
+                            const HandedBack& handed_back = {})
+      : reader_(std::move(reader)) {
     const std::optional<FileText>& text = reader_->text(std::string(manifest_file));
     if (!text) return;
     // The save says what to do about a conflict, and then starts from our side.
     const Manifest manifest =
         Manifest::parse(side_of_conflict(text->str(), '<'), reader_->path_of(manifest_file));
     for (const auto& file : manifest.files) generated_.insert(file.first);
+    std::erase_if(generated_, [&](const std::string& path) { return handed_back.has(path); });
   }
 
   [[nodiscard]] FolderReader& reader() const noexcept { return *reader_; }

@@ -59,7 +59,15 @@ TFPP_INLINE Project& Project::laid_over(const PathText& folder) TFPP_LIFETIMEBOU
   return saved_in(folder);
 }
 
+TFPP_INLINE Project& Project::hand_back(std::string_view path) TFPP_LIFETIMEBOUND {
+  own_.own_content().handed_back.insert(path == "." ? "." : detail::checked_path(path));
+  for (Root& root : roots_) locate(root.own_content());
+  for (LocalModule& module : modules_) locate(module.own_content());
+  return *this;
+}
+
 TFPP_INLINE void Project::locate(detail::FolderContent& folder) const {
+  folder.handed_back = own_.content().handed_back;
   folder.saved_in = own_.content().saved_in;
   folder.is_laid_over = own_.content().is_laid_over;
 }

@@ -19,6 +19,7 @@ TFPP_INLINE std::string SaveReport::text() const {
   };
   for (const std::string& path : written) add("write  ", path, "\n");
   for (const std::string& path : removed) add("remove ", path, "\n");
+  for (const std::string& path : handed_back) add("keep   ", path, " (now hand-written)\n");
   for (const std::string& path : skipped) add("skip   ", path, " (a state is not copied)\n");
   out += detail::doubts_text(*this);
   return out + detail::joined({std::to_string(written.size()), " written, ",

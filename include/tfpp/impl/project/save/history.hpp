@@ -101,6 +101,15 @@ struct History {
   std::map<std::string, std::string> originals{};
   /// Whether the digests were read from a manifest of version 1.
   bool is_migrated = false;
+
+  void forget(const std::string& root) {
+    for (std::vector<RecordedMove>* list : {&moves, &missing_moves})
+      std::erase_if(*list, [&](const RecordedMove& move) { return move.root == root; });
+    deleted.erase(root);
+    blocks.erase(root);
+    states.erase(root);
+    hand_written.erase(root);
+  }
 };
 
 /// An object that `refuse_losses` protects.

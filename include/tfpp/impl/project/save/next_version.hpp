@@ -109,6 +109,8 @@ inline NextVersion next_version(Assembly& assembly, FileContents rendered, const
     next.findings.warnings.push_back("the project copies its own output, such as " +
                                      saved.copied_output() +
                                      "; save it outside the source of the copy");
+  for (const std::string& path : saved.handed_back())
+    next.findings.unrecorded.insert(path + " is handed back");
   const auto exists = [&](const auto& file) {
     return file.second.is_rendered && saved.has(file.first);
   };
@@ -132,6 +134,7 @@ inline SaveReport report_of(const FolderUpdate& update, const SaveFindings& find
   SaveReport report = update.report();
   report.unchanged.insert(report.unchanged.end(), saved.spared().begin(), saved.spared().end());
   std::sort(report.unchanged.begin(), report.unchanged.end());
+  report.handed_back = saved.handed_back();
   report.moves = findings.moves;
   report.warnings.insert(report.warnings.begin(), findings.warnings.begin(),
                          findings.warnings.end());

@@ -54,6 +54,7 @@ class SavedFolder {
       committed_.files = manifest_.files;
     }
     take_over_originals();
+    hand_back(assembly.handed_back());
     for (const std::string& root : assembly.order())
       if (!is_mixed() && !next_.contains(path_in(root, moved_file))) adopt_moves(root, version);
     spare_sources(next_);
@@ -213,6 +214,11 @@ class SavedFolder {
     return next;
   }
 
+  /// Returns the files that this save takes out of the manifest, and keeps.
+  [[nodiscard]] const std::vector<std::string>& handed_back() const noexcept {
+    return handed_back_;
+  }
+
   /// Returns a generated file that is the source of a copy, if any.
   [[nodiscard]] const std::string& copied_output() const noexcept { return copied_output_; }
 
@@ -267,6 +273,21 @@ class SavedFolder {
       if (original)
         for (Manifest* each : {&manifest_, &committed_})
           each->files[file.first].push_back(original.mapped());
+    }
+  }
+
+  /// Continues as if no save had written these files.
+  void hand_back(const HandedBack& files) {
+    for (const std::string& path : files.paths) {
+      if (next_.contains(path) || files.folders.contains(path))
+        fail({"cannot hand back ", path, ", because the program still has it; remove it there"});
+    }
+    for (const auto& [path, fingerprints] : manifest_.files)
+      if (files.has(path) && !next_.contains(path) && has(path)) handed_back_.push_back(path);
+    for (const std::string& path : handed_back_) {
+      for (Manifest* each : {&manifest_, &committed_}) each->files.erase(path);
+      const std::string root = folder_of(path);
+      if (!files.folders.contains(root) && !has_generated_in(root)) manifest_.history.forget(root);
     }
   }
 
@@ -368,6 +389,7 @@ class SavedFolder {
   std::map<std::string, std::optional<FileText>> former_{};
   std::set<std::string> draft_moves_{};
   std::set<std::string> spared_{};
+  std::vector<std::string> handed_back_{};
   std::string copied_output_{};
 };
 
