@@ -43,6 +43,11 @@ struct Coverage {
       while (path != "." && !folders.contains(path)) path = folder_of(path);
       if (folders.contains(path)) pending.push_back(path);
     }
+    // A save may take the last generated file from a folder.
+    const std::set<std::string> own(assembly.order().begin(), assembly.order().end());
+    for (const std::string& path : files->generated())
+      if (own.contains(folder_of(path)) || assembly.has_module(folder_of(path)))
+        pending.push_back(folder_of(path));
     std::set<std::string> reached;
     while (!pending.empty()) {
       const auto [folder, is_new] = reached.insert(std::move(pending.back()));

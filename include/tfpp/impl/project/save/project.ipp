@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/project/assembly.hpp>
 #include <tfpp/impl/project/save/accepted_losses.hpp>
+#include <tfpp/impl/project/save/departed_folders.hpp>
 #include <tfpp/impl/project/save/folder_update.hpp>
 #include <tfpp/impl/project/save/next_version.hpp>
 #include <tfpp/impl/project/save/save_outcome.hpp>
@@ -65,6 +66,12 @@ TFPP_INLINE SaveOutcome save_project(const Project& project, const std::string& 
     reader = std::make_shared<FolderReader>(folder);
   }
   const SavedFolder saved(reader, files, assembly, version_of_new_moves(options));
+  if (options.refuse_losses || saved.is_laid_over()) {
+    if (const auto whole = with_departed_folders(project, assembly, files, saved)) {
+      lock.reset();
+      return save_project(*whole, folder, options);
+    }
+  }
 
   const NextVersion next = next_version(assembly, std::move(files), saved, options);
   FolderUpdate update(saved, next.files, options.dry_run,

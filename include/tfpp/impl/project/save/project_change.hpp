@@ -27,7 +27,8 @@ class ProjectChange {
       : context_(std::move(context)),
         earlier_(context_.saved.is_mixed() ? next : context_.saved.files(next)),
         before_(context_, earlier_, amendments(earlier_, next, assembly)),
-        after_(context_, context_.saved.with_kept_line_ends(next)) {
+        after_(context_, context_.saved.with_kept_line_ends(next),
+               emptied_modules(assembly, next)) {
     const SavedFolder& saved = context_.saved;
     for (const std::string& root : assembly.order()) after_.files().create(root);
     for (const std::string& root : assembly.order()) after_.files().load(root);
@@ -81,6 +82,18 @@ class ProjectChange {
                                         const Assembly& assembly) const {
     if (!context_.saved.is_laid_over()) return {};
     return ExchangedBlocks::amendments(earlier, next, context_.saved, assembly.modules());
+  }
+
+  /// Returns an empty file for each module that loses one. Without any file, the module would count
+  /// as unreadable, and its objects as unknown instead of lost.
+  [[nodiscard]] FileContents emptied_modules(const Assembly& assembly,
+                                             const FileContents& next) const {
+    FileContents out;
+    for (const auto& [path, content] : earlier_)
+      if (FileName(path).is_configuration() && !next.contains(path) &&
+          assembly.has_module(folder_of(path)))
+        out.try_emplace(path_in(folder_of(path), "tfpp-emptied.tf"));
+    return out;
   }
 
   std::set<std::string> roots_among(std::set<std::string> folders, const Assembly& assembly,

@@ -217,7 +217,8 @@ class ProjectVersion {
     if (recorded.contains(path)) return true;
     if (hand_written_.contains(path) || saved_.history().hand_written.contains(path)) return false;
     const bool stays = next.files_.folders().contains(path);
-    if (!state_of(path).is_evident()) return recorded.empty() && !stays && !files_.is_called(path);
+    if (!state_of(path).is_evident())
+      return recorded.empty() && !stays && !files_.is_called(path) && !next.files_.is_called(path);
     if (stays && !recorded.empty()) return next.files_.is_called(path) && !files_.is_called(path);
     // A hand-written root may get some of its files from the project.
     return (recorded.empty() && !stays) || !has_objects(saved_.with_own_files({path}), target_);
