@@ -147,8 +147,8 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
   ///   replaced or removed, if the source of a copy would change, if a link leads out of the
   ///   folder, if a file is in the way of a directory or the reverse, if a module or root is
   ///   missing, if roots form a cycle or have one state, if a backend cannot be read by another
-  ///   root, if a document cannot be written, or if `refuse_losses` finds a loss. Also if a system
-  ///   call fails.
+  ///   root, if a document cannot be written, or if `refuse_losses` or `refuse_deletions` finds a
+  ///   loss. Also if a system call fails.
   SaveReport save(const PathText& folder, const ProjectOptions& options = {}) const;
 
   /// Passes if `save` would change nothing, and the manifest exists. Otherwise the message says how
@@ -209,9 +209,10 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
 [[nodiscard]] Project conform(const Project& project, const Schemas& schemas);
 
 /// Saves `project` as the `main` of a generator does: in the folder that `Project::laid_over` or
-/// `Project::saved_in` has named, and with `options`. In `argc` and `argv`, the only argument is
-/// `--overwrite-edits`, which sets the option of that name. Prints the report or the error, and
-/// returns the exit status: 0, 1 for an error, or 2 for another argument.
+/// `Project::saved_in` has named, and with `options`. In `argc` and `argv`, the argument
+/// `--overwrite-edits` sets the option of that name, and `--allow-deletions` clears
+/// `refuse_deletions`. Prints the report or the error, and returns the exit status: 0, 1 for an
+/// error, or 2 for another argument.
 ///
 ///     int main(int argc, char** argv) { return save_as_command(project(), {}, argc, argv); }
 [[nodiscard]] int save_as_command(const Project& project, ProjectOptions options, int argc,

@@ -70,7 +70,7 @@ struct SaveReport {
   /// objects, the states that stay behind, and the blocks that an edit of a secret may change
   /// unnoticed.
   std::vector<std::string> warnings{};
-  /// For a dry run with `refuse_losses`: a line for each loss that would stop the save.
+  /// For a dry run: a line for each loss or deletion that would stop the save.
   std::vector<std::string> unaccepted{};
   /// The files that are hand-written from now on; see `Project::hand_back`.
   std::vector<std::string> handed_back{};

@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/project/assembly.hpp>
 #include <tfpp/impl/project/save/accepted_losses.hpp>
+#include <tfpp/impl/project/save/deleted_files.hpp>
 #include <tfpp/impl/project/save/departed_folders.hpp>
 #include <tfpp/impl/project/save/folder_update.hpp>
 #include <tfpp/impl/project/save/next_version.hpp>
@@ -46,8 +47,23 @@ inline std::vector<std::string> skipped_states_of(const Project& project) {
   return {paths.begin(), paths.end()};
 }
 
+/// Adds the losses and deletions that stop a save to `report`, and returns their message.
+inline std::string add_refusals(SaveReport& report, const Refusal& losses,
+                                const DeletedFiles& deleted, const std::string& command) {
+  report.unaccepted = losses.lines();
+  std::string out = report.unaccepted.empty() ? "" : losses.text();
+  for (const std::string& path : deleted.refused())
+    report.unaccepted.push_back(text::printable(path) + ": the file would be deleted");
+  if (!deleted.refused().empty()) {
+    if (!out.empty()) out += '\n';
+    out += deleted.text(command.empty() ? "save once without ProjectOptions::refuse_deletions."
+                                        : joined({"run ", command, " --allow-deletions"}));
+  }
+  return out + deleted.advice();
+}
+
 TFPP_INLINE SaveOutcome save_project(const Project& project, const std::string& folder,
-                                     const ProjectOptions& options) {
+                                     const ProjectOptions& options, const std::string& command) {
   if (folder.empty())
     throw Error("cannot save a project without a folder; write \".\" for the current one");
   if (options.refuse_losses && !options.moves)
@@ -69,18 +85,19 @@ TFPP_INLINE SaveOutcome save_project(const Project& project, const std::string& 
   if (options.refuse_losses || saved.is_laid_over()) {
     if (const auto whole = with_departed_folders(project, assembly, files, saved)) {
       lock.reset();
-      return save_project(*whole, folder, options);
+      return save_project(*whole, folder, options, command);
     }
   }
 
   const NextVersion next = next_version(assembly, std::move(files), saved, options);
   FolderUpdate update(saved, next.files, options.dry_run,
                       assembly.schemas_for(options.write.schemas.get()));
-  const Refusal refusal(next.findings.losses, options);
   SaveReport report = report_of(update, next.findings, saved, options.dry_run);
   report.skipped = skipped_states_of(project);
-  report.unaccepted = refusal.lines();
-  if (options.dry_run) return {std::move(report), refusal.text()};
+  const DeletedFiles deleted(report.removed, next.files, saved, options);
+  const std::string refusal =
+      add_refusals(report, {next.findings.losses, options}, deleted, command);
+  if (options.dry_run) return {std::move(report), refusal};
 
   const std::string start = joined({"cannot save the project in ", text::printable(folder), ": "});
   if (!report.edited.empty() && !options.overwrite_edits) {
@@ -90,9 +107,9 @@ TFPP_INLINE SaveOutcome save_project(const Project& project, const std::string& 
          "which keeps all moves\n",
          update.edits()});
     message.pop_back();
-    throw NeedsOverwrite(message);
+    throw NeedsOverwrite(message + deleted.advice());
   }
-  if (!report.unaccepted.empty()) throw Error(start + refusal.text());
+  if (!report.unaccepted.empty()) throw Error(start + refusal);
   update.commit(history_to_commit(next, saved, report), report);
   return {std::move(report)};
 }
@@ -110,13 +127,22 @@ TFPP_INLINE int save_as_command(const Project& project, ProjectOptions options, 
   };
   const std::string command = detail::shell_word(argc > 0 ? argv[0] : "generate");
   constexpr std::string_view flag = "--overwrite-edits";
-  if (argc > 2 || (argc == 2 && argv[1] != flag))
-    return print(stderr, detail::joined({"usage: ", command, " [", flag, "]\n"}), 2);
-  options.overwrite_edits = options.overwrite_edits || argc == 2;
+  for (int i = 1; i < argc; ++i) {
+    const std::string_view argument = argv[i];
+    if (argument == flag) {
+      options.overwrite_edits = true;
+    } else if (argument == "--allow-deletions") {
+      options.refuse_deletions = false;
+    } else {
+      return print(stderr,
+                   detail::joined({"usage: ", command, " [", flag, "] [--allow-deletions]\n"}), 2);
+    }
+  }
   try {
     const std::string& folder = project.own_files().saved_in;
     if (folder.empty()) throw Error("the project has no folder; name it with Project::laid_over");
-    return print(stdout, project.save(folder, options).text(), 0);
+    const SaveReport report = detail::save_project(project, folder, options, command).report;
+    return print(stdout, report.text(), 0);
   } catch (const detail::NeedsOverwrite& error) {
     return print(stderr,
                  detail::joined({error.what(), "\nTo save with overwrite_edits, run ", command, " ",

@@ -17,8 +17,9 @@ struct SaveOutcome {
 };
 
 /// Does what `Project::save` does.
+/// @param command The generator that the messages tell the user to run, if there is one.
 SaveOutcome save_project(const Project& project, const std::string& folder,
-                         const ProjectOptions& options);
+                         const ProjectOptions& options, const std::string& command = {});
 
 }  // namespace detail
 }  // namespace v1

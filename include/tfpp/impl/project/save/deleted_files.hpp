@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/project/save/accepted_losses.hpp>
+#include <tfpp/impl/project/save/saved_folder.hpp>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The configuration files that a save would delete; see `ProjectOptions::refuse_deletions`.
+class DeletedFiles {
+ public:
+  /// @param next All that the save writes, with the moves.
+  DeletedFiles(const std::vector<std::string>& removed, const FileContents& next,
+               const SavedFolder& saved, const ProjectOptions& options) {
+    std::map<std::string, Names> kept;
+    for (const std::string& path : removed) {
+      if (!FileName(path).is_configuration() || is_derived(path)) continue;
+      if (first_.empty()) first_ = path;
+      if (!options.refuse_deletions) break;
+      const std::string folder = folder_of(path);
+      if (!kept.contains(folder)) kept[folder] = names_after(folder, next, saved);
+      const auto vanishes = [&](const std::string& name) {
+        return !kept[folder].contains(name) && !accepts_loss(options, folder, name);
+      };
+      if (std::ranges::any_of(names_in(path, saved.text(path).value_or(FileText())), vanishes))
+        refused_.push_back(path);
+    }
+  }
+
+  /// Returns the files whose contents would vanish, if the options forbid that.
+  [[nodiscard]] const std::vector<std::string>& refused() const noexcept { return refused_; }
+
+  /// Returns the part of a message that lists them.
+  /// @param remedy How to save without this refusal.
+  [[nodiscard]] std::string text(std::string_view remedy) const {
+    std::string out =
+        "The save would delete these files, whose contents are not in this program:\n";
+    for (const std::string& path : refused_) append_lines(out, path + '\n');
+    return joined({out,
+                   "If the program is out of date, build it again. If another program generates "
+                   "them, join the two, because a folder has only one project.\nTo delete them, ",
+                   remedy});
+  }
+
+  /// Returns the line that ends any refusal of a save that deletes a file, or nothing.
+  [[nodiscard]] std::string advice() const {
+    if (first_.empty()) return {};
+    return joined(
+        {"\nTo keep a file that has left the program, and maintain it by hand, add "
+         "project.hand_back(\"",
+         text::printable(refused_.empty() ? first_ : refused_.front()),
+         "\"). The call also takes the folder of a root or module."});
+  }
+
+ private:
+  using Names = std::set<std::string>;
+
+  /// Returns whether tfpp works out a file from the others.
+  static bool is_derived(std::string_view path) {
+    const std::string_view name = path.substr(path.rfind('/') + 1);
+    return name == moved_file || name == moved_scopes_file || name == remote_state_file ||
+           name == shared_outputs_file;
+  }
+
+  static void add_settings(Names& out, const std::string& start, const BlockView& block) {
+    out.insert(start);
+    for (const ArgumentView& argument : block.arguments())
+      out.insert(joined({start, " ", argument.name}));
+    for (const BlockView& part : block.blocks())
+      add_settings(out, joined({start, " ", part.type()}), part);
+  }
+
+  /// Returns a name for each thing that a file declares. A `moved` or `removed` block stands for
+  /// its old address. A file with errors or without blocks is one thing.
+  static Names names_in(const std::string& path, const FileText& content) {
+    const Loaded file = load(content.str(), {.name = path});
+    if (!file || file->blocks().empty()) return {content.digest()};
+    const std::string_view kind = is_override_name(path) ? "override " : "";
+    Names out;
+    for (const BlockView& block : file->blocks()) {
+      const auto address = [&](std::string_view name) {
+        return block.get(name).try_as<std::string>().value_or("");
+      };
+      if (block.label_count() != 0) {
+        out.insert(joined({kind, block.address()}));
+      } else if (block.row() == grammar::moved_block || block.row() == grammar::removed_block) {
+        out.insert(address("from"));
+      } else {
+        const bool is_import = block.row() == grammar::import_block;
+        add_settings(out, joined({kind, block.type(), is_import ? address("to") : ""}), block);
+      }
+    }
+    return out;
+  }
+
+  static Names names_after(const std::string& folder, const FileContents& next,
+                           const SavedFolder& saved) {
+    // An empty file has nothing to lose.
+    Names out{FileText("").digest()};
+    const std::string start = path_in(folder, "");
+    for (auto at = next.lower_bound(start); at != next.end() && at->first.starts_with(start); ++at)
+      if (folder_of(at->first) == folder && FileName(at->first).is_configuration())
+        out.merge(names_in(at->first, at->second.text));
+    for (const auto& [name, content] : saved.with_own_files({folder}).files)
+      if (!next.contains(start + name)) out.merge(names_in(name, content.text));
+    return out;
+  }
+
+  std::string first_{};
+  std::vector<std::string> refused_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
