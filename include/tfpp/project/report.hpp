@@ -74,6 +74,8 @@ struct SaveReport {
   std::vector<std::string> unaccepted{};
   /// The files that are hand-written from now on; see `Project::hand_back`.
   std::vector<std::string> handed_back{};
+  /// What `overwrite_edits` has discarded: how each `edited` file differed, with secrets hidden.
+  std::string discarded{};
 
   /// Returns whether any file is written or removed.
   [[nodiscard]] bool has_changes() const noexcept { return !written.empty() || !removed.empty(); }

@@ -38,9 +38,12 @@ class HandWrittenFiles {
     const std::optional<FileText>& text = reader_->text(std::string(manifest_file));
     if (!text) return;
     // The save says what to do about a conflict, and then starts from our side.
-    const Manifest manifest =
-        Manifest::parse(side_of_conflict(text->str(), '<'), reader_->path_of(manifest_file));
-    for (const auto& file : manifest.files) generated_.insert(file.first);
+    if (has_conflict(text->str())) {
+      generated_ = Manifest::files_in_conflict(text->str());
+    } else {
+      const Manifest manifest = Manifest::parse(text->str(), reader_->path_of(manifest_file));
+      for (const auto& file : manifest.files) generated_.insert(file.first);
+    }
     std::erase_if(generated_, [&](const std::string& path) { return handed_back.has(path); });
   }
 

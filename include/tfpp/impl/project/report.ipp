@@ -14,6 +14,7 @@ inline namespace v1 {
 
 TFPP_INLINE std::string SaveReport::text() const {
   std::string out = detail::losses_text(*this);
+  if (!discarded.empty()) out += "discarded these changes:\n" + discarded;
   const auto add = [&](std::string_view before, std::string_view path, std::string_view after) {
     out += detail::joined({before, detail::text::printable(path), after});
   };

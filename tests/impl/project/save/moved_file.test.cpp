@@ -118,7 +118,7 @@ BOOST_AUTO_TEST_CASE(a_conflict_in_the_manifest_gives_the_commands) {
   git.conflict_in(".tfpp-manifest.json");
   BOOST_TEST(tfpp_test::rejects(
       [&] { return git.merged.save(git.ours.path(), strict()); },
-      {"git checkout --ours", ".tfpp-manifest.json", "overwrite_edits", "git add"}));
+      {"git checkout --ours", ".tfpp-manifest.json", "save the project again", "git add"}));
 }
 
 BOOST_AUTO_TEST_CASE(overwriting_keeps_a_move_that_was_written_by_hand) {

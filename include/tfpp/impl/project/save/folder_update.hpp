@@ -62,13 +62,15 @@ class FolderUpdate {
   [[nodiscard]] std::string edits() {
     std::string out;
     for (const std::string& path : report_.edited) {
-      const auto wanted = files_.find(path);
-      const std::optional<FileText>& found = saved_.text(path);
-      if (wanted == files_.end() || !found || has_conflict(found->str()) ||
-          wanted->second.mode.withheld != 0)
-        continue;
-      out += joined({"from the program's ", path, " to the one in the folder:\n"});
-      append_lines(out, differences().of(path, wanted->second.text.str(), found->str()));
+      const std::string found = saved_.text(path).value_or(FileText()).str();
+      if (has_conflict(found)) {
+        out +=
+            edit_of(path, SavedFolder::side_of(path, found, '<').str(), "our side of its conflict");
+        out += edit_of(path, SavedFolder::side_of(path, found, '=').str(),
+                       "their side of its conflict");
+      } else {
+        out += edit_of(path, found, "the one in the folder");
+      }
     }
     return out;
   }
@@ -122,6 +124,38 @@ class FolderUpdate {
   }
 
  private:
+  /// @param version Says where the text was `found`.
+  std::string edit_of(const std::string& path, const std::string& found, std::string_view version) {
+    const auto wanted = files_.find(path);
+    std::string lines(lines_not_shown);
+    std::string out;
+    if (wanted != files_.end()) {
+      if (wanted->second.text.str() == found) return out;
+      out = joined({"from the program's ", text::printable(path), " to ", version, ":\n"});
+      if (wanted->second.mode.withheld == 0)
+        lines = differences().of(path, wanted->second.text.str(), found);
+    } else {
+      out = joined({"the program has no ", text::printable(path), ", so a save removes it; ",
+                    version, " has:\n"});
+      // Only the program knew whether the file is private, so its mode decides.
+      if (FileName(path).is_configuration() && (system::access_of(prefix_ + path).mode & 077U) != 0)
+        lines = differences().of(path, path.ends_with(".json") ? "{}" : "", found);
+    }
+    append_lines(out, lines);
+    return out;
+  }
+
+  /// Returns whether a file has a merge conflict, and neither side has an edit to lose.
+  [[nodiscard]] bool is_settled(const std::string& path, const FileText& found,
+                                const FileContent* content) const {
+    const auto is_known = [&](char sign) {
+      FileText side = SavedFolder::side_of(path, found.str(), sign);
+      return (content != nullptr && side == content->text) ||
+             manifest_.restore_generated(path, side) || is_followed(path, side, content);
+    };
+    return has_conflict(found.str()) && is_known('<') && is_known('=');
+  }
+
   /// Stands among the fingerprints of a file that was already there, so that no save wrote it.
   static std::string found_mark(const FileText& text) { return "found " + text.digest(); }
 
@@ -151,9 +185,9 @@ class FolderUpdate {
       return;
     }
     const auto is_wanted = [&] { return content != nullptr && existing == content->text; };
-    const bool is_edited = existing && !is_wanted() &&
-                           !manifest_.restore_generated(path, *existing) &&
-                           !is_followed(path, *existing, content);
+    const bool is_edited =
+        existing && !is_wanted() && !manifest_.restore_generated(path, *existing) &&
+        !is_followed(path, *existing, content) && !is_settled(path, *existing, content);
     if (is_wanted()) {
       const system::Access access = system::access_of(prefix_ + path);
       const bool has_mode = content->mode.applied_to(access.mode) == access.mode;

@@ -3,7 +3,6 @@
 
 #include <tfpp/impl/base/file_text.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
-#include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/impl/project/save/history.hpp>
 #include <tfpp/impl/project/save/manifest_version_1.hpp>
@@ -62,16 +61,9 @@ struct Manifest {
       fail({"cannot read the manifest ", path, ": ", reason,
             " Restore it, because it has the recorded moves."});
     };
-    if (!json && has_conflict(*text)) {
-      const std::string shown = text::printable(path);
-      throw NeedsOverwrite(
-          joined({"cannot read the manifest ", shown,
-                  ": it has a merge conflict. These steps keep the moves of both branches:\n",
-                  "  git checkout --ours -- ", shell_quoted(shown), "\n",
-                  "  save once with ProjectOptions::overwrite_edits, which resolves the other "
-                  "generated files\n",
-                  "  git add -- ", shell_quoted(shown.substr(0, shown.rfind('/')))}));
-    }
+    if (!json && has_conflict(*text))
+      fail({"cannot read the manifest ", text::printable(path),
+            ": it has a merge conflict. Run the generator, which prints the steps."});
     if (!json) reject(problems[0].detail);
     const auto version = count_in(json, "version");
     if ((version != 1 && version != 2) || !json["files"].is_object())
@@ -96,6 +88,22 @@ struct Manifest {
     manifest.history.missing_moves = moves_in(json["missing_moves"]);
     manifest.is_pending = is_true_in(json, "pending");
     return manifest;
+  }
+
+  /// Returns the files on our side of a manifest with a merge conflict. This reads lines, because
+  /// Git may leave an entry twice, or without its comma.
+  static std::set<std::string> files_in_conflict(std::string_view conflict) {
+    constexpr std::string_view start = "    \"";
+    const std::string ours = side_of_conflict(conflict, '<');
+    std::set<std::string> out;
+    bool is_in_files = false;
+    for (std::string_view line : text::lines_of(ours)) {
+      if (line.starts_with("  \"")) is_in_files = line.starts_with("  \"files\"");
+      if (!is_in_files || !line.starts_with(start)) continue;
+      line = line.substr(start.size(), line.find("\":") - start.size());
+      if (is_project_path(line)) out.emplace(line);
+    }
+    return out;
   }
 
   [[nodiscard]] bool accepts(std::string_view path, const std::string& fingerprint) const {

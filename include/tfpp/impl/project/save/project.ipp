@@ -2,11 +2,13 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/project/assembly.hpp>
 #include <tfpp/impl/project/save/accepted_losses.hpp>
 #include <tfpp/impl/project/save/deleted_files.hpp>
 #include <tfpp/impl/project/save/departed_folders.hpp>
 #include <tfpp/impl/project/save/folder_update.hpp>
+#include <tfpp/impl/project/save/merge_steps.hpp>
 #include <tfpp/impl/project/save/next_version.hpp>
 #include <tfpp/impl/project/save/save_outcome.hpp>
 #include <tfpp/impl/project/states/apply_check.hpp>
@@ -81,6 +83,7 @@ TFPP_INLINE SaveOutcome save_project(const Project& project, const std::string& 
     lock.emplace(folder, options.dry_run);
     reader = std::make_shared<FolderReader>(folder);
   }
+  require_merged_manifest(reader, assembly, files, command);
   const SavedFolder saved(reader, files, assembly, version_of_new_moves(options));
   if (options.refuse_losses || saved.is_laid_over()) {
     if (const auto whole = with_departed_folders(project, assembly, files, saved)) {
@@ -101,15 +104,17 @@ TFPP_INLINE SaveOutcome save_project(const Project& project, const std::string& 
 
   const std::string start = joined({"cannot save the project in ", text::printable(folder), ": "});
   if (!report.edited.empty() && !options.overwrite_edits) {
-    std::string message = joined(
-        {start, "someone else wrote or changed ", text::printable(listed(report.edited)),
-         "; move any changes into the program and save with ProjectOptions::overwrite_edits, "
-         "which keeps all moves\n",
-         update.edits()});
+    std::string message =
+        joined({start, "someone else wrote or changed ", text::printable(listed(report.edited)),
+                "; move the changes that you want into the program, and save again. To discard the "
+                "others, save with ProjectOptions::overwrite_edits, which keeps all moves\n",
+                update.edits()});
     message.pop_back();
     throw NeedsOverwrite(message + deleted.advice());
   }
   if (!report.unaccepted.empty()) throw Error(start + refusal);
+  report.discarded = update.edits();
+  warn_of_unstaged_moves(report, saved);
   update.commit(history_to_commit(next, saved, report), report);
   return {std::move(report)};
 }
@@ -145,8 +150,8 @@ TFPP_INLINE int save_as_command(const Project& project, ProjectOptions options, 
     return print(stdout, report.text(), 0);
   } catch (const detail::NeedsOverwrite& error) {
     return print(stderr,
-                 detail::joined({error.what(), "\nTo save with overwrite_edits, run ", command, " ",
-                                 flag, "\n"}),
+                 detail::joined(
+                     {error.what(), "\nTo discard these changes, run ", command, " ", flag, "\n"}),
                  1);
   } catch (const std::exception& error) {
     return print(stderr, detail::joined({error.what(), "\n"}), 1);

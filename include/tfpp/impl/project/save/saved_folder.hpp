@@ -156,9 +156,16 @@ class SavedFolder {
     for (const auto& [path, fingerprints] : manifest_.files) {
       const std::optional<FileText>& found = committed_text(path);
       if (found && FileName(path).suffixes != nullptr && has_conflict(found->str()))
-        out[path].text = without_repeated_blocks(path, side_of_conflict(found->str(), side));
+        out[path].text = side_of(path, found->str(), side);
     }
     return out;
+  }
+
+  /// Returns one side of the `conflict` in the file at `path`.
+  static FileText side_of(const std::string& path, const std::string& conflict, char side) {
+    const std::string lines = side_of_conflict(conflict, side);
+    return FileName(path).suffixes == nullptr ? FileText(lines)
+                                              : without_repeated_blocks(path, lines);
   }
 
   /// Returns `next` as a save leaves it: a file that differs only in its line ends stays. A project
@@ -313,7 +320,7 @@ class SavedFolder {
     for (const RecordedMove& move : moves) known.insert(move.key());
     std::erase_if(file.moves, [&](const RecordedMove& move) { return known.contains(move.key()); });
     moves.insert(moves.end(), file.moves.begin(), file.moves.end());
-    if (file.is_generated() && !file.moves.empty())
+    if (file.is_generated() && (!file.moves.empty() || has_conflict(found->str())))
       manifest_.files[path].push_back(found->digest());
   }
 
