@@ -233,6 +233,13 @@ class Assembly {
     documents_.emplace(path, std::move(document));
   }
 
+  /// Adds a recorded move to a root. A converted root may have a `moved.tf.json` of its own.
+  void add_move(const RecordedMove& move) {
+    const std::string path = path_in(move.root, moved_file);
+    if (!documents_.contains(path)) claim(path);
+    documents_[path].add(block_of(move));
+  }
+
   /// Returns the bytes of every file.
   [[nodiscard]] FileContents render(const WriteOptions& options,
                                     bool with_source_maps = false) const {

@@ -30,12 +30,9 @@ struct NextVersion {
 /// Returns the files of a project, with a `moved.tf.json` in each root that has `moves`.
 inline FileContents rendered_with_moves(Assembly& assembly, const std::vector<RecordedMove>& moves,
                                         const ProjectOptions& options) {
-  ByRoot<Document> documents;
   const std::set<std::string> roots(assembly.order().begin(), assembly.order().end());
   for (const RecordedMove& move : moves)
-    if (roots.contains(move.root)) documents[move.root].add(block_of(move));
-  for (auto& [root, document] : documents)
-    assembly.add_document(path_in(root, moved_file), std::move(document));
+    if (roots.contains(move.root)) assembly.add_move(move);
   return assembly.render(options.write, options.source_map);
 }
 
