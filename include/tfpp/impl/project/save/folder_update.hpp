@@ -100,6 +100,22 @@ class FolderUpdate {
           if (!manifest_.accepts(path, one)) pending.files[path].push_back(one);
       save(pending);
     }
+    try {
+      change_files(finished);
+    } catch (const Error& error) {
+      fail(
+          {error.what(),
+           "; the save has not finished and moves may be missing, so save again before you apply"});
+    }
+    if (saved_.remove_journal()) return;
+    // The next save could say only that there was a report.
+    const int error = errno;
+    fail_file("remove", saved_.path_of(journal_file), error,
+              "; the project was saved: " + report.text());
+  }
+
+ private:
+  void change_files(const Manifest& finished) const {
     // Removal comes first, because a new file may need the name of an old directory, or the
     // reverse.
     for (const std::string& path : report_.removed)
@@ -113,17 +129,11 @@ class FolderUpdate {
         write_project_file(prefix_ + path, content);
     }
     // A manifest of version 1 stays until there is something new to record.
-    if (!history.is_migrated || manifest_.is_pending || report_.has_changes() ||
+    if (!finished.history.is_migrated || manifest_.is_pending || report_.has_changes() ||
         finished.files != manifest_.files)
       save(finished);
-    if (saved_.remove_journal()) return;
-    // The next save could say only that there was a report.
-    const int error = errno;
-    fail_file("remove", saved_.path_of(journal_file), error,
-              "; the project was saved: " + report.text());
   }
 
- private:
   /// @param version Says where the text was `found`.
   std::string edit_of(const std::string& path, const std::string& found, std::string_view version) {
     const auto wanted = files_.find(path);

@@ -147,7 +147,10 @@ TFPP_INLINE int save_as_command(const Project& project, ProjectOptions options, 
     const std::string& folder = project.own_files().saved_in;
     if (folder.empty()) throw Error("the project has no folder; name it with Project::laid_over");
     const SaveReport report = detail::save_project(project, folder, options, command).report;
-    return print(stdout, report.text(), 0);
+    // A copy of a built checkout still saves into the original.
+    const std::string place = PathText(detail::real_path(detail::filesystem_path(folder)));
+    return print(stdout,
+                 detail::joined({"in ", detail::text::printable(place), ":\n", report.text()}), 0);
   } catch (const detail::NeedsOverwrite& error) {
     return print(stderr,
                  detail::joined(
