@@ -527,6 +527,7 @@ tfpp_add_test(laws_judged CONFORMANCE RANDOM
   laws/composition.test.cpp
   laws/deployments.test.cpp
   laws/guards.test.cpp
+  laws/kept_work.test.cpp
   laws/merges.test.cpp
   laws/modules.test.cpp
   laws/syntaxes.test.cpp)

@@ -50,12 +50,12 @@ inline void require_merged_manifest(const std::shared_ptr<FolderReader>& reader,
   std::string staged = manifest;
   for (const std::string& path : files_to_stage(reader, assembly, next))
     staged += ' ' + command_path(*reader, path);
-  fail(
+  throw Error(joined(
       {"cannot read the manifest ", text::printable(reader->path_of(name)),
        ": it has a merge conflict. These steps keep the moves of both branches. If the save stops, "
        "do what it says before you go on.\n  git checkout --ours -- ",
        manifest, "\n  ", command.empty() ? "save the project again" : command, "\n  git add -- ",
-       staged});
+       staged}));
 }
 
 /// The steps of a merge cannot name a `moved.tf.json` that only their save creates.
