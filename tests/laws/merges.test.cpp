@@ -20,6 +20,7 @@
 #include <map>
 #include <regex>
 #include <set>
+#include <sstream>
 #include <string>
 #include <utility>
 #include <vector>
@@ -89,10 +90,7 @@ struct Program {
   }
 
   [[nodiscard]] ProjectOptions options() const {
-    return {.overwrite_edits = true,
-            .moves = MoveHistory{},
-            .refuse_losses = true,
-            .accepted_losses = accepted};
+    return {.moves = MoveHistory{}, .refuse_losses = true, .accepted_losses = accepted};
   }
 
   /// Saves as a user does who knows which objects are the same. Returns the report.
@@ -116,7 +114,18 @@ struct Program {
         accepted.push_back(address);
       }
     }
-    return project(folder).save(folder, options()).text();
+    ProjectOptions given = options();
+    try {
+      return project(folder).save(folder, given).text();
+    } catch (const Error& error) {
+      // No one edits by hand here, so the user discards what the save shows.
+      given.overwrite_edits =
+          std::string(error.what()).find("overwrite_edits") != std::string::npos;
+    }
+    SaveReport report = project(folder).save(folder, given);
+    // An address among the discarded lines is no notice of a loss.
+    report.discarded.clear();
+    return report.text();
   }
 
   void change(Random& random, const std::string& mark, int new_number) {
@@ -190,6 +199,26 @@ struct Tally {
   std::size_t unconnected = 0;
 };
 
+/// Runs the steps that a save prints, and returns its report.
+std::string resolve(const Repository& repository, Program& program) {
+  const std::filesystem::path folder = repository.folder();
+  std::istringstream steps;
+  try {
+    return program.save(folder);
+  } catch (const Error& error) {
+    steps.str(error.what());
+  }
+  std::string report;
+  for (std::string line; std::getline(steps, line);) {
+    if (line.starts_with("  git ")) BOOST_TEST_REQUIRE(repository.git(line.substr(6)), line);
+    if (line == "  save the project again") report = program.save(folder);
+  }
+  if (std::smatch more; std::regex_search(report, more, std::regex("run git (add .*)")))
+    BOOST_TEST_REQUIRE(repository.git(more[1]));
+  BOOST_TEST(!repository.git("status --porcelain | grep '^.[^ ]'"), steps.str() << report);
+  return report;
+}
+
 void try_branches(Random& random, std::size_t round, Tally& tally) {
   Program base{.is_sorted = random.flip(),
                .has_moves_first = random.flip(),
@@ -227,8 +256,7 @@ void try_branches(Random& random, std::size_t round, Tally& tally) {
   bool is_done = repository.git(command);
   for (int stops = 0; !is_done; ++stops) {
     BOOST_TEST_REQUIRE(stops < 5);
-    BOOST_TEST_REQUIRE(repository.git("checkout --ours -- out/.tfpp-manifest.json"));
-    said += result.save(folder);
+    said += resolve(repository, result);
     repository.commit();
     is_done = verb == "merge" || repository.git(verb + " --continue") ||
               !repository.git("status --porcelain | grep -q .");
