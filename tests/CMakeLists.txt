@@ -271,6 +271,7 @@ tfpp_add_test(load RANDOM
   impl/files/places/path_finder.test.cpp
   impl/files/rewrite/blocks.test.cpp
   impl/files/rewrite/edits.test.cpp
+  impl/files/rewrite/expression_rewriter.test.cpp
   impl/files/rewrite/hcl_rewriter.test.cpp
   impl/files/rewrite/random.test.cpp
   impl/language/diagnostic/printed_text.test.cpp

@@ -72,12 +72,24 @@ class HclEditor {
     return (std::min)(text_.find('\n', next_on_line(at)), text_.size() - 1) + 1;
   }
 
+  /// Formats whole lines with the file's indentation and line endings.
+  std::string styled(std::string_view piece, std::string_view margin) {
+    LineStyle style = style_;
+    style.margin = margin;
+    std::string out;
+    spacing_.format(piece, out, style);
+    return out;
+  }
+
   /// Replaces part of a line with formatted text.
   /// @param realigns whether to align the neighbors even in a file that is not formatted
   void replace(TextSpan span, std::string_view piece, bool realigns = false) {
     std::string text(piece);
     if (has_line_break(piece))
       text = styled(piece, indentation(span.begin)).substr(indentation(span.begin).size());
+    replace_verbatim(span, std::move(text), realigns);
+  }
+  void replace_verbatim(TextSpan span, std::string text, bool realigns) {
     changes_.replace(span.begin, span.end, std::move(text), realigns ? Rank::item : Rank::in_place);
   }
   /// Inserts a comma before any lines that are inserted at the same offset.
@@ -135,14 +147,6 @@ class HclEditor {
  private:
   using Rank = TextChanges::Rank;
   static constexpr std::size_t npos = std::string_view::npos;
-
-  std::string styled(std::string_view piece, std::string_view margin) {
-    LineStyle style = style_;
-    style.margin = margin;
-    std::string out;
-    spacing_.format(piece, out, style);
-    return out;
-  }
 
   /// Removes each run of lines, together with the blank lines that would no longer separate
   /// anything.

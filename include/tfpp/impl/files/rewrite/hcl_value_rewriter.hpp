@@ -5,6 +5,7 @@
 #include <tfpp/impl/document/write/hcl_value_writer.hpp>
 #include <tfpp/impl/files/load/reload.hpp>
 #include <tfpp/impl/files/rewrite/changed_names.hpp>
+#include <tfpp/impl/files/rewrite/expression_rewriter.hpp>
 #include <tfpp/impl/files/rewrite/hcl_comment_rewriter.hpp>
 #include <tfpp/impl/files/rewrite/hcl_editor.hpp>
 #include <tfpp/impl/files/rewrite/item_matching.hpp>
@@ -112,7 +113,16 @@ class HclValueRewriter {
     if (spells_same(before, after)) return true;
     return !old_.are_inside(before) && !now_.are_inside(after) &&
            comments_in_source(before) == comments_in_source(after) &&
-           (is_same(before, after, reading) || replace_names(before, after));
+           (is_same(before, after, reading) || replace_names(before, after) ||
+            edit_lines(block, before, after, reading));
+  }
+
+  bool edit_lines(BlockRef block, ValueRef before, ValueRef after, grammar::Reading reading) {
+    const TextSpan span = place(before).whole;
+    if (!has_line_break(span.in(editor_.text()))) return false;
+    writer_.enter(block, 0);
+    writer_.write_value(after, reading, Room::one_line);
+    return ExpressionRewriter(editor_, span, writer_.take()).rewrite();
   }
 
   /// Returns the lines of the comments that are a part of an expression's text.
