@@ -6,6 +6,7 @@
 #include <tfpp/impl/files/rewrite/item_matching.hpp>
 #include <tfpp/impl/files/rewrite/json_editor.hpp>
 #include <tfpp/impl/files/rewrite/piece_writer.hpp>
+#include <tfpp/impl/language/hcl/text.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -79,11 +80,22 @@ class BodyRewriter {
     if (spells_same(before, after)) return;
     if (before.is_list() && after.is_list()) return rewrite_list(before, after, place, form);
     if (before.is_object() && after.is_object()) return rewrite_object(before, after, place, form);
+    if (form == TextForm::live && is_respelled(before, after, grammar::Reading::expression)) return;
     editor_.replace(place, PieceWriter::value(after, form));
   }
 
  private:
   static constexpr Id none = JsonLayout::none;
+
+  /// Returns whether the text spells a built value in its own way, such as `${ a }` or `1.0`.
+  [[nodiscard]] bool is_respelled(ValueRef before, ValueRef after, grammar::Reading reading) const {
+    const auto has_comments = [](ValueRef value) {
+      return value.is_expression() &&
+             (value.is_template() ? has_comment_inside(value.text()) : has_comment(value.text()));
+    };
+    return !keeps_order_ && !has_comments(before) && !has_comments(after) &&
+           CanonicalForm<>::same(before, after, reading);
+  }
 
   // Items.
 
@@ -104,9 +116,13 @@ class BodyRewriter {
 
   void rewrite_item(const ItemPlace& before, ChangedItem& changed) {
     const ItemRef old = before.item;
-    if (const ArgumentRef argument = changed.item.as_argument())
+    if (const ArgumentRef argument = changed.item.as_argument()) {
+      if (argument.reading() == grammar::Reading::type_expression &&
+          is_respelled(old.as_argument().value(), argument.value(), argument.reading()))
+        return;
       return rewrite_value(old.as_argument().value(), argument.value(), before.value,
                            PieceWriter::form_of_argument(argument));
+    }
 
     const BlockRef block = changed.item.as_block();
     if (!rename_block(old.as_block(), block, before.value)) {
