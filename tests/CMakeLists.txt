@@ -400,6 +400,7 @@ tfpp_add_test(project RANDOM
   impl/project/save/unmanaged_roots.test.cpp
   impl/project/save/move_recorder.test.cpp
   impl/project/save/moved_file.test.cpp
+  impl/project/save/kept_layout.test.cpp
   impl/project/save/missing_moves.test.cpp
   impl/project/save/rename_advice.test.cpp
   impl/project/save/block_digests.test.cpp

@@ -58,6 +58,10 @@ struct Formatted {
 
 namespace detail {
 
+/// Like `rewrite`, for the file of a project at `path`. New parts are written with `options`.
+std::string rewrite_saved(const std::string& path, const std::string& text,
+                          const Document& document, const WriteOptions& options);
+
 /// Implements `Layout::as_loaded`.
 struct RewriteHeader {
   static void write(Output& out, const Document& document, const WriteOptions& options);

@@ -21,20 +21,28 @@ class ListBlocks {
 
   /// Appends a copy of `block`, which is at the position `at`, and returns it.
   /// @param was_object whether the block was an element of such a list
-  BlockRef append(BlockRef block, const AttributeBlocks& at, bool was_object = false) {
+  /// @param model an earlier version of the block, whose spelling of a list wins
+  /// @param by_default whether a list that `model` lacks becomes blocks
+  BlockRef append(BlockRef block, const AttributeBlocks& at, bool was_object = false,
+                  BlockRef model = {}, bool by_default = true) {
+    const Items earlier = model ? model.items() : Items();
     const std::size_t start = builder_.open_like(block);
     for (Items rest = block.items(); !rest.empty();) {
       const CommentedItem next = take_item(rest);
       const ArgumentRef argument = next.item.as_argument();
       if (const BlockRef nested = next.item.as_block()) {
-        append(nested, attributes_of(nested, at));
+        append(nested, attributes_of(nested, at), /*was_object=*/false,
+               earlier.block(nested.type()), by_default);
       } else if (argument && (argument.has_block_syntax() || at[argument.name()].is_attribute()) &&
-                 is_list_of_bodies(argument.value())) {
+                 is_list_of_bodies(argument.value()) && !earlier.argument(argument.name()) &&
+                 (by_default || earlier.block(argument.name()))) {
         has_changed_ = true;
         const BlockExpansion expansion(block, next);
         for (const ItemRef item : expansion.items()) {
           if (item.as_comment()) out_.append(item);
-          if (item.as_block()) append(item.as_block(), at[item.name()], /*was_object=*/true);
+          if (item.as_block())
+            append(item.as_block(), at[item.name()], /*was_object=*/true,
+                   earlier.block(item.name()), by_default);
         }
       } else if (argument && was_object) {
         append_member(argument, comments_of(next));

@@ -6,6 +6,7 @@
 #include <tfpp/impl/document/write/assumed_blocks.hpp>
 #include <tfpp/impl/document/write/hcl_writer.hpp>
 #include <tfpp/impl/document/write/key_of_block.hpp>
+#include <tfpp/impl/document/write/list_blocks.hpp>
 #include <tfpp/impl/files/rewrite/hcl_value_rewriter.hpp>
 
 #include <algorithm>
@@ -33,6 +34,12 @@ class HclRewriter {
     if (before_.is_whole) return;
     fail({source.name.empty() ? "the text" : source.name,
           " cannot be written as it was loaded, because it has syntax errors; fix them"});
+  }
+
+  /// Lets the text decide whether a list such as `ingress` is spelled as blocks.
+  HclRewriter& keep_spelling_of_lists() noexcept {
+    keeps_spelling_of_lists_ = true;
+    return *this;
   }
 
   /// @param is_loaded whether `document` was loaded from this text, so that renamed blocks can be
@@ -233,6 +240,12 @@ class HclRewriter {
 
   void rewrite_block(BlockRef parent, BlockRef before, BlockRef after) {
     if (spells_same_item(before, after)) return;
+    if (keeps_spelling_of_lists_ && !parent) {
+      ListBlocks lists(respelled_.emplace_back());
+      const BlockRef copy = lists.append(after, attributes_of(after), /*was_object=*/false, before,
+                                         options_.attributes_as_blocks);
+      if (lists.has_changed()) after = copy;
+    }
     const HclPlace own = place(before);
     BodyPair body{.before = list_of(before.items()), .block = after};
     body.after = changed_items(after, body.before);
@@ -388,6 +401,7 @@ class HclRewriter {
 
   WriteOptions options_;
   bool is_loaded_ = false;
+  bool keeps_spelling_of_lists_ = false;
   Reloaded before_;
   HclEditor editor_;
   HclWriter blocks_{options_};
@@ -398,6 +412,7 @@ class HclRewriter {
   std::unordered_map<NodeRef, std::uint32_t, NodeHash> origins_{};
   std::unordered_map<NodeRef, CommentedItem, NodeHash> commented_{};
   std::deque<BlockExpansion> expansions_{};
+  std::deque<Tape> respelled_{};
 };
 
 }  // namespace detail

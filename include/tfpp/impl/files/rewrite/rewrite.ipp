@@ -26,6 +26,24 @@ inline void rewrite_source(const Source& source, const Document& document,
   DocumentRewriter(source, options).write(document, is_loaded, out);
 }
 
+TFPP_INLINE std::string rewrite_saved(const std::string& path, const std::string& text,
+                                      const Document& document, const WriteOptions& options) {
+  const Source source{.name = path,
+                      .text = text,
+                      .target = options.target,
+                      .schemas = DocumentAccess::source(document).schemas,
+                      .syntax = file_syntax(path)};
+  StringOutput out(text.size());
+  if (source.syntax == Syntax::native) {
+    HclRewriter(source, document.kind(), options)
+        .keep_spelling_of_lists()
+        .write(document, /*is_loaded=*/false, out);
+  } else {
+    DocumentRewriter(source, options).write(document, /*is_loaded=*/false, out);
+  }
+  return out.take();
+}
+
 }  // namespace detail
 
 TFPP_INLINE Formatted format_hcl(std::string_view text, const std::string& name) {

@@ -29,13 +29,14 @@ namespace detail {
 class FolderUpdate {
  public:
   /// Compares the files with the folder, and changes nothing.
-  /// @param saved Must outlive this object, as must `files`.
+  /// @param saved Must outlive this object, as must `files` and `marks`.
   /// @param schemas Those that say which arguments the differences must hide, or null.
-  FolderUpdate(const SavedFolder& saved, const FileContents& files, bool with_diff,
-               const Schemas* schemas)
+  FolderUpdate(const SavedFolder& saved, const FileContents& files, const LayoutMarks& marks,
+               bool with_diff, const Schemas* schemas)
       : saved_(saved),
         prefix_(saved.path_of("")),
         files_(files),
+        marks_(marks),
         manifest_(saved.manifest()),
         with_diff_(with_diff),
         schemas_(schemas) {
@@ -181,6 +182,14 @@ class FolderUpdate {
       if (!manifest_.files.contains(path) || manifest_.accepts(path, found_mark(text)))
         finished.files[path].insert(finished.files[path].begin(), found_mark(text));
     }
+    for (const auto& [path, mark] : marks_) {
+      FileText text = files_.at(path).text;
+      finished.files[path] = {mark, text.digest()};
+      // A change of layout alone leaves nothing to commit.
+      if (!report_.has_changes() && !manifest_.layout_mark_of(path).empty() &&
+          manifest_.restore_generated(path, text))
+        finished.files[path] = manifest_.files.at(path);
+    }
     return finished;
   }
 
@@ -231,6 +240,10 @@ class FolderUpdate {
     if (!saved_.is_laid_over() || content == nullptr || !content->is_rendered ||
         !manifest_.files.contains(path))
       return false;
+    if (marks_.contains(path)) {
+      const std::string digest = content_digest(path, edited);
+      return !digest.empty() && digest == content_digest(path, content->text);
+    }
     const Loaded found = load(edited.str(), {.name = path, .schemas = schemas_});
     const Loaded wanted = load(content->text.str(), {.name = path, .schemas = schemas_});
     return found && wanted && changes_between(*found, *wanted, /*with_comments=*/true).empty();
@@ -307,6 +320,7 @@ class FolderUpdate {
   const SavedFolder& saved_;
   std::string prefix_;
   const FileContents& files_;
+  const LayoutMarks& marks_;
   const Manifest& manifest_;
   bool with_diff_;
   const Schemas* schemas_;

@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/file_text.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/project/paths.hpp>
+#include <tfpp/impl/project/save/content_digest.hpp>
 #include <tfpp/impl/project/save/history.hpp>
 #include <tfpp/impl/project/save/manifest_version_1.hpp>
 #include <tfpp/impl/project/save/moved_file.hpp>
@@ -35,6 +36,14 @@ inline std::string with_line_ends(std::string_view text, std::string_view line_e
   out += text;
   return out;
 }
+
+/// Returns the `ContentDigest` of a file, whatever its line ends.
+inline std::string content_digest(std::string_view path, const FileText& text) {
+  return ContentDigest::of(load(with_line_ends(text.str(), "\n"), {.name = std::string(path)}));
+}
+
+/// The `Manifest::layout_mark` of each file whose layout a save keeps.
+using LayoutMarks = std::map<std::string, std::string>;
 
 /// An error whose remedy includes a save with `ProjectOptions::overwrite_edits`.
 class TFPP_VISIBLE NeedsOverwrite : public Error {
@@ -112,7 +121,22 @@ struct Manifest {
            std::find(file->second.begin(), file->second.end(), fingerprint) != file->second.end();
   }
 
-  /// Returns whether a save wrote `text`, apart from its line ends, and if so restores those.
+  /// Returns what stands among the fingerprints of a file whose layout is kept, such as
+  /// `content 5d0e from 91c2`. While both digests hold, the file needs no edit.
+  /// @param content The file's `content_digest`.
+  /// @param fresh Its document, written afresh.
+  static std::string layout_mark(const std::string& content, const FileText& fresh) {
+    return joined({layout_mark_start, content, " from ", fresh.digest()});
+  }
+  /// Returns nothing if a file has no such mark, or may have several.
+  [[nodiscard]] std::string layout_mark_of(std::string_view path) const {
+    const auto file = files.find(path);
+    if (is_pending || file == files.end() || file->second.size() != 2) return {};
+    return file->second[0].starts_with(layout_mark_start) ? file->second[0] : "";
+  }
+
+  /// Returns whether a save wrote `text`, apart from its line ends, and if so restores those. If
+  /// that save kept the layout, any layout will do.
   bool restore_generated(std::string_view path, FileText& text) const {
     if (accepts(path, text.digest())) return true;
     if (text.str().find('\0') != std::string::npos) return false;
@@ -122,7 +146,13 @@ struct Manifest {
       text = generated;
       return true;
     }
-    return false;
+    const auto has = [file = files.find(path), this](std::string_view start) {
+      return file != files.end() && std::ranges::any_of(file->second, [&](const auto& one) {
+               return one.starts_with(start);
+             });
+    };
+    const std::string content = has(layout_mark_start) ? content_digest(path, text) : "";
+    return !content.empty() && has(joined({layout_mark_start, content}));
   }
 
   /// Without digests, the text is of version 1, which earlier releases can read too.
@@ -143,6 +173,8 @@ struct Manifest {
   }
 
  private:
+  static constexpr std::string_view layout_mark_start = "content ";
+
   using FileLists = std::map<std::string, std::vector<std::string>>;
 
   template <class T>

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/project/save/edit_recorder.hpp>
 #include <tfpp/impl/project/save/folder_update.hpp>
+#include <tfpp/impl/project/save/kept_layout.hpp>
 #include <tfpp/impl/project/save/move_recorder.hpp>
 #include <tfpp/impl/project/save/state_record.hpp>
 #include <tfpp/impl/project/save/unmanaged_roots.hpp>
@@ -25,6 +26,7 @@ struct NextVersion {
   SaveFindings findings{};
   /// Whether any root reads a file that is kept by hand.
   bool has_hand_written_inputs = false;
+  LayoutMarks layout_marks{};
 };
 
 /// Returns the files of a project, with a `moved.tf.json` in each root that has `moves`.
@@ -89,7 +91,9 @@ inline NextVersion with_history(NextVersion next, Assembly& assembly, ProjectCha
   }
   next.has_hand_written_inputs = change.after().files().has_own_files();
   if (!next.history.moves.empty())
-    next.files = saved.without_sources(rendered_with_moves(assembly, next.history.moves, options));
+    next.files.merge(
+        saved.without_sources(rendered_with_moves(assembly, next.history.moves, options)));
+  keep_layouts(next.files, next.layout_marks, assembly, saved, options, next.findings.warnings);
   return next;
 }
 
@@ -98,10 +102,12 @@ inline NextVersion with_history(NextVersion next, Assembly& assembly, ProjectCha
 /// @throws Error if two roots have one state.
 inline NextVersion next_version(Assembly& assembly, FileContents rendered, const SavedFolder& saved,
                                 const ProjectOptions& options) {
-  const FileContents files = saved.without_sources(std::move(rendered));
   const FolderRoots roots(assembly, saved, options.write.target);
-  NextVersion next{
-      files, saved.history(), {.warnings = require_own_states(roots.backends(), saved.folder())}};
+  NextVersion next{saved.without_sources(std::move(rendered)),
+                   saved.history(),
+                   {.warnings = require_own_states(roots.backends(), saved.folder())}};
+  keep_layouts(next.files, next.layout_marks, assembly, saved, options, next.findings.warnings);
+  const FileContents files = next.files;
   if (!saved.copied_output().empty())
     next.findings.warnings.push_back("the project copies its own output, such as " +
                                      saved.copied_output() +

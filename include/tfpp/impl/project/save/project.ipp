@@ -93,7 +93,7 @@ TFPP_INLINE SaveOutcome save_project(const Project& project, const std::string& 
   }
 
   const NextVersion next = next_version(assembly, std::move(files), saved, options);
-  FolderUpdate update(saved, next.files, options.dry_run,
+  FolderUpdate update(saved, next.files, next.layout_marks, options.dry_run,
                       assembly.schemas_for(options.write.schemas.get()));
   SaveReport report = report_of(update, next.findings, saved, options.dry_run);
   report.skipped = skipped_states_of(project);
