@@ -77,6 +77,9 @@ if(UNIX)
   target_link_libraries(project_folder PRIVATE tfpp::compiled)
 endif()
 
+tfpp_add_benchmark(project_layout project_layout.cpp)
+target_link_libraries(project_layout PRIVATE tfpp::compiled)
+
 tfpp_add_benchmark(project_modules project_modules.cpp)
 target_link_libraries(project_modules PRIVATE tfpp::compiled $<TARGET_NAME_IF_EXISTS:tfpp_functions>)
 
