@@ -90,6 +90,13 @@ inline NextVersion with_history(NextVersion next, Assembly& assembly, ProjectCha
     next.history.former_roots = saved.history().former_roots;
   }
   next.has_hand_written_inputs = change.after().files().has_own_files();
+  // A `moved.tf.json` of the program itself is rendered again, with the recorded moves.
+  for (const RecordedMove& move : next.history.moves) {
+    const std::string path = path_in(move.root, moved_file);
+    next.files.erase(path);
+    next.files.erase(joined({path, source_map_suffix}));
+    next.layout_marks.erase(path);
+  }
   if (!next.history.moves.empty())
     next.files.merge(
         saved.without_sources(rendered_with_moves(assembly, next.history.moves, options)));
