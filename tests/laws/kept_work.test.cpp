@@ -11,9 +11,11 @@
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>
+#include <sys/resource.h>
 
 #include <algorithm>
 #include <array>
+#include <csignal>
 #include <sstream>
 #include <string>
 
@@ -250,7 +252,7 @@ BOOST_AUTO_TEST_CASE(the_steps_of_a_merge_stop_at_an_edit_and_overwriting_shows_
   repo.run("grep hotfix app/outputs.tf");
   repo.options.overwrite_edits = true;
   const std::string report = repo.report_of(merged);
-  BOOST_TEST(says(report, {"discarded", "output.hotfix", "password"}));
+  BOOST_TEST(says(report, {"discarded", "password", "output.hotfix"}));
   BOOST_TEST(report.find("hunter2") == std::string::npos, report);
 }
 
@@ -282,6 +284,20 @@ BOOST_AUTO_TEST_CASE(a_converted_file_of_moves_gets_the_new_moves_too) {
            {"moved.tf.json", "moved {\nfrom = terraform_data.a\nto = terraform_data.b\n}"}}));
     BOOST_TEST(repo.keeps_all_objects());
   }
+}
+
+BOOST_AUTO_TEST_CASE(a_save_that_fails_halfway_says_to_save_again) {
+  Repository repo;
+  repo.options = {};
+  rlimit usual{};
+  getrlimit(RLIMIT_FSIZE, &usual);
+  const rlimit small{4096, usual.rlim_max};
+  const auto handler = std::signal(SIGXFSZ, SIG_IGN);
+  setrlimit(RLIMIT_FSIZE, &small);
+  const std::string error = repo.refusal_of(Project().file("large", std::string(8192, 'a')));
+  setrlimit(RLIMIT_FSIZE, &usual);
+  static_cast<void>(std::signal(SIGXFSZ, handler));
+  BOOST_TEST(says(error, {"large", "save again before you apply"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
