@@ -140,6 +140,17 @@ BOOST_AUTO_TEST_CASE(secrets_that_no_rule_hides_are_not_copied) {
          {promise});
 }
 
+BOOST_AUTO_TEST_CASE(except_leaves_files_and_whole_folders_hand_written) {
+  tfpp_test::Files files = two_roots();
+  files.insert(files.end(), {"old/net/example/main.tf", resource});
+  for (const std::string way : {"--in-place", ""})
+    expect(
+        run(files, "convert --except old/prod/queue.tf --except net/ " + way + " && find new/src"),
+        {"src/dev/main.cpp", "src/prod/main.cpp"}, {"queue.cpp", "src/net"});
+  expect(run(files, "convert --except none; convert --only dev --except dev/main.tf; ls"),
+         {"--except none names no configuration file", "leaves no file to convert"}, {"new\n"});
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace command_init_in_place_tests

@@ -44,6 +44,8 @@ struct InitArguments {
   bool is_in_place = false;
   /// The folders and files to convert, or nothing for all.
   std::vector<std::string> only{};
+  /// The folders and files among those that stay hand-written.
+  std::vector<std::string> except{};
 };
 /// Creates a new project: one document, a root for each environment, or a converted code base.
 /// A conversion may also add source files to the project of an earlier one.

@@ -126,6 +126,10 @@ struct CommandLine {
                      "Folder or file to convert; the others stay hand-written (repeatable)")
         ->allow_extra_args(false)
         ->needs(from);
+    init->add_option("--except", init_arguments.except,
+                     "Folder or file to leave hand-written (repeatable)")
+        ->allow_extra_args(false)
+        ->needs(from);
     add_schemas_option(*init, init_arguments.sources.paths);
     add_provider_options(*init, init_arguments.sources);
     from->excludes("--env")->excludes("--provider");

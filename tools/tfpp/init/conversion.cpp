@@ -66,7 +66,7 @@ ConvertedTree opened_tree(const InitArguments& arguments) {
         joined({arguments.directory, " is a project that has saved nothing in ",
                 tfpp::PathText(filesystem_path(manifest).parent_path()),
                 "; pass --from and --in-place as in its first run, or choose another directory"}));
-  if (is_later_run && arguments.only.empty() && !arguments.is_in_place)
+  if (is_later_run && arguments.only.empty() && arguments.except.empty() && !arguments.is_in_place)
     claim(given / "CMakeLists.txt");
   if (!is_later_run) {
     if (is_within(project, top) && exists(project) && !is_empty(project))
@@ -160,7 +160,7 @@ Conversion::Conversion(const InitArguments& arguments)
 void Conversion::choose_files(const InitArguments& arguments) {
   SourceTree& tree = converted_.tree;
   const tfpp::detail::Manifest& manifest = converted_.manifest;
-  std::set<std::string> chosen = chosen_files(tree, arguments.only);
+  std::set<std::string> chosen = chosen_files(tree, arguments.only, arguments.except);
   std::erase_if(chosen, [&](const std::string& path) {
     return manifest.files.contains(path) || manifest.history.originals.contains(path);
   });

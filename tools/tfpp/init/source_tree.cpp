@@ -139,6 +139,16 @@ std::string SourceTree::path_of(const std::filesystem::path& file) const {
                       : tfpp::PathText(absolute(file).lexically_normal().lexically_relative(top));
 }
 
+std::string SourceTree::path_of_option(const std::string& given) const {
+  const fs::path written = (absolute(filesystem_path(given)) / "").lexically_normal().parent_path();
+  std::error_code error;
+  fs::path place = weakly_canonical(written.parent_path(), error) / written.filename();
+  if (is_directory(written, error) && !contains(place)) place = canonical(written);
+  if (!exists(place, error) || !contains(place))
+    place = (top / filesystem_path(given) / "").lexically_normal().parent_path();
+  return tfpp::PathText(place.lexically_relative(top));
+}
+
 bool SourceTree::contains(const std::filesystem::path& real) const { return is_within(real, top); }
 
 bool SourceTree::has_files_in(const std::string& folder) const {

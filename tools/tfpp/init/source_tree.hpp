@@ -43,6 +43,9 @@ struct SourceTree {
   [[nodiscard]] std::string shown(const std::string& path) const;
   /// Does the reverse of `shown`.
   [[nodiscard]] std::string path_of(const std::filesystem::path& file) const;
+  /// Returns the path in the tree for the value of an option, which starts at the current
+  /// directory, or else at the tree.
+  [[nodiscard]] std::string path_of_option(const std::string& given) const;
   /// Returns whether a path without links is inside the directory.
   [[nodiscard]] bool contains(const std::filesystem::path& real) const;
   /// Returns whether any of `files` is below `folder`.

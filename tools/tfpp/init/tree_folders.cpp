@@ -21,7 +21,6 @@
 #include <iostream>
 #include <optional>
 #include <string_view>
-#include <system_error>
 #include <utility>
 
 namespace tfpp_command {
@@ -215,31 +214,31 @@ bool needs_opentofu(const tfpp::Document& file) {
 
 }  // namespace
 
-std::set<std::string> chosen_files(const SourceTree& tree, const std::vector<std::string>& only) {
+std::set<std::string> chosen_files(const SourceTree& tree, const std::vector<std::string>& only,
+                                   const std::vector<std::string>& except) {
   const std::set<std::string> all = module_files_of(tree);
   if (all.empty()) reject_empty_tree(tree);
+  const auto files_at = [&](std::string_view option, const std::string& given) {
+    const std::string path = tree.path_of_option(given);
+    std::set<std::string> found;
+    for (const std::string& file : all)
+      if (file == path || file.starts_with(path_in(path, ""))) found.insert(file);
+    if (found.empty())
+      throw CommandError(joined({option, " ", given, " names no configuration file in ",
+                                 tree.shown("."), ", or only some that Git ignores"}));
+    return found;
+  };
   std::set<std::string> chosen = only.empty() ? all : std::set<std::string>();
   for (const std::string& given : only) {
-    // A path starts at the current directory, or else at the tree.
-    const fs::path written =
-        (absolute(filesystem_path(given)) / "").lexically_normal().parent_path();
-    std::error_code error;
-    fs::path place = weakly_canonical(written.parent_path(), error) / written.filename();
-    if (is_directory(written, error) && !tree.contains(place)) place = canonical(written);
-    if (!exists(place, error) || !tree.contains(place))
-      place = (tree.top / filesystem_path(given) / "").lexically_normal().parent_path();
-    const std::string path = tfpp::PathText(place.lexically_relative(tree.top));
-    std::set<std::string> own;
-    std::set<std::string> below;
-    for (const std::string& file : all) {
-      if (file == path || folder_of(file) == path) own.insert(file);
-      if (file.starts_with(path_in(path, ""))) below.insert(file);
-    }
-    if (own.empty() && below.empty())
-      throw CommandError(joined({"--only ", given, " names no configuration file in ",
-                                 tree.shown("."), ", or only some that Git ignores"}));
-    chosen.merge(own.empty() ? below : own);
+    const std::string path = tree.path_of_option(given);
+    std::set<std::string> found = files_at("--only", given);
+    std::set<std::string> own = found;
+    std::erase_if(own, [&](const std::string& file) { return folder_of(file) != path; });
+    chosen.merge(own.empty() ? found : own);
   }
+  for (const std::string& given : except)
+    for (const std::string& file : files_at("--except", given)) chosen.erase(file);
+  if (chosen.empty()) throw CommandError("--except leaves no file to convert");
   return chosen;
 }
 

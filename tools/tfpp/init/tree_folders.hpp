@@ -33,10 +33,12 @@ struct TreeFolder {
 /// By their paths in the tree.
 using TreeFolders = std::map<std::string, TreeFolder>;
 
-/// Returns the configuration files that the values of `--only` name, or all if there are none.
-/// @throws CommandError if a value names none.
+/// Returns the configuration files that the values of `--only` name, or all if there are none,
+/// without those at or below the values of `--except`.
+/// @throws CommandError if a value names no file, or if no file remains.
 [[nodiscard]] std::set<std::string> chosen_files(const SourceTree& tree,
-                                                 const std::vector<std::string>& only);
+                                                 const std::vector<std::string>& only,
+                                                 const std::vector<std::string>& except);
 
 /// Loads the folders of the `chosen` files, those that call them, and those that any of these call.
 /// For a copy, it loads all folders.
