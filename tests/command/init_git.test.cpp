@@ -103,6 +103,18 @@ BOOST_AUTO_TEST_CASE(the_variables_of_a_hook_do_not_change_what_is_ignored) {
          {"a.key (Git ignores it)"});
 }
 
+BOOST_AUTO_TEST_CASE(submodules_and_worktrees_stay_as_they_are) {
+  for (const std::string way : {"--in-place", ""})
+    expect(
+        run({{"old/.gitignore", "*.json"}, {"old/app/main.tf", resource}},
+            "commit && git -C old worktree add -q branch && "
+            "git -C old -c protocol.file.allow=always submodule -q add \"$PWD/old\" vendor && "
+            "convert " +
+                way + " && echo \"[$(ls new/src)]\""),
+        {"old/branch is not converted", "old/vendor is not converted", "The rule *.json", "[app]"},
+        {"fatal"});
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace command_init_git_tests

@@ -37,7 +37,8 @@ add_executable(tfpp_command
   graph_command.cpp main.cpp module_tree.cpp moved_comments.cpp
   needed_files.cpp sarif.cpp schema_command.cpp
   target.cpp terminal.cpp
-  init/command.cpp init/conversion.cpp init/git.cpp init/project_files.cpp init/secret_files.cpp
+  init/command.cpp init/conversion.cpp init/git.cpp init/left_files.cpp
+  init/project_files.cpp init/secret_files.cpp
   init/source_files.cpp init/source_tree.cpp init/steps.cpp init/templates.cpp init/tree_findings.cpp
   init/tree_folders.cpp init/tree_needs.cpp init/tree_schemas.cpp
   ${CMAKE_CURRENT_BINARY_DIR}/embedded_templates.cpp)

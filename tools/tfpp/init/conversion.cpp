@@ -2,6 +2,7 @@
 #include "conversion.hpp"
 
 #include "git.hpp"
+#include "left_files.hpp"
 #include "secret_files.hpp"
 #include "tree_schemas.hpp"
 #include <tfpp/grammar/backend_settings.hpp>
@@ -165,6 +166,7 @@ void Conversion::choose_files(const InitArguments& arguments) {
     return manifest.files.contains(path) || manifest.history.originals.contains(path);
   });
   if (chosen.empty()) throw CommandError("the project " + directory_ + " has these files already");
+  notes_ += leave_files_of_others(tree, arguments.only, chosen);
   converted_.folders = load_folders(tree, chosen, notes_);
   if (!tree.is_in_place) leave_out_secret_values(tree, converted_.folders);
   converted_.needs = trace_needs(tree, converted_.folders);
