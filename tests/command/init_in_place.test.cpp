@@ -50,7 +50,7 @@ BOOST_AUTO_TEST_CASE(a_later_run_rewrites_nothing_and_prints_the_lines_to_add) {
   expect(run(two_roots(),
              "convert --in-place --only dev --only prod/main.tf >first && cp -R new before && "
              "convert --in-place --only prod --only net; diff -r before new; "
-             "convert --in-place --only net"),
+             "convert --in-place --only dev"),
          {"target_sources(configuration PRIVATE\n  src/net/main.cpp\n  src/prod/queue.cpp)",
           "project.add(LocalModule(\"net\")", "to the folder \"prod\"",
           ".file(\"queue.tf\", prod_root::queue_tf())", "Only in new/src/prod: queue.cpp",
@@ -192,6 +192,18 @@ BOOST_AUTO_TEST_CASE(the_moves_of_a_former_project_are_left_to_the_save) {
                  "from": "terraform_data.b", "to": "terraform_data.a"}]})"}},
              "convert --in-place && ls new/src"),
          {"it has recorded moves", "main.cpp"}, {"moved.cpp"});
+}
+
+BOOST_AUTO_TEST_CASE(a_repeated_run_prints_its_lines_again_and_keeps_an_edited_source) {
+  const std::string start =
+      "again() { convert --in-place --only prod; }; "
+      "convert --in-place --only dev >first && again >lines && ";
+  for (const char* step : {"true", "rm -r new/src/prod"})
+    expect(run(two_roots(), start + step + " && again | cmp - lines && ls new/src/prod"),
+           {"main.cpp\nqueue.cpp\n"});
+  expect(run(two_roots(),
+             start + "echo mine >new/src/prod/main.cpp && again && cat new/src/prod/main.cpp"),
+         {"src/prod/main_2.cpp", "mine"});
 }
 
 BOOST_AUTO_TEST_SUITE_END()

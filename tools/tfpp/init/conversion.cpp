@@ -160,8 +160,12 @@ Conversion::Conversion(const InitArguments& arguments)
 
 void Conversion::choose_files(const InitArguments& arguments) {
   SourceTree& tree = converted_.tree;
-  const tfpp::detail::Manifest& manifest = converted_.manifest;
+  tfpp::detail::Manifest& manifest = converted_.manifest;
   std::set<std::string> chosen = chosen_files(tree, arguments.only, arguments.except);
+  // Until the user adds the lines that a run has printed, that run can be repeated.
+  std::erase_if(manifest.history.originals, [&](const auto& original) {
+    return chosen.contains(original.first) && !is_built_by_project(converted_, original.first);
+  });
   std::erase_if(chosen, [&](const std::string& path) {
     return manifest.files.contains(path) || manifest.history.originals.contains(path);
   });

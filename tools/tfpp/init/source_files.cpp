@@ -46,6 +46,15 @@ std::map<std::string, std::string> scope_stems_of(const SourceTree& tree) {
   return stems;
 }
 
+/// Returns a name for the source file of `original`. Numbers above 1 give further names.
+std::string source_name(const std::string& original, int number) {
+  // Build tools stumble over spaces and signs.
+  std::string stem = joined({"src/", tfpp::detail::FileName(original).stem});
+  for (char& c : stem)
+    if (!tfpp::detail::text::is_identifier(std::string{'_', c}) && c != '/' && c != '.') c = '_';
+  return joined({stem, number == 1 ? "" : '_' + std::to_string(number), ".cpp"});
+}
+
 class SourceWriter {
  public:
   explicit SourceWriter(const ConvertedTree& converted)
@@ -127,7 +136,7 @@ class SourceWriter {
             {"\n    .file(", string_literal(file.path, true), ", ", function->second, "())"});
         if (!is_new) continue;
         declarations += joined({file.type, " ", file.function, "();\n"});
-        out_.texts[name_for(original)] = file.code;
+        out_.texts[name_for(original, file.code)] = file.code;
       }
     }
     if (!declarations.empty())
@@ -135,19 +144,16 @@ class SourceWriter {
     return calls;
   }
 
-  std::string name_for(const std::string& original) {
-    // Build tools stumble over spaces and signs, and some file systems ignore case.
-    std::string stem = joined({"src/", tfpp::detail::FileName(original).stem});
-    for (char& c : stem)
-      if (!tfpp::detail::text::is_identifier(std::string{'_', c}) && c != '/' && c != '.') c = '_';
-    const auto is_free = [&](const std::string& name) {
-      return !exists(symlink_status(converted_.project / filesystem_path(name))) &&
-             names_.insert(tfpp::detail::folded_path(name)).second;
-    };
-    std::string name = stem + ".cpp";
-    for (int number = 2; !is_free(name); ++number)
-      name = joined({stem, "_", std::to_string(number), ".cpp"});
-    return name;
+  std::string name_for(const std::string& original, const std::string& code) {
+    for (int number = 1;; ++number) {
+      std::string name = source_name(original, number);
+      const fs::path file = converted_.project / filesystem_path(name);
+      // A repeated run finds its own file.
+      const bool is_free = !exists(symlink_status(file)) ||
+                           (is_regular_file(file) && read_text(tfpp::PathText(file)) == code);
+      // Some file systems ignore case.
+      if (is_free && names_.insert(tfpp::detail::folded_path(name)).second) return name;
+    }
   }
 
   const ConvertedTree& converted_;
@@ -179,6 +185,15 @@ std::vector<tfpp::LoadedFile> files_of(const ConvertedTree& converted, const std
                     {.name = file.path, .target = target, .schemas = converted.options.schemas});
   }
   return own;
+}
+
+bool is_built_by_project(const ConvertedTree& converted, const std::string& original) {
+  const std::string listed = read_text(tfpp::PathText(converted.project / "CMakeLists.txt"));
+  for (int number = 1;; ++number) {
+    const std::string name = source_name(original, number);
+    if (listed.find(name) != std::string::npos) return true;
+    if (!exists(converted.project / filesystem_path(name))) return false;
+  }
 }
 
 SourceFiles source_files_of(const ConvertedTree& converted) {

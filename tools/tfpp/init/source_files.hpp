@@ -29,6 +29,9 @@ struct SourceFiles {
                                                      const std::string& folder,
                                                      const tfpp::LoadedDirectory& module);
 
+/// Returns whether the `CMakeLists.txt` of an existing project lists a source file for `original`.
+[[nodiscard]] bool is_built_by_project(const ConvertedTree& converted, const std::string& original);
+
 [[nodiscard]] SourceFiles source_files_of(const ConvertedTree& converted);
 
 }  // namespace tfpp_command
