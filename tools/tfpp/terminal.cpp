@@ -5,6 +5,7 @@
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
+#include <tfpp/impl/base/utf8.hpp>
 #include <tfpp/impl/language/diagnostic/printed_text.hpp>
 #include <tfpp/impl/language/diagnostic/remedies.hpp>
 
@@ -12,6 +13,10 @@
 #include <iostream>
 #include <new>
 #include <utility>
+
+#ifndef _WIN32
+#include <sys/ioctl.h>
+#endif
 
 namespace tfpp_command {
 
@@ -56,6 +61,15 @@ std::string colored(const tfpp::Diagnostic& diagnostic) {
 bool is_terminal(const std::ostream& stream) {
   if (&stream == &std::cout) return tfpp_generate::is_terminal(1);
   return &stream == &std::cerr && tfpp_generate::is_terminal(2);
+}
+
+/// Returns the number of columns of standard error, or the usual number if that is unknown.
+std::size_t terminal_width() {
+#ifndef _WIN32
+  winsize size{};
+  if (ioctl(2, TIOCGWINSZ, &size) == 0 && size.ws_col != 0) return size.ws_col;
+#endif
+  return 80;
 }
 
 /// Rewrites the advice in a message of the library for users of the command.
@@ -132,9 +146,14 @@ Progress::~Progress() {
 
 void Progress::next(std::string_view what) {
   ++done_;
-  if (shown_)
-    std::cerr << "\r\033[K" << activity_ << ' ' << done_ << '/' << count_ << ' '
-              << tfpp::detail::text::printable(what) << std::flush;
+  if (!shown_) return;
+  const std::string whole =
+      tfpp::detail::joined({activity_, " ", std::to_string(done_), "/", std::to_string(count_), " ",
+                            tfpp::detail::text::printable(what)});
+  // A line that wraps cannot be erased. No character has more columns than bytes.
+  const std::string line = whole.substr(0, terminal_width() - 1);
+  std::cerr << "\r\033[K" << line.substr(0, tfpp::detail::text::find_invalid_utf8(line))
+            << std::flush;
 }
 
 }  // namespace tfpp_command
