@@ -206,6 +206,14 @@ BOOST_AUTO_TEST_CASE(a_repeated_run_prints_its_lines_again_and_keeps_an_edited_s
          {"src/prod/main_2.cpp", "mine"});
 }
 
+BOOST_AUTO_TEST_CASE(only_an_unfinished_project_is_advised_to_be_deleted) {
+  const std::string start = "into() { tfpp init $1 --from old --in-place --program ./none; }; ";
+  for (const char* project : {"p=old/infra", "p=new"})
+    expect(run(two_roots(), start + project + "; into $p && rm $p/CMakeLists.txt && into $p"),
+           {"delete that unfinished project"});
+  expect(run(two_roots(), start + "into old/dev"), {"choose a new directory"}, {"delete"});
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace command_init_in_place_tests

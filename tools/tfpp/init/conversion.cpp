@@ -72,7 +72,8 @@ ConvertedTree opened_tree(const InitArguments& arguments) {
   if (!is_later_run) {
     if (is_within(project, top) && exists(project) && !is_empty(project))
       throw CommandError(joined({arguments.directory, " holds files of ", directory,
-                                 ", which must stay as they are; choose a new directory"}));
+                                 ", which must stay as they are; choose a new directory",
+                                 advice_if_unfinished(project)}));
     for (const char* name : {"CMakeLists.txt", "known_findings.txt", "src"}) claim(given / name);
     for (const char* name : {"files", "terraform"})
       if (!arguments.is_in_place) claim(given / name);

@@ -2,6 +2,7 @@
 #include "project_files.hpp"
 
 #include "../commands.hpp"
+#include "../directories.hpp"
 
 #include <system_error>
 #include <vector>
@@ -53,9 +54,20 @@ void write_project(const std::filesystem::path& folder, const ProjectContents& c
   }
 }
 
+std::string advice_if_unfinished(const std::filesystem::path& folder) {
+  if (!is_directory(folder) || exists(folder / "CMakeLists.txt")) return {};
+  // Configuration files are copied after the sources, so without those they are the user's.
+  if (!exists(folder / "known_findings.txt") &&
+      !terraform_files(tfpp::PathText(folder), true).empty())
+    return {};
+  return ". If an interrupted `tfpp init` created this directory, delete that unfinished project, "
+         "and run the command again";
+}
+
 void claim(const std::filesystem::path& path) {
   if (exists(symlink_status(path)))
-    throw CommandError(tfpp::PathText(path) + " already exists; choose another directory");
+    throw CommandError(tfpp::PathText(path) + " already exists; choose another directory" +
+                       advice_if_unfinished(path.parent_path()));
 }
 
 }  // namespace tfpp_command

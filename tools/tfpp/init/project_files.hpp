@@ -29,6 +29,9 @@ struct ProjectContents {
 /// nothing that builds.
 void write_project(const std::filesystem::path& folder, const ProjectContents& contents);
 
+/// Returns a sentence to append to an error if `folder` may be from an interrupted run.
+[[nodiscard]] std::string advice_if_unfinished(const std::filesystem::path& folder);
+
 /// @throws CommandError if `path` exists.
 void claim(const std::filesystem::path& path);
 
