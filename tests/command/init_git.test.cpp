@@ -115,6 +115,13 @@ BOOST_AUTO_TEST_CASE(submodules_and_worktrees_stay_as_they_are) {
         {"fatal"});
 }
 
+BOOST_AUTO_TEST_CASE(the_source_of_an_untracked_private_file_is_named_and_private) {
+  expect(run({{"old/main.tf", resource}, {"secrets.tf", "locals { password = \"SECRET\" }\n"}},
+             "commit && chmod 600 secrets.tf && mv secrets.tf old && convert --in-place && "
+             "ls -l new/src/secrets.cpp"),
+         {"Its values are now in src/secrets.cpp", "-rw-------"}, {"src/main.cpp", "SECRET"});
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace command_init_git_tests

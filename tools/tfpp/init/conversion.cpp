@@ -155,6 +155,7 @@ Conversion::Conversion(const InitArguments& arguments)
                                      " is for OpenTofu, so the project runs tofu. Plan with that "
                                      "program, and not with terraform."}));
   contents_.texts = sources_.texts;
+  protect_secret_sources();
   add_copies_and_manifest();
   if (!converted_.is_later_run) add_template_values();
 }
@@ -213,6 +214,22 @@ void Conversion::choose_program_and_schemas(const InitArguments& arguments) {
   if (contents_.schemas.providers().empty()) return;
   converted_.options.schemas = &contents_.schemas;
   load_with_schemas(converted_.tree, converted_.folders, contents_.schemas);
+}
+
+void Conversion::protect_secret_sources() {
+  const SourceTree& tree = converted_.tree;
+  for (const auto& [name, original] : sources_.originals) {
+    const bool is_private = (status(tree.file(original)).permissions() &
+                             (fs::perms::group_read | fs::perms::others_read)) == fs::perms::none;
+    if (is_private) contents_.private_texts.insert(name);
+    // Without Git, a private mode may only show the user's umask.
+    if (!tree.tracked.contains(original) &&
+        (findings_.with_secrets.contains(original) || (is_private && !tree.tracked.empty())))
+      steps_.caveats.push_back(joined({"Git does not track ", tree.shown(original),
+                                       ", which may hold a secret. Its values are now in ", name,
+                                       " too. Look at that file before you commit the project, or "
+                                       "start again with --except."}));
+  }
 }
 
 void Conversion::add_copies_and_manifest() {

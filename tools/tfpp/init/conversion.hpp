@@ -35,6 +35,7 @@ class Conversion {
  private:
   void choose_files(const InitArguments& arguments);
   void choose_program_and_schemas(const InitArguments& arguments);
+  void protect_secret_sources();
   void add_copies_and_manifest();
   void add_template_values();
   [[nodiscard]] std::string lines_to_add() const;

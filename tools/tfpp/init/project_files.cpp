@@ -25,7 +25,13 @@ void write_project(const std::filesystem::path& folder, const ProjectContents& c
     return file;
   };
   const auto write = [&](const std::string& name, const std::string& text) {
-    write_text(tfpp::PathText(prepare(name)), text);
+    const fs::path file = prepare(name);
+    if (contents.private_texts.contains(name) && !exists(file)) {
+      // A file keeps its mode when it is replaced.
+      write_text(tfpp::PathText(file), "");
+      permissions(file, fs::perms::owner_read | fs::perms::owner_write);
+    }
+    write_text(tfpp::PathText(file), text);
   };
   const std::string last = "CMakeLists.txt";
   try {

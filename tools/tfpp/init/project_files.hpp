@@ -6,6 +6,7 @@
 
 #include <filesystem>
 #include <map>
+#include <set>
 #include <string>
 
 /// What `init` creates, and how it gets to the disk.
@@ -20,6 +21,8 @@ struct ProjectContents {
   /// Files to write, and files to copy, by their paths from the project.
   std::map<std::string, std::string> texts{};
   std::map<std::string, std::filesystem::path> copies{};
+  /// Those of `texts` that only their owner may read.
+  std::set<std::string> private_texts{};
   /// For a conversion: the path of the manifest from the project, and its text.
   std::string manifest_path{};
   std::string manifest{};

@@ -136,7 +136,9 @@ class SourceWriter {
             {"\n    .file(", string_literal(file.path, true), ", ", function->second, "())"});
         if (!is_new) continue;
         declarations += joined({file.type, " ", file.function, "();\n"});
-        out_.texts[name_for(original, file.code)] = file.code;
+        const std::string name = name_for(original, file.code);
+        out_.texts[name] = file.code;
+        out_.originals[name] = original;
       }
     }
     if (!declarations.empty())

@@ -14,6 +14,8 @@ namespace tfpp_command {
 struct SourceFiles {
   /// By their paths in the project.
   std::map<std::string, std::string> texts{};
+  /// The converted file from which each of them comes.
+  std::map<std::string, std::string> originals{};
   /// The declarations of their functions.
   std::string declarations{};
   /// A statement for each folder that is new to the project.
