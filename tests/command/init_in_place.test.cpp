@@ -214,6 +214,22 @@ BOOST_AUTO_TEST_CASE(only_an_unfinished_project_is_advised_to_be_deleted) {
   expect(run(two_roots(), start + "into old/dev"), {"choose a new directory"}, {"delete"});
 }
 
+BOOST_AUTO_TEST_CASE(code_that_only_opentofu_loads_selects_it) {
+  for (const char* text :
+       {"resource \"terraform_data\" \"a\" {\n  lifecycle { enabled = true }\n}\n",
+        "variable \"p\" {}\nterraform {\n  backend \"local\" { path = var.p }\n}\n"})
+    expect(run({{"old/main.tf", text}}, "tfpp init new --from old --in-place"),
+           {"old/main.tf is for OpenTofu"}, {promise});
+}
+
+BOOST_AUTO_TEST_CASE(a_source_of_terragrunt_may_end_in_a_dot) {
+  expect(run({{"old/app/main.tf", resource},
+              {"old/live/terragrunt.hcl",
+               "terraform {\n  source = \"${get_repo_root()}/app//.\"\n}\n"}},
+             "convert --in-place"),
+         {"Terragrunt runs old/app as a module"}, {promise});
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace command_init_in_place_tests

@@ -169,7 +169,7 @@ class TerragruntUnits {
   /// Notes `app` for `source = "git::https://host/all.git//modules/app?ref=v1"`.
   void add_source(std::string_view line) {
     line = line.substr(0, std::min(line.find('?'), line.rfind('"')));
-    line = line.substr(0, line.find_last_not_of('/') + 1);
+    while (line.ends_with('/') || line.ends_with("/.")) line.remove_suffix(1);
     const std::string_view name = line.substr(line.find_last_of("/\"") + 1);
     has_computed_name_ = has_computed_name_ || has_text(name, "}");
     names_.emplace(name);
@@ -210,6 +210,16 @@ bool needs_opentofu(const tfpp::Document& file) {
   };
   return std::ranges::any_of(file.blocks("terraform"), has_encryption) ||
          std::ranges::any_of(file.blocks("provider"), is_repeated);
+}
+
+/// Returns a file with an argument or an expression that only OpenTofu allows there, or nothing.
+std::string file_that_only_opentofu_loads(const std::string& directory) {
+  const tfpp::LoadedDirectory module =
+      tfpp::load_directory(directory, {.target = tfpp::Target{tfpp::Product::terraform}});
+  for (const tfpp::Diagnostic& each : module.diagnostics())
+    if (each.violates(tfpp::rules::unknown_property, tfpp::rules::not_constant))
+      return tfpp::load_directory(directory, {.target = latest_opentofu}) ? each.range.file : "";
+  return {};
 }
 
 }  // namespace
@@ -315,6 +325,7 @@ std::set<std::string> lock_files_in(const SourceTree& tree, const TreeFolders& f
 
 std::string sign_of_opentofu(const SourceTree& tree, const TreeFolders& folders) {
   for (const auto& [path, folder] : folders) {
+    if (folder.converted.empty()) continue;
     for (const std::string& name : folder.converted) {
       const FileName file(name);
       const std::string rival =
@@ -322,7 +333,9 @@ std::string sign_of_opentofu(const SourceTree& tree, const TreeFolders& folders)
       if (!tree.files.contains(path_in(path, rival))) return tree.shown(path_in(path, name));
     }
     for (const tfpp::LoadedFile& file : folder.versions.front().files())
-      if (!folder.converted.empty() && needs_opentofu(file.document)) return file.path;
+      if (needs_opentofu(file.document)) return file.path;
+    if (std::string file = file_that_only_opentofu_loads(tree.shown(path)); !file.empty())
+      return file;
   }
   const std::set<std::string> locks = lock_files_in(tree, folders);
   const auto is_for_opentofu = [](const std::string& file) {
