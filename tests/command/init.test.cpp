@@ -140,6 +140,19 @@ BOOST_AUTO_TEST_CASE(the_host_and_the_program_that_the_user_wrote_are_kept) {
   BOOST_TEST((has(out, source) && has(out, "TerraformProgram(\"tofu\")")), out);
 }
 
+BOOST_AUTO_TEST_CASE(every_kind_of_project_saves_with_moves_and_refusals) {
+  for (const std::string options : {"", "--env dev", "--schemas new.json", "--from old"}) {
+    const std::string out = run("mkdir old && echo 'locals {}' >old/main.tf && "
+                                "tfpp init p --program ./none " +
+                                options + " >&2 && cat p/*.cpp")
+                                .out;
+    for (const char* part :
+         {"save_as_command(", "MoveHistory", ".refuse_losses = true", ".is_current("})
+      BOOST_TEST(has(out, part), options << ": " << part << " in " << out);
+    BOOST_TEST(has(out, ".keep_layout = true") == has(options, "--from"), options);
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace command_init_tests

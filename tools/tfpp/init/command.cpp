@@ -138,7 +138,10 @@ void add_layout(Parts& parts, const std::string& program, const std::string& out
   parts["holder"] = has_roots ? "root" : "doc";
   parts["in_each_root"] = has_roots ? " in each root" : "";
   parts["output"] = output;
-  parts.try_emplace("output_literal", R"("/terraform")");
+  parts["loss_root"] = has_roots ? "ROOT:" : "";
+  parts.try_emplace("output_literal", has_roots ? R"( "/terraform")" : "");
+  parts.try_emplace("project", has_roots ? "configuration(settings())"
+                                         : "folder_with(configuration(settings()))");
   parts["cmake_output"] = output == "." || output == "terraform" ? output : cmake_argument(output);
   // In place, the folder has other roots too, whose versions do not matter.
   parts["roots"] = !has_roots
@@ -156,20 +159,19 @@ void add_layout(Parts& parts, const std::string& program, const std::string& out
 void add_templates(ProjectContents& contents, const std::filesystem::path& folder) {
   const TemplateValues& values = contents.values;
   const auto holds = [&](const char* condition) { return values.conditions.at(condition); };
-  const auto add = [&](const std::string& name, const std::string& source) {
+  const auto add = [&](const std::string& name) {
     claim(folder / name);
-    contents.texts[name] = filled_template(source, values);
+    contents.texts[name] = filled_template(name.substr(name.find_first_not_of('.')), values);
   };
-  add("CMakeLists.txt", "CMakeLists.txt");
-  if (holds("validates")) add("validate.cpp", "validate.cpp");
-  for (const std::string name :
-       {"configuration.hpp", "configuration.cpp", "main.cpp", "configuration.test.cpp"})
-    add(name, (holds("document") ? "document/" : "roots/") + name);
-  for (const std::string name : {"settings.json", "service.hpp", "service.cpp"})
-    if (holds("environments")) add(name, "roots/" + name);
+  for (const char* name : {"CMakeLists.txt", "configuration.hpp", "configuration.cpp", "main.cpp",
+                           "configuration.test.cpp"})
+    add(name);
+  if (holds("validates")) add("validate.cpp");
+  for (const char* name : {"settings.json", "service.hpp", "service.cpp"})
+    if (holds("environments")) add(name);
   for (const std::string name : {".gitignore", "README.md"}) {
     if (!exists(symlink_status(folder / name))) {
-      add(name, name.substr(name.find_first_not_of('.')));
+      add(name);
       continue;
     }
     print_lines(std::cerr,
@@ -196,8 +198,8 @@ void complete(ProjectContents& contents, const InitArguments& arguments,
   // These parts are empty unless an option has filled them.
   for (const char* name :
        {"cmake_program", "declarations", "disabled", "examples", "first", "first_root", "folders",
-        "given", "ignored", "includes", "invalid_roots", "plan_options", "program",
-        "program_literal", "providers", "settings", "sources", "target", "with_schemas"})
+        "ignored", "includes", "invalid_roots", "plan_options", "program", "program_literal",
+        "providers", "settings", "sources", "target", "with_schemas"})
     parts.try_emplace(name);
   parts.try_emplace("attributes_as_blocks", "true");
   conditions.insert({{"converted", is_converted},
@@ -231,7 +233,6 @@ Exit init(const InitArguments& arguments) {
   claim(folder / "CMakeLists.txt");
   const bool has_roots = !arguments.environments.empty();
   ProjectContents contents{.program = arguments.sources.program};
-  contents.values.parts["given"] = "settings()";
   if (has_roots) add_environments(contents.values.parts, arguments.environments);
   if (!arguments.sources.empty()) contents.schemas = arguments.sources.read();
   complete(contents, arguments, has_roots ? "terraform" : ".");

@@ -270,7 +270,8 @@ void Conversion::add_template_values() {
   contents_.values.conditions["validates"] = !roots.empty();
   parts["first_root"] = roots.empty() ? "." : *roots.begin();
   parts["first"] = shell_word(converted_.in_output(parts["first_root"]));
-  parts["output_literal"] = literal_of_output(converted_.output);
+  parts["output_literal"] = ' ' + literal_of_output(converted_.output);
+  parts["project"] = "configuration()";
   parts["declarations"] = sources_.declarations;
   parts["folders"] = sources_.folders;
   if (sources_.has_attribute_lists) parts["attributes_as_blocks"] = "false";
