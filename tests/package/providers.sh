@@ -17,8 +17,8 @@ mv providers.tfpp-schemas first
 cmake --build build --target refresh_schemas
 cmp first providers.tfpp-schemas || fail 'refreshing changed the schemas'
 cmake --build build
-[[ $(ctest --test-dir build --output-on-failure) == *'validate .'*Passed*'100% tests passed'* ]] || fail 'the tests fail'
 build/generate
+[[ $(ctest --test-dir build --output-on-failure) == *'validate .'*Passed*'100% tests passed'* ]] || fail 'the tests fail'
 grep -q '"version": ">= 4.0"' main.tf.json || fail 'the constraint is not required'
 [[ $(env -u TFPP_TERRAFORM PATH="$work" "$(command -v ctest)" --test-dir build) == *'validate (Skipped)'* ]] ||
   fail 'without Terraform, the test is not reported as skipped'

@@ -32,3 +32,19 @@ grep -q 'PROJECT_DIRECTORY=' 'a#b/build/build.ninja'
 cd infra
 build/generate main.tf
 [[ $(<main.tf) == "$shown" ]] || { echo 'main.tf is not what docs/start.md shows'; exit 1; }
+rm main.tf
+
+echo '== an edit by hand fails the tests, and stops the save'
+sed -i 's/8080/8081/' main.tf.json
+for command in build/tests build/generate 'build/generate main.tf.json'; do
+  ! $command || { echo "$command accepts an edit"; exit 1; }
+done
+build/generate --overwrite-edits
+
+echo '== rename a resource, and change to HCL'
+sed -i 's/"terraform_data", name/& == "web" ? "site" : name/' configuration.cpp
+sed -i 's/"main.tf.json"/"main.tf"/' configuration.hpp
+cmake --build build --target generate
+build/generate
+grep '"to": "terraform_data.site"' moved.tf.json
+[[ -f main.tf && ! -e main.tf.json ]]
