@@ -30,7 +30,7 @@ echo '== apply the original, and commit its states'
 cp -R "$source_dir/tests/package/adopted" "$work/repository"
 cd "$work/repository"
 git init -q -b main
-sed -i 's/^  env /\n&/' envs/dev/main.tf # The generator drops this blank line.
+sed -i 's/^  env /\n&/' envs/dev/main.tf # The generator must keep this blank line.
 printf '.terraform/\n*.backup\n*.auto.tfvars\n' >.gitignore
 echo 'owner = "hunter2"' >envs/prod/owner.auto.tfvars
 for root in dev prod; do
@@ -46,8 +46,6 @@ grep -q 'validate \..*Passed' "$work/log"
 git status --short | diff - "$work/guide/02.text"
 commit convert
 bash -e "$work/guide/03.sh" | grep 'No changes'
-git worktree remove ../before
-git worktree add --detach ../before main
 sh "$work"/recipe/*.bash
 
 echo "== take in a colleague's change"
@@ -56,10 +54,11 @@ printf '\nresource "terraform_data" "queue" {\n  input = "jobs"\n}\n' >>envs/dev
 terraform -chdir=envs/dev apply -auto-approve >/dev/null
 git commit -qam queue
 git switch -q convert
-git merge -q --no-edit main || { git checkout main -- envs/dev/main.tf && commit merge; }
+git merge -q --no-edit main
 ! infra/build/generate 2>"$work/log" || fail 'the edit was overwritten'
 grep 'terraform_data.queue' "$work/log"
 bash -e "$work/guide/04.sh"
+[[ $(git worktree list | wc -l) == 1 ]] || fail 'the guide leaves a worktree'
 plans dev 'No changes'
 commit 'take the queue'
 
