@@ -126,6 +126,12 @@ fi
 commit pick
 deploy 0
 
+echo '== undo an applied rename, as docs/refactoring.md does'
+indented_lines "$source_dir/docs/refactoring.md" 'Undo a rename' | bash -e
+grep -q '"site"' terraform/dev/main.tf.json
+deploy 0
+commit undo
+
 echo '== call a registry module and a Git module'
 # release NAME VERSION SIZE: tags a module with one resource.
 release() {

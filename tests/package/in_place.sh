@@ -76,6 +76,24 @@ sed -i 's/"terraform_data", "database"/"terraform_data", "store"/' infra/src/env
 generate
 plans dev 'terraform_data.queue has moved to terraform_data.jobs_queue'
 plans prod 'terraform_data.database has moved to terraform_data.store'
+terraform -chdir=envs/dev apply -auto-approve >/dev/null
+commit more
+
+echo '== undo an applied rename, as docs/refactoring.md does'
+sed -i 's/Module("web")/Module("site")/' infra/src/envs/dev/main.cpp
+generate
+terraform -chdir=envs/dev init >/dev/null
+terraform -chdir=envs/dev apply -auto-approve >/dev/null
+commit rename
+indented_lines "$source_dir/docs/refactoring.md" 'Undo a rename' | (cd infra && bash -e)
+terraform -chdir=envs/dev init >/dev/null
+plans dev 'has moved to module.web.'
+
+echo '== mark a file as generated'
+indented_lines "$source_dir/docs/converting.md" 'Mark a file as generated' >"$work/mark"
+sed -i "/Document doc;/r $work/mark" infra/src/envs/dev/main.cpp
+generate
+head -n 1 envs/dev/main.tf | grep '^# Generated from'
 
 echo '== a root that Terraform rejects fails validate, also if init rejects it'
 echo 'terraform { required_version = "< 1.0" }' >envs/dev/version.tf

@@ -20,3 +20,8 @@ split_fences() {
     { paragraph = ended ? $0 : paragraph $0; ended = 0 }
     END { exit file != "" || number == 0 }' "$1"
 }
+
+# indented_lines PAGE HEADING: prints the indented blocks of a section, without their indentation.
+indented_lines() {
+  sed -n "/^#* $2\$/,/^## /s/^    //p" "$1" | grep .
+}
