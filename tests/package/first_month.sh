@@ -88,7 +88,7 @@ sed -i 's/"api": 8080/"orders": 8081/' settings.json
 ! build/generate 2>"$work/log" || fail 'a loss was saved'
 [[ -z $(git status --porcelain terraform) ]] || fail 'the refused save wrote something'
 line=$(grep -om1 'Moved(.*)' "$work/log")
-sed -i "s/^  return root;/  if (!given.services.contains(\"api\")) root.add($line);\n&/" configuration.cpp
+sed -i "s/^  return root;/  root.add($line);\n&/" configuration.cpp
 cmake --build build --target generate tests
 build/generate
 deploy 0
