@@ -41,14 +41,15 @@ grep -q 'envs/dev/next (a plan)' steps
 ! grep -rE 'hunter2|"lineage"' infra || fail 'a secret was copied'
 cd infra
 grep -q 'random::Pet' src/modules/service/main.cpp
+eval "$(grep '^  cp ' ../steps)"
 cmake -S . -B build -G Ninja
 cmake --build build 2>&1 | tee "$work/log"
 ! grep warning "$work/log" || fail 'the build warns'
 fails_with the_generated_files_are_current build/tests
 build/generate 2>&1 | tee "$work/log"
 ! grep 'cannot be compared' "$work/log" || fail 'the first save doubts a state'
+eval "$(grep '^  mv ' ../steps)"
 for folder in envs/dev envs/prod modules/service; do
-  [[ $folder != envs/prod ]] || eval "$(grep -E '^  (mv|cp) ' ../steps)"
   tfpp diff ../old/$folder terraform/$folder
 done
 rm -rf ../old
@@ -90,6 +91,8 @@ echo '== fold the environments, as docs/converting.md does'
 split_fences "$source_dir/docs/converting.md" "$work"
 sed -i -e "/^using tfpp::Document/r $(echo "$work"/*.c++)" -e 's/dev_root::main_tf()/environment("dev", 8080)/' \
   -e 's/prod_root::main_tf()/environment("prod", 443)/' configuration.cpp
+rm src/envs/{dev,prod}/main.cpp
+sed -i 's|src/envs/.*/main.cpp||' CMakeLists.txt
 cmake --build build --target generate
 build/generate
 git diff --exit-code 'terraform/*.tf'

@@ -45,6 +45,20 @@ commit() { git add -A && git commit -qm "$1"; }
 passes_tests() { [[ $(ctest --test-dir build --output-on-failure | tee -a /dev/stderr) == *'validate .'*Passed*'100% tests passed'* ]]; }
 # edit SED-SCRIPT: changes the settings, and commits them with what they generate.
 edit() { sed -i "$1" settings.json && build/generate && commit "$1"; }
+# advised WORDS: runs the command that the last refusal has printed after "WORDS, run".
+advised() { bash -ec "$(sed -n "s/^$1, run //p" "$work/log" | grep . || echo false)"; }
+# Follows the steps that the generator prints for a conflict. They must stage all generated files.
+finish_merge() {
+  local steps step
+  ! build/generate 2>"$work/log" || fail 'a conflicted manifest was read'
+  mapfile -t steps < <(grep '^  ' "$work/log")
+  for step in "${steps[@]}"; do
+    bash -ec "$step" 2>"$work/log" || advised 'To discard these changes' || fail "$(<"$work/log")"
+  done
+  git add settings.json
+  git commit -qm merge
+  [[ -z $(git status --porcelain) ]] || fail 'the steps leave files out of the commit'
+}
 refreshed() { cmake --build build --target refresh_schemas 2>&1; }
 
 echo '== start and apply'
@@ -103,11 +117,7 @@ edit 's/"orders"/"sales"/'
 ! git merge theirs || fail 'the branches were meant to conflict'
 git checkout --ours settings.json
 sed -i 's/"web": 8000/"site": 8001/' settings.json
-! build/generate 2>"$work/log" || fail 'a conflicted manifest was read'
-eval "$(grep 'git checkout' "$work/log")"
-build/generate --overwrite-edits
-eval "$(grep 'git add' "$work/log")"
-commit merge
+finish_merge
 deploy 0
 passes_tests
 
@@ -119,11 +129,7 @@ git switch -q main
 ! git cherry-pick renames || fail 'the commit was meant to conflict'
 git checkout main -- settings.json
 sed -i 's/"site"/"www"/' settings.json
-if ! build/generate --overwrite-edits 2>"$work/log"; then
-  eval "$(grep 'git checkout' "$work/log")"
-  build/generate --overwrite-edits
-fi
-commit pick
+finish_merge
 deploy 0
 
 echo '== undo an applied rename, as docs/refactoring.md does'
@@ -198,7 +204,8 @@ commit vendor
 
 echo '== remove an environment, and upgrade the provider'
 sed -i '/"test"/d' settings.json
-build/generate
+! build/generate 2>"$work/log" || fail 'a root was deleted unasked'
+advised 'To delete them'
 [[ -f terraform/test/.terraform.lock.hcl ]] || fail 'the lock file was meant to stay'
 publish 3.2.0
 [[ $(refreshed) == *'random 3.1.0'* ]] || fail 'the schemas ignore the lock files'
