@@ -45,12 +45,12 @@ eval "$(grep '^  cp ' ../steps)"
 cmake -S . -B build -G Ninja
 cmake --build build 2>&1 | tee "$work/log"
 ! grep warning "$work/log" || fail 'the build warns'
-fails_with the_generated_files_are_current build/tests
 build/generate 2>&1 | tee "$work/log"
 ! grep 'cannot be compared' "$work/log" || fail 'the first save doubts a state'
 eval "$(grep '^  mv ' ../steps)"
 for folder in envs/dev envs/prod modules/service; do
   tfpp diff ../old/$folder terraform/$folder
+  cmp ../old/$folder/main.tf terraform/$folder/main.tf
 done
 rm -rf ../old
 for root in dev prod; do
