@@ -35,7 +35,7 @@ constexpr std::array broken_files{
 
 Document sound() { return Document().add(Resource("terraform_data", "other")); }
 
-Verdict has_no_database(const Subject& subject) {
+testing::Verdict has_no_database(const Subject& subject) {
   return none(subject, resources("terraform_data"), with("input", "db"));
 }
 

@@ -2,6 +2,7 @@
 #include "support/folder_contents.hpp"
 #include "support/written.hpp"
 #include <tfpp/project.hpp>
+#include <tfpp/refactor.hpp>
 #include <tfpp/testing.hpp>
 #include <tfpp/tfpp.hpp>
 

@@ -95,7 +95,7 @@ inline bool is_meta_argument(const grammar::BlockType& row, std::string_view nam
   if (find_block(row, name) != nullptr || is_reserved(row, name)) return true;
   if (row != unplaced_body) {
     if (find_argument(row, name) == nullptr) return false;
-    if (row.content != Content::closed || row == dynamic_block) return true;
+    if (row.content != grammar::Content::closed || row == dynamic_block) return true;
     if (row == file_provisioner_block) return is_meta_argument(provisioner_block, name);
   }
   // A standalone body may become any block, and a closed row lists its ordinary arguments too.

@@ -74,7 +74,7 @@ inline void append_in_order(Tape& out, Items items, const grammar::BlockType& ro
   const auto append_key = [&](std::string& key, ItemRef item) {
     enum Rank : char { comment, meta_argument, other, before_generated, last };
     if (item.as_comment()) {
-      key += comment;
+      key += char{comment};
       if (order == Order::sorted) append_path_key(key, item.as_comment());
       return;
     }
@@ -85,7 +85,8 @@ inline void append_in_order(Tape& out, Items items, const grammar::BlockType& ro
     // Ahead of all `dynamic` blocks, these do not split the body.
     const bool leads = generated.contains(item.name()) && !generated_so_far.contains(item.name()) &&
                        (order == Order::sorted || item.as_argument());
-    key += leads ? before_generated : is_last ? last : is_meta ? meta_argument : other;
+    const Rank rank = leads ? before_generated : is_last ? last : is_meta ? meta_argument : other;
+    key += char{rank};
     if (order == Order::canonical) return;
     if (!is_last && is_dynamic_block(item)) (key += item.name()) += '\0';
     append_name_key(key, item, generated);
