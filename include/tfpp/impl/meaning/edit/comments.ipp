@@ -3,8 +3,9 @@
 
 #include <tfpp/edit/comments.hpp>
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/document/model/comment_lines.hpp>
+#include <tfpp/impl/document/tape/item_encoder.hpp>
+#include <tfpp/impl/language/hcl/text.hpp>
 #include <tfpp/impl/meaning/edit/checkpoint.hpp>
 
 #include <cstddef>
