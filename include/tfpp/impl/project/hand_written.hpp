@@ -42,7 +42,10 @@ class HandWrittenFiles {
       generated_ = Manifest::files_in_conflict(text->str());
     } else {
       const Manifest manifest = Manifest::parse(text->str(), reader_->path_of(manifest_file));
-      for (const auto& file : manifest.files) generated_.insert(file.first);
+      for (const auto& file : manifest.files) {
+        generated_.insert(file.first);
+        if (!manifest.layout_mark_of(file.first).empty()) with_kept_layout_.insert(file.first);
+      }
     }
     std::erase_if(generated_, [&](const std::string& path) { return handed_back.has(path); });
   }
@@ -50,6 +53,11 @@ class HandWrittenFiles {
   [[nodiscard]] FolderReader& reader() const noexcept { return *reader_; }
   /// Returns the files that the last save wrote.
   [[nodiscard]] const std::set<std::string>& generated() const noexcept { return generated_; }
+
+  /// Returns whether the last save kept the layout of a file.
+  [[nodiscard]] bool has_kept_layout(const std::string& path) const {
+    return with_kept_layout_.contains(path);
+  }
 
   /// Returns whether a save wrote a file. A merge may bring moves that the manifest does not list.
   [[nodiscard]] bool is_generated(const std::string& path) const {
@@ -81,6 +89,7 @@ class HandWrittenFiles {
  private:
   std::shared_ptr<FolderReader> reader_;
   std::set<std::string> generated_{};
+  std::set<std::string> with_kept_layout_{};
 };
 
 }  // namespace detail

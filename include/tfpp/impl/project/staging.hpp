@@ -6,6 +6,7 @@
 #include <tfpp/impl/project/folder_access.hpp>
 #include <tfpp/impl/project/folder_mirror.hpp>
 #include <tfpp/impl/project/installed_modules.hpp>
+#include <tfpp/impl/project/save/layout_edit.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/temporary_directory.hpp>
 
@@ -26,6 +27,7 @@ class Staging {
   /// @param assembly Must outlive this object.
   Staging(const Assembly& assembly, const WriteOptions& options)
       : assembly_(assembly), files_(assembly.render(options)), target_(options.target) {
+    keep_layouts(options);
     if (assembly.hand_written() != nullptr)
       mirror_.emplace(directory_.path(), *assembly.hand_written(), files_);
     prefix_ = PathText(((mirror_ ? mirror_->top() : directory_.path()) / "").lexically_normal());
@@ -79,6 +81,10 @@ class Staging {
             "source in every root, pass a typed call to root.call(typed, module).";
       for (std::string* text : {&diagnostic.range.file, &diagnostic.detail, &diagnostic.summary})
         shorten(*text);
+      // Such a spelling belongs to the layout, which the program cannot change.
+      if (diagnostic.violates(rules::interpolation_only, rules::quoted_reference) &&
+          has_kept_layout(diagnostic.range.file))
+        continue;
       if (diagnostic.related) shorten(diagnostic.related->file);
       if (const Lines* lines = lines_of(diagnostic.range.file)) lines->lines.add_to(diagnostic);
       out.add(std::move(diagnostic));
@@ -92,6 +98,23 @@ class Staging {
     Document loaded;
     BuiltLines lines;
   };
+
+  [[nodiscard]] bool has_kept_layout(const std::string& path) const {
+    return assembly_.hand_written() != nullptr && assembly_.hand_written()->has_kept_layout(path) &&
+           assembly_.documents().contains(path);
+  }
+
+  /// Gives the files the lines that they will have after a save, because messages name those.
+  void keep_layouts(const WriteOptions& options) {
+    for (const auto& [path, document] : assembly_.documents()) {
+      if (!has_kept_layout(path)) continue;
+      const std::optional<FileText>& saved = assembly_.hand_written()->reader().text(path);
+      FileText& text = files_.at(path).text;
+      if (!saved || *saved == text) continue;
+      if (const auto edited = LayoutEdit(path, options).run(*saved, document, text))
+        text = edited->text;
+    }
+  }
 
   /// In a mirror, a path may also lead out of the project.
   void shorten(std::string& text) const {

@@ -4,6 +4,7 @@
 #include "support/written.hpp"
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/project.hpp>
+#include <tfpp/schema.hpp>
 #include <tfpp/testing.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -154,6 +155,40 @@ BOOST_AUTO_TEST_CASE(the_recorded_moves_keep_their_layout_too) {
   save(shop("small", "tasks"));
   BOOST_TEST(says(read("moved.tf.json"), {"\t\"moved\"", "queue", "tasks"}));
   BOOST_TEST(report.warnings.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_check_gives_the_lines_of_the_kept_text_and_ignores_its_spelling) {
+  write(native);
+  save(shop());
+  const Diagnostics found = check(project(shop()), {.lint = true});
+  BOOST_TEST_REQUIRE(found.size() == 2U, found);
+  BOOST_TEST(says(found.text(), {"main.tf:2:2: warning: Unused", "main.tf:5:2: warning: Unused"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_document_with_schemas_keeps_its_layout) {
+  const auto schemas = parse_schemas(R"({"format_version": "1.0", "provider_schemas": {
+    "registry.terraform.io/hashicorp/acme": {"resource_schemas": {"acme_wall": {"block": {
+      "attributes": {"rule": {"optional": true,
+        "type": ["set", ["object", {"port": "number", "note": "string"}]]}}}}}}}})");
+  BOOST_TEST_REQUIRE(schemas.diagnostics().empty());
+  const auto wall = [&](int port) {
+    return conform(Document().add(Resource("acme_wall", "a").block("rule", {{"port", port}})),
+                   *schemas);
+  };
+  const std::string text = "resource acme_wall a {\n\nrule {\n\n port=80\n}\n}\n";
+  options.write.attributes_as_blocks = true;
+  write(text);
+  save(wall(80));
+  save(wall(443));
+  BOOST_TEST(read(name) == with(text, "80", "443"));
+  BOOST_TEST(report.warnings.empty());
+}
+
+// Manifests store this digest. Another value would turn each change of layout into an edit.
+BOOST_AUTO_TEST_CASE(the_digest_of_the_content_stays) {
+  save(shop().add(Variable("v").type(types::list(types::string)).default_(List{"a${", 1.5}),
+                  Output("o").value(expr(R"({for k in var.v : k => !true ? null : "-${k}"})"))));
+  BOOST_TEST(says(read(".tfpp-manifest.json"), {"content 0526cd0b9698cdeb from"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

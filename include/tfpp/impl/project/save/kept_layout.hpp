@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/meaning/compare/secret_changes.hpp>
+#include <tfpp/impl/project/save/layout_edit.hpp>
 #include <tfpp/impl/project/save/saved_folder.hpp>
 #include <tfpp/project/report.hpp>
 
@@ -13,79 +13,37 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Does what `ProjectOptions::keep_layout` asks for, for one file.
-class KeptLayout {
- public:
-  /// All arguments must outlive this object.
-  KeptLayout(const SavedFolder& saved, const std::string& path, const WriteOptions& options)
-      : saved_(saved), path_(path), options_(options) {
-    options_.override_file = options_.override_file || is_override_name(path);
+/// Replaces `text`, which is `document` written afresh, with the edited file from the folder.
+/// Returns the file's `Manifest::layout_mark`.
+inline std::string keep_layout(const SavedFolder& saved, const std::string& path,
+                               const Document& document, const WriteOptions& options,
+                               FileText& text, std::vector<std::string>& warnings) {
+  const FileText fresh = text;
+  const auto new_mark = [&] { return Manifest::layout_mark(content_digest(path, text), fresh); };
+  const std::optional<FileText>& found = saved.text(path);
+  if (!found) return new_mark();
+  FileText written = *found;
+  const bool is_unedited = saved.manifest().restore_generated(path, written);
+  if (std::string mark = saved.manifest().layout_mark_of(path);
+      is_unedited && mark.ends_with(fresh.digest())) {
+    text = written;
+    return mark;
   }
-
-  /// Replaces `text`, which is `document` written afresh, with the edited file from the folder.
-  /// Returns the file's `Manifest::layout_mark`.
-  std::string apply(const Document& document, FileText& text, std::vector<std::string>& warnings) {
-    const FileText fresh = text;
-    if (const std::optional<FileText>& found = saved_.text(path_)) {
-      FileText written = *found;
-      const bool is_unedited = saved_.manifest().restore_generated(path_, written);
-      if (std::string mark = saved_.manifest().layout_mark_of(path_);
-          is_unedited && mark.ends_with(fresh.digest())) {
-        text = written;
-        return mark;
-      }
-      // The carriage returns that a checkout has added to a heredoc are not in the document.
-      const bool has_changed_heredocs = written.str().size() < found->str().size() &&
-                                        written.str().find("<<") != std::string::npos;
-      if (*found != fresh && !edit(has_changed_heredocs ? written : *found, document, text))
-        warnings.push_back(path_ + " is written afresh, because its layout could not be kept");
-    }
-    return Manifest::layout_mark(content_.empty() ? content_digest(path_, text) : content_, fresh);
+  if (*found == fresh) return new_mark();
+  // The carriage returns that a checkout has added to a heredoc are not in the document.
+  const bool has_changed_heredocs =
+      written.str().size() < found->str().size() && written.str().find("<<") != std::string::npos;
+  const auto edited =
+      LayoutEdit(path, options).run(has_changed_heredocs ? written : *found, document, fresh);
+  if (!edited) {
+    warnings.push_back(path + " is written afresh, because its layout could not be kept");
+    return new_mark();
   }
-
- private:
-  /// Returns false, and leaves `text` as it is, unless the edited file equals the document.
-  bool edit(const FileText& file, const Document& document, FileText& text) try {
-    const std::string old =
-        has_conflict(file.str()) ? side_of_conflict(file.str(), '<') : file.str();
-    const bool is_native = file_syntax(path_) == Syntax::native &&
-                           DocumentAccess::source(document).syntax == Syntax::native;
-    return (is_native ? SchemasOption() : options_.schemas).with(document, [&](const Document& it) {
-      const FileText edited(rewrite_saved(path_, old, it, options_));
-      const Loaded result = loaded(edited.str());
-      if (!DocumentAccess::loss(*result).empty() || (!result && loaded(text.str()))) return false;
-      if (!are_equal(*result, it) && !are_equal(*respelled(*result), *respelled(it))) return false;
-      if (!options_.target && edited.str().find('\r') == std::string::npos)
-        content_ = ContentDigest::of(result);
-      text = edited;
-      return true;
-    });
-  } catch (const Error&) {
-    return false;
-  }
-
-  [[nodiscard]] Loaded loaded(const std::string& text) const {
-    return load(
-        text, {.name = path_, .target = options_.target, .override_file = options_.override_file});
-  }
-
-  /// Gives a list such as `ingress` one spelling, because the file may have either.
-  [[nodiscard]] Loaded respelled(const Document& document) const {
-    const WriteOptions options{
-        .target = options_.target, .override_file = true, .attributes_as_blocks = true};
-    return loaded(text_in_syntax(document, options, file_syntax(path_)));
-  }
-
-  static bool are_equal(const Document& a, const Document& b) {
-    return changes_between(a, b, /*with_comments=*/true).empty();
-  }
-
-  const SavedFolder& saved_;
-  const std::string& path_;
-  WriteOptions options_;
-  /// The `content_digest` of the edited file, if checking it has given that too.
-  std::string content_{};
-};
+  text = edited->text;
+  // Usually, the edit has already loaded the text as the digest needs it.
+  if (options.target || text.str().find('\r') != std::string::npos) return new_mark();
+  return Manifest::layout_mark(ContentDigest::of(edited->loaded), fresh);
+}
 
 /// Keeps the layout of the documents among `files` that have no entry in `marks` yet.
 inline void keep_layouts(FileContents& files, LayoutMarks& marks, const Assembly& assembly,
@@ -96,7 +54,7 @@ inline void keep_layouts(FileContents& files, LayoutMarks& marks, const Assembly
     if (!files.contains(path) || marks.contains(path)) continue;
     FileText& text = files.at(path).text;
     const FileText fresh = text;
-    marks[path] = KeptLayout(saved, path, options.write).apply(document, text, warnings);
+    marks[path] = keep_layout(saved, path, document, options.write, text, warnings);
     if (options.source_map && text != fresh && !holds_values(document.kind()))
       files[joined({path, source_map_suffix})].text =
           FileText(source_map_text(document, path, text.str()));
