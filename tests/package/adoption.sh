@@ -77,12 +77,16 @@ build/generate 2>&1 | sed -n 's/.*known_findings.txt: //p' >"$work/log"
 cat "$work/log" >>known_findings.txt
 build/tests
 
-echo '== validate is skipped if a download fails, and fails for an invalid root'
+echo '== validate is skipped if a source cannot be reached, and fails for a missing provider or an invalid root'
 rm -rf terraform/envs/*/.terraform
 mkdir "$work/none"
 sed "s|$judges/providers|$work/none|" "$judges/offline.tfrc" >"$work/none.tfrc"
+[[ $(TF_CLI_CONFIG_FILE=$work/none.tfrc build/validate || echo "status $?") == *'status 1' ]] ||
+  fail 'validate excuses a provider that does not exist'
+closed_port=$(python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])')
+sed "s|filesystem_mirror|network_mirror|; s|path = .*|url = \"https://127.0.0.1:$closed_port/\"|" "$judges/offline.tfrc" >"$work/none.tfrc"
 [[ $(TF_CLI_CONFIG_FILE=$work/none.tfrc ctest --test-dir build) == *'validate .'*Skipped*'100% tests passed'* ]] ||
-  fail 'validate is not skipped without its providers'
+  fail 'validate is not skipped without a connection'
 echo 'output "broken" { value = var.none }' >files/envs/prod/broken.tf
 [[ $(build/validate || echo "status $?") == *'status 1' ]] || fail 'validate accepts an invalid root'
 rm files/envs/prod/broken.tf

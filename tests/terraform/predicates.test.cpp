@@ -2,10 +2,14 @@
 #include "support/fake_program.hpp"
 #include "support/terraform.hpp"
 #include "support/without_settings.hpp"
+#include <tfpp/impl/base/system.hpp>
 #include <tfpp/predicates/terraform.hpp>
+#include <tfpp/project.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>
+#include <netinet/in.h>
+#include <sys/socket.h>
 
 #include <cstdlib>
 #include <string>
@@ -110,6 +114,30 @@ BOOST_AUTO_TEST_CASE(skips_without_terraform) {
 BOOST_AUTO_TEST_CASE(works_as_a_boost_test_precondition,
                      *boost::unit_test::precondition(terraform_is_available)) {
   BOOST_TEST(terraform_is_available());
+}
+
+BOOST_AUTO_TEST_CASE(only_a_source_without_a_connection_is_a_failed_download,
+                     *tfpp_test::needs_terraform()) {
+  const auto with_source = [](const std::string& source) {
+    return accepted_by_terraform(Project().add(Root("app").add(Module("m").source(source))),
+                                 clean());
+  };
+  // A socket that does not listen refuses each connection.
+  const detail::system::File socket(::socket(AF_INET, SOCK_STREAM, 0));
+  sockaddr_in address{};
+  address.sin_family = AF_INET;
+  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  socklen_t size = sizeof address;
+  auto* const generic = reinterpret_cast<sockaddr*>(&address);
+  BOOST_TEST_REQUIRE(::bind(socket.descriptor(), generic, size) == 0);
+  BOOST_TEST_REQUIRE(::getsockname(socket.descriptor(), generic, &size) == 0);
+  const TerraformVerdict unreached =
+      with_source("http://127.0.0.1:" + std::to_string(ntohs(address.sin_port)) + "/m.zip");
+  BOOST_TEST((unreached.has_failed_download() && unreached.rejected_roots().empty()), unreached);
+
+  const tfpp_test::ScratchDirectory empty;
+  const TerraformVerdict wrong = with_source("git::file://" + empty.path().string() + "?ref=v9");
+  BOOST_TEST((!wrong.has_failed_download() && wrong.rejected_roots().size() == 1), wrong);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

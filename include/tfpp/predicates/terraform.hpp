@@ -48,13 +48,13 @@ class [[nodiscard]] TerraformVerdict : public Verdict {
     return invalid_roots_;
   }
 
-  /// Returns the `invalid_roots`, and those that `init` has rejected although no download failed,
-  /// such as a root that requires another version of Terraform.
+  /// Returns the `invalid_roots`, and those that `init` has rejected for another reason than a
+  /// source that it could not reach, such as a version, a checksum or a Git tag that does not fit.
   [[nodiscard]] const std::vector<std::string>& rejected_roots() const noexcept TFPP_LIFETIMEBOUND {
     return rejected_roots_;
   }
 
-  /// Returns whether a provider or a module of some root could not be downloaded.
+  /// Returns whether `init` got no connection to the source of a provider or a module.
   [[nodiscard]] bool has_failed_download() const noexcept { return has_failed_download_; }
 
  private:

@@ -37,7 +37,7 @@ class TerraformTrial {
   [[nodiscard]] WorkingDirectory& directory() noexcept { return directory_; }
   [[nodiscard]] bool has_init_failed() const noexcept { return has_init_failed_; }
 
-  /// Returns whether `init` has failed only because it could not get a provider or a module.
+  /// Returns whether `init` has failed only because it could not reach a source.
   [[nodiscard]] bool has_failed_download() const noexcept { return has_failed_download_; }
 
   /// Overrides the document's backend, if it has one, with a local backend.
@@ -78,13 +78,23 @@ class TerraformTrial {
   }
 
  private:
-  /// Terraform and OpenTofu give their errors no code, so only the summary can tell.
+  /// A wrong version, checksum or tag has the same summary as a missing network. So this looks for
+  /// the words in which Go, Git and SSH report that they got no connection.
   static bool is_about_download(const Diagnostic& problem) {
-    const auto says = [&](std::string_view start) { return problem.summary.starts_with(start); };
-    return problem.severity != Severity::error || says("Failed to query available provider") ||
-           says("Failed to resolve provider") || says("Failed to install provider") ||
-           says("Failed to download") || says("Error accessing remote module registry") ||
-           says("Invalid provider registry host") || says("Module not found");
+    constexpr std::string_view signs[] = {"dial tcp",
+                                          "proxyconnect tcp",
+                                          "TLS handshake timeout",
+                                          "Client.Timeout exceeded",
+                                          "context deadline exceeded",
+                                          "Could not resolve host",
+                                          "Could not resolve proxy",
+                                          "Failed to connect to",
+                                          "ssh: connect to host"};
+    std::string text = problem.summary + ' ' + problem.detail;
+    std::ranges::replace(text, '\n', ' ');
+    return problem.severity != Severity::error ||
+           std::ranges::any_of(
+               signs, [&](std::string_view sign) { return text.find(sign) != std::string::npos; });
   }
 
   void link_entries_of(const std::string& folder) {
