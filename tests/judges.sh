@@ -42,6 +42,7 @@ judge_with() {
   TFPP_TERRAFORM=$2 "$root/tools/checks/counted_ctest.py" --test-dir "$build" -C conformance --output-on-failure --no-tests=error \
     --parallel "$(getconf _NPROCESSORS_ONLN)" -R '^(functions|runner)_judged$|^examples/.*/terraform$' \
     -E '^examples/(aws_web_stack|tour)/' || status=1
+  TFPP_TERRAFORM=$2 "$build/tests/tfpp_laws_judged_tests" --run_test='laws_modules/*provider*' || status=1
   verify_recording "$@"
 }
 

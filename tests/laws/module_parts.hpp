@@ -26,6 +26,7 @@ struct Part {
   bool needs_root = false;
   /// Whether the mistakes are about instances, moves or names, so that `check` can find them.
   bool is_structural = false;
+  bool needs_opentofu = false;
 };
 
 /// What every `terraform_remote_state` reads.
@@ -499,6 +500,43 @@ inline constexpr Part parts[] = {
         --- @m/override.tf
         variable other { default = 1 })",
      .is_structural = true},
+
+    // Provider configurations.
+    {.name = "inherited provider",
+     .pattern = R"(
+        module @m { source = "./@m" }
+        --- @m/main.tf
+        terraform {
+          required_providers { own = { source = "terraform.io/builtin/terraform" } }
+        }
+        <<|provider own {}>>
+        provider own { alias = "b" }
+        module inner {
+          source = "./inner"
+          <<||providers = { terraform = own.b }>>
+        }
+        --- @m/inner/main.tf
+        terraform {
+          required_providers { terraform = { source = "terraform.io/builtin/terraform" } }
+        }
+        <<|provider terraform {}>>
+        resource terraform_data a { <!|provider = terraform.b!> })",
+     .needs_root = true,
+     .is_structural = true},
+    {.name = "provider with for_each",
+     .pattern = R"(
+        module @m { source = "./@m" }
+        --- @m/main.tf
+        <<|provider terraform {}>>
+        provider terraform {
+          alias    = "by"
+          for_each = { a = 1 }
+        }
+        resource terraform_data a { provider = <!terraform.by["a"]|terraform.by|terraform.other["a"]!> }
+        resource terraform_data b {})",
+     .needs_root = true,
+     .is_structural = true,
+     .needs_opentofu = true},
 };
 
 }  // namespace laws_modules_tests

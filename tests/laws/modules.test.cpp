@@ -67,6 +67,28 @@ Plan ask_terraform(const Tree& tree) {
   return refusal;
 }
 
+/// Returns the module and the alias of each resource's provider, which only a state tells exactly.
+Names providers_in_state(const Tree& tree) {
+  const tfpp_test::ScratchDirectory directory;
+  const std::filesystem::path root = save(tree, directory);
+  const TerraformProgram program(TerraformJudge::program());
+  BOOST_TEST_REQUIRE(program.run({"get"}, root, tfpp_test::without_settings()).status == 0);
+  BOOST_TEST_REQUIRE(
+      program.run({"apply", "-auto-approve"}, root, tfpp_test::without_settings()).status == 0);
+  Diagnostics problems;
+  const JsonValue state = detail::parse_json_object(
+      tfpp_test::read_file(root / "terraform.tfstate"), "state", problems);
+  Names out;
+  for (const ValueReader resource : state["resources"]) {
+    // OpenTofu records an instance of a provider with each object.
+    std::string provider =
+        (resource["provider"] ? resource : resource["instances"][0])["provider"].as_string();
+    boost::replace_all(provider, R"(provider["terraform.io/builtin/terraform"])", "terraform");
+    out.insert(resource["name"].as_string() + ": " + provider.substr(0, provider.find('[')));
+  }
+  return out;
+}
+
 struct Answers {
   Diagnostics checked;
   Plan plan;
@@ -273,6 +295,26 @@ BOOST_AUTO_TEST_CASE(check_plans_and_moves_agree_with_terraform, *tfpp_test::ran
   BOOST_TEST(refused > 0U);
   // E2 says nothing about a plan with warnings. The constant allows for chance in a short run.
   BOOST_TEST(warned <= 2 + trees / 50);
+}
+
+BOOST_AUTO_TEST_CASE(each_object_has_the_provider_that_terraform_gives_it,
+                     *tfpp_test::random_test()) {
+  tfpp_test::Random random(4102);
+  for (const Part& part : parts) {
+    if (part.name.find("provider") == std::string::npos || !fits_judge(part)) continue;
+    for (std::size_t i = 0; i < trees_per_round * tfpp_test::test_rounds(); ++i) {
+      const Tree tree = RandomTree::of(random, part, /*is_wrong=*/i % 5 == 0);
+      const Trial trial(tree);
+      BOOST_TEST(trial.has_passed(), trial.report());
+      if (tree.mistake != nullptr) continue;
+      Names own;
+      for (const ResourceChange& change : trial.offline_plan().changes)
+        own.insert(change.name + ": " +
+                   boost::replace_all_copy(change.provider, "own", "terraform"));
+      BOOST_TEST_INFO(trial.report());
+      BOOST_TEST(boost::join(own, ", ") == boost::join(providers_in_state(tree), ", "));
+    }
+  }
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -4,6 +4,7 @@
 #include "module_parts.hpp"
 #include "support/hostile_text.hpp"
 #include "support/scratch_directory.hpp"
+#include "support/terraform.hpp"
 
 #include <boost/algorithm/string/replace.hpp>
 #include <boost/algorithm/string/split.hpp>
@@ -33,12 +34,18 @@ struct Tree {
   bool is_mistake_dormant = false;
 };
 
+inline bool fits_judge(const Part& part) {
+  return !part.needs_opentofu ||
+         tfpp_test::TerraformJudge::target().product == tfpp::Product::opentofu;
+}
+
 /// Deals the parts to get wrong like cards, so that each has its turn before any repeats.
 class Mistakes {
  public:
   const Part* draw(tfpp_test::Random& random) {
     if (left_.empty())
-      for (const Part& part : parts) left_.push_back(&part);
+      for (const Part& part : parts)
+        if (fits_judge(part)) left_.push_back(&part);
     const Part* drawn = random.pick(left_);
     std::erase(left_, drawn);
     return drawn;
@@ -57,6 +64,15 @@ class RandomTree {
     builder.tree_.mistake = mistake;
     builder.fill({.directory = "root"}, mistake);
     if (builder.tree_.has_data_source) builder.tree_.files["root/net.tfstate"] = remote_state;
+    return std::move(builder.tree_);
+  }
+
+  /// Returns a tree of one part.
+  static Tree of(tfpp_test::Random& random, const Part& part, bool is_wrong) {
+    RandomTree builder(random);
+    builder.tree_.mistake = is_wrong ? &part : nullptr;
+    Module root{.directory = "root"};
+    builder.add_part(root, part, is_wrong);
     return std::move(builder.tree_);
   }
 
@@ -110,7 +126,7 @@ class RandomTree {
     // Parts that give keys are preferred, because they make the others depend on each other.
     const bool must_give_keys = one_in(3);
     const auto fits = [&](const Part& part) {
-      return part.needs <= allowed_ && (!part.needs_root || scope.depth == 0) &&
+      return fits_judge(part) && part.needs <= allowed_ && (!part.needs_root || scope.depth == 0) &&
              (!must_give_keys || !part.keys.empty());
     };
     const Part* part = &random_.pick(parts);

@@ -262,6 +262,40 @@ BOOST_AUTO_TEST_CASE(keeps_addresses_says_that_where_has_left_nothing) {
                   {"that meets the conditions of where"}));
 }
 
+BOOST_AUTO_TEST_CASE(a_module_inherits_a_provider_by_its_source_unless_it_has_a_block) {
+  const auto used = [](const std::string& name, const std::string& source, const std::string& call,
+                       const std::string& child) {
+    const Plan plan =
+        plan_of({{"main.tf", "terraform {\nrequired_providers {\n" + name + " = { source = \"" +
+                                 source + "\" }\n}\n}\nprovider " + name +
+                                 " { region = 1 }\nmodule m {\nsource = \"./m\"\n" + call + "\n}"},
+                 {"m/main.tf", "resource aws_sqs_queue q {}\n" + child}});
+    BOOST_TEST_REQUIRE(plan.changes.size() == 1U, plan.diagnostics);
+    return plan.changes[0].provider + ' ' +
+           outcome(none(plan, creates("aws_*").where_provider(without("region"))));
+  };
+  BOOST_TEST(used("amazon", "hashicorp/aws", "", "") == "amazon passes");
+  BOOST_TEST(used("aws", "acme/aws", "", "") == "hashicorp/aws fails");
+  BOOST_TEST(used("aws", "hashicorp/aws", "", "provider aws {}") == "module.m.aws fails");
+  BOOST_TEST(used("aws", "hashicorp/aws", "", R"(provider aws { version = ">= 5" })") ==
+             "module.m.aws fails");
+  BOOST_TEST(used("aws", "hashicorp/aws", "providers = { aws = aws }", "provider aws {}") ==
+             "aws passes");
+}
+
+BOOST_AUTO_TEST_CASE(a_provider_with_for_each_may_stand_beside_the_default_one) {
+  const Plan plan = plan_of({{"main.tf", R"(
+    provider aws {}
+    provider aws {
+      alias    = "by"
+      for_each = { a = "eu-west-1" }
+      region   = each.value
+    }
+    resource aws_sqs_queue q { provider = aws.by["a"] })"}},
+                            {.target = Target{Product::opentofu, {1, 11}}});
+  BOOST_TEST(has(plan, creates("aws_*").where_provider(with("region", "eu-west-1"))));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace plan_deployed_tests

@@ -49,13 +49,13 @@ BOOST_AUTO_TEST_CASE(a_schema_finds_a_misspelled_argument) {
   BOOST_TEST(says(none(plan, providers("aws"), with("regoin", "x")).message(), {"region"}));
 }
 
-BOOST_AUTO_TEST_CASE(a_called_module_counts_if_it_configures_its_own_provider) {
+BOOST_AUTO_TEST_CASE(a_called_module_counts_if_it_has_a_provider_block) {
   const Plan plan = tfpp_test::plan_of_files(
       {{"main.tf", "module a { source = \"./a\" }\nmodule b { source = \"./b\" }"},
        {"a/main.tf", "provider aws { region = \"x\" }"},
        {"b/main.tf", "provider aws {}"}});
   BOOST_TEST(says(none(plan, providers()).message(), {"found module.a.provider.aws"}));
-  BOOST_TEST(count_is(plan, providers(), 1));
+  BOOST_TEST(count_is(plan, providers(), 2));
 }
 
 BOOST_AUTO_TEST_CASE(an_error_in_an_unused_configuration_fails_no_plan) {

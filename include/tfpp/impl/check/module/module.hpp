@@ -18,11 +18,13 @@
 #include <tfpp/impl/check/module/views.hpp>
 #include <tfpp/impl/document/view/block_finder.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
+#include <tfpp/impl/language/syntax/address/provider_name.hpp>
 #include <tfpp/impl/meaning/evaluate/type_constraint.hpp>
 #include <tfpp/load.hpp>
 
 #include <cstddef>
 #include <initializer_list>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -104,9 +106,20 @@ class CheckedModule {
   [[nodiscard]] bool has_local(std::string_view name) const {
     return finder_.find_local(name) != BlockTree::none;
   }
-  /// Returns a provider configuration. An empty alias selects the default configuration. Constant
-  /// time on average.
-  [[nodiscard]] BlockView find_provider(std::string_view name, std::string_view alias) const;
+  /// Returns the source addresses of the required providers, by local name.
+  [[nodiscard]] const std::map<std::string, std::string>& provider_sources() const noexcept {
+    return provider_sources_;
+  }
+  /// Returns what identifies a provider configuration within a module: its source and its alias.
+  [[nodiscard]] std::string provider_key(const ProviderName& provider) const;
+  /// Returns the `provider` block with that key, if there is one. Constant time on average.
+  [[nodiscard]] BlockView find_provider(const std::string& key) const;
+  [[nodiscard]] BlockView find_provider(const ProviderName& provider) const {
+    return find_provider(provider_key(provider));
+  }
+  /// Returns the reference that a `call` of this module passes for a configuration, or nothing.
+  [[nodiscard]] std::string_view passed_provider(const BlockView& call,
+                                                 const std::string& key) const;
 
   /// A data source that only one `check` may refer to.
   struct ScopedData {
@@ -168,6 +181,7 @@ class CheckedModule {
   std::unique_ptr<ModuleSchemas> schemas_;
   DocumentIndex documents_{};
   std::unordered_map<std::string, ScopedData> scoped_{};
+  std::map<std::string, std::string> provider_sources_{};
   std::unordered_map<std::string, BlockView> providers_{};
   mutable std::unordered_map<NodeRef, Repetition, NodeHash> repetitions_{};
   mutable std::unordered_map<std::string, TypeConstraint> constraints_{};

@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/module/report.hpp>
+#include <tfpp/impl/files/schema/provider_source.hpp>
 
 #include <memory>
 #include <optional>
@@ -43,18 +44,39 @@ TFPP_INLINE CheckedModule::CheckedModule(const Document& merged, std::vector<Che
     documents_.add(*file.document);
     if (file.document->kind() == FileKind::query) schemas_->add_blocks(*file.document);
   }
+  for_each_requirement(merged, [&](std::string_view name, const ValueReader& value) {
+    const std::string_view source = text_in(value["source"]);
+    const ProviderSource parsed =
+        source.empty() ? ProviderSource::implied(name) : ProviderSource::parse(source);
+    // A computed source is identified by its template.
+    provider_sources_.emplace(name, text::has_template_markers(source) ? source : parsed.text());
+  });
   for (const BlockView& provider : merged.blocks(grammar::provider_block.name))
-    providers_.emplace(joined({provider.label(0), " ", alias_of(provider)}), provider);
+    providers_.emplace(provider_key({provider.label(0), alias_of(provider)}), provider);
   for (const BlockView& check : merged.blocks(grammar::check_block.name)) {
     for (const BlockView& data : check.blocks(grammar::scoped_data_block.name))
       scoped_.emplace(joined({data.label(0), ".", data.label(1)}), ScopedData{check, data});
   }
 }
 
-TFPP_INLINE BlockView CheckedModule::find_provider(std::string_view name,
-                                                   std::string_view alias) const {
-  const auto found = providers_.find(joined({name, " ", alias}));
+TFPP_INLINE std::string CheckedModule::provider_key(const ProviderName& provider) const {
+  const auto found = provider_sources_.find(std::string(provider.name));
+  const std::string source = found == provider_sources_.end()
+                                 ? ProviderSource::implied(provider.name).text()
+                                 : found->second;
+  return joined({source, " ", provider.alias});
+}
+
+TFPP_INLINE BlockView CheckedModule::find_provider(const std::string& key) const {
+  const auto found = providers_.find(key);
   return found == providers_.end() ? BlockView() : found->second;
+}
+
+TFPP_INLINE std::string_view CheckedModule::passed_provider(const BlockView& call,
+                                                            const std::string& key) const {
+  for (const ObjectMember& passed : call.get("providers").members())
+    if (provider_key(provider_name(passed.name)) == key) return text_in(passed.value);
+  return {};
 }
 
 TFPP_INLINE const CheckedModule::ScopedData* CheckedModule::find_scoped_data(
@@ -65,6 +87,11 @@ TFPP_INLINE const CheckedModule::ScopedData* CheckedModule::find_scoped_data(
 
 TFPP_INLINE BlockView CheckedModule::merged_block(const BlockView& block) const {
   if (block.label_count() == 0 || merged_.tape().holds(block.node())) return block;
+  if (block.type() == grammar::provider_block.name) {
+    // A test file has providers of its own.
+    const BlockView found = find_provider(ProviderName{block.label(0), alias_of(block)});
+    return found && block.row() == grammar::provider_block ? found : block;
+  }
   const BlockView found = finder_.view(finder_.find(block.type(), block.labels()));
   return found ? found : block;
 }

@@ -19,7 +19,7 @@ namespace detail {
 /// The providers that a module requires or configures, by local name.
 class ModuleProviders {
  public:
-  explicit ModuleProviders(const CheckedModule& module) : keys_(module) {
+  explicit ModuleProviders(const CheckedModule& module) : module_(module) {
     for (const BlockView& settings : module.merged().blocks(grammar::terraform_block.name)) {
       for (const BlockView& required : settings.blocks(grammar::required_providers_block.name)) {
         for (const ArgumentView& entry : required.arguments()) add_requirement(entry);
@@ -59,7 +59,7 @@ class ModuleProviders {
   [[nodiscard]] const std::set<std::string>& passed_on() const noexcept { return passed_on_; }
   /// Returns the same text for one configuration under each local name of its provider.
   [[nodiscard]] std::string identity_of(const std::string& configuration) const {
-    return keys_.key(provider_name(configuration));
+    return module_.provider_key(provider_name(configuration));
   }
   /// Returns the configurations defined by non-empty provider blocks.
   [[nodiscard]] const std::unordered_set<std::string>& configured() const noexcept {
@@ -93,7 +93,7 @@ class ModuleProviders {
     return block.blocks().empty();
   }
 
-  ProviderKeys keys_;
+  const CheckedModule& module_;
   std::unordered_map<std::string, std::string> sources_{};
   std::set<std::string> expected_{};
   std::set<std::string> passed_on_{};

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Identifies provider configurations and finds those that a module uses.
+// Finds the provider configurations that a module uses.
 #pragma once
 
 #include <tfpp/impl/check/module/module.hpp>
@@ -16,26 +16,12 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Identifies provider configurations independently of their local names.
-class ProviderKeys {
- public:
-  explicit ProviderKeys(const CheckedModule& module);
-
-  /// Returns a string that uniquely identifies the configuration.
-  [[nodiscard]] std::string key(const ProviderName& provider) const;
-
- private:
-  /// Source addresses by local name.
-  std::unordered_map<std::string, std::string> sources_{};
-};
-
 /// The provider configurations that a module's resources use.
 class UsedProviders {
  public:
   /// Takes time linear in the number of blocks.
   explicit UsedProviders(const CheckedModule& module);
 
-  [[nodiscard]] const ProviderKeys& keys() const noexcept { return keys_; }
   [[nodiscard]] bool has(const std::string& key) const { return used_.contains(key); }
   [[nodiscard]] const std::unordered_set<std::string>& all() const noexcept { return used_; }
 
@@ -43,7 +29,7 @@ class UsedProviders {
   /// @param type the resource type, whose prefix names the default provider
   void add(const BlockView& block, std::string_view type);
 
-  ProviderKeys keys_;
+  const CheckedModule& module_;
   std::unordered_set<std::string> used_{};
 };
 

@@ -3,7 +3,6 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/module/used_providers.hpp>
-#include <tfpp/impl/files/schema/provider_source.hpp>
 
 #include <string>
 #include <string_view>
@@ -12,24 +11,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-TFPP_INLINE ProviderKeys::ProviderKeys(const CheckedModule& module) {
-  for_each_requirement(module.merged(), [&](std::string_view name, const ValueReader& value) {
-    if (const std::string_view source = text_in(value["source"]); !source.empty())
-      // A computed source is identified by its template.
-      sources_.emplace(name, text::has_template_markers(source)
-                                 ? std::string(source)
-                                 : ProviderSource::parse(source).text());
-  });
-}
-
-TFPP_INLINE std::string ProviderKeys::key(const ProviderName& provider) const {
-  const auto found = sources_.find(std::string(provider.name));
-  const std::string source =
-      found == sources_.end() ? ProviderSource::implied(provider.name).text() : found->second;
-  return joined({source, " ", provider.alias});
-}
-
-TFPP_INLINE UsedProviders::UsedProviders(const CheckedModule& module) : keys_(module) {
+TFPP_INLINE UsedProviders::UsedProviders(const CheckedModule& module) : module_(module) {
   for (const BlockView& block : module.merged().blocks()) {
     const grammar::BlockType& row = block.row();
     for (const grammar::BlockType* one :
@@ -45,8 +27,9 @@ TFPP_INLINE UsedProviders::UsedProviders(const CheckedModule& module) : keys_(mo
 
 TFPP_INLINE void UsedProviders::add(const BlockView& block, std::string_view type) {
   const ValueReader provider = block.get("provider");
-  used_.insert(keys_.key(provider ? provider_name(text_in(provider))
-                                  : ProviderName{grammar::implied_local_name(type), {}}));
+  used_.insert(module_.provider_key(provider
+                                        ? provider_name(text_in(provider))
+                                        : ProviderName{grammar::implied_local_name(type), {}}));
 }
 
 TFPP_INLINE bool ProviderUsage::is_used(const BlockView& provider) {
@@ -63,7 +46,7 @@ TFPP_INLINE bool ProviderUsage::find_use(const BlockView& provider) {
       add_call(call);
   }
   const std::string_view alias = alias_of(provider);
-  const std::string key = used_->keys().key({provider.label(0), alias});
+  const std::string key = module_.provider_key({provider.label(0), alias});
   return has_unknown_child_ || used_->has(key) || passed_.contains(key) ||
          (alias.empty() && inherited_.contains(key));
 }
@@ -79,8 +62,8 @@ TFPP_INLINE void ProviderUsage::add_call(const BlockView& call) {
   const UsedProviders& used = at->second;
   if (is_new) inherited_.insert(used.all().begin(), used.all().end());
   for (const ObjectMember& member : call.get("providers").members()) {
-    if (used.has(used.keys().key(provider_name(member.name))))
-      passed_.insert(used_->keys().key(provider_name(text_in(member.value))));
+    if (used.has(child->provider_key(provider_name(member.name))))
+      passed_.insert(module_.provider_key(provider_name(text_in(member.value))));
   }
 }
 

@@ -5,6 +5,7 @@
 #include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/impl/check/module/dependency_graph.hpp>
 #include <tfpp/impl/check/module/overrides.hpp>
+#include <tfpp/impl/check/module/provider_inheritance.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>
@@ -65,7 +66,7 @@ class CycleCheck : public RuleCheck {
     children_->for_each_readable_call([&](const BlockView& call, const CheckedModule& child) {
       if (!follows_providers_ && !read_calls_.contains(std::string(call.label(0)))) return;
       const bool was_whole = is_whole_;
-      add_child(module_.merged_block(call), graph_of(child, 0));
+      add_child(module_.merged_block(call), child, graph_of(child, 0));
       if (is_whole_ || !was_whole) return;
       problems_.add({rules::unchecked_module_call,
                      "The modules are too large or too deeply nested for tfpp to find every "
@@ -132,13 +133,14 @@ class CycleCheck : public RuleCheck {
   }
   /// In a child module, a configuration that the caller supplies has a marked name. In the checked
   /// module, one without a block has an empty name.
+  std::string configuration_node(const std::string& key) {
+    const BlockView block = module_.find_provider(key);
+    if (block && (!is_child() || has_settings(block)))
+      return provider_node({block.label(0), alias_of(block)});
+    return is_child() ? supplied_mark + key : "";
+  }
   std::string configuration_node(const ProviderName& provider) {
-    if (!is_child())
-      return module_.find_provider(provider.name, provider.alias) ? provider_node(provider) : "";
-    if (!own_providers_) own_providers_.emplace(module_);
-    const std::string name = ModuleProviders::joined_name(provider.name, provider.alias);
-    return own_providers_->configured().contains(name) ? provider_node(provider)
-                                                       : supplied_mark + name;
+    return configuration_node(module_.provider_key(provider));
   }
   [[nodiscard]] std::string source_of_provider(std::string_view name) const {
     for (const BlockView& settings : module_.merged().blocks(grammar::terraform_block.name)) {
@@ -287,7 +289,7 @@ class CycleCheck : public RuleCheck {
 
   /// Copies the dependencies of a child module, which lead from its outputs to its variables and
   /// providers.
-  void add_child(const BlockView& call, const DependencyGraph& inner) {
+  void add_child(const BlockView& call, const CheckedModule& child, const DependencyGraph& inner) {
     constexpr std::size_t max_edges = 200'000;
     if (graph_.edges().size() > max_edges) {
       is_whole_ = false;
@@ -299,22 +301,19 @@ class CycleCheck : public RuleCheck {
       const std::string_view to = inner.name(edge.to);
       if (!to.starts_with(supplied_mark)) {
         add(from, joined({prefix, to}), {});
-      } else if (const std::string provider = supplied_by(call, to.substr(1)); !provider.empty()) {
+      } else if (const std::string provider = supplied_by(call, child, std::string(to.substr(1)));
+                 !provider.empty()) {
         add(from, provider, {});
         add(end_of_call_node(call.label(0)), provider, {});
       }
     }
   }
 
-  /// Returns the node of the configuration that a called module knows by `name`, if there is one.
-  std::string supplied_by(const BlockView& call, std::string_view name) {
-    const ProviderName inner = provider_name(name);
-    for (const ObjectMember& passed : call.get("providers").members()) {
-      const ProviderName key = provider_name(passed.name);
-      if (key.name == inner.name && key.alias == inner.alias)
-        return configuration_node(provider_name(text_in(passed.value)));
-    }
-    return inner.alias.empty() ? configuration_node(inner) : "";
+  /// Returns the node of the configuration that a called module gets for `key`, if there is one.
+  std::string supplied_by(const BlockView& call, const CheckedModule& child,
+                          const std::string& key) {
+    const std::optional<std::string> outer = key_in_caller(module_, call, child, key);
+    return outer ? configuration_node(*outer) : "";
   }
 
   const DependencyGraph& graph_of(const CheckedModule& child, std::size_t depth) {
@@ -337,7 +336,8 @@ class CycleCheck : public RuleCheck {
       const CheckedModule* const called =
           follows_providers_ ? folders_->child_of(child, call) : nullptr;
       if (called != nullptr && depth == deepest) is_whole_ = false;
-      if (called != nullptr && depth < deepest) inner.add_child(call, graph_of(*called, depth + 1));
+      if (called != nullptr && depth < deepest)
+        inner.add_child(call, *called, graph_of(*called, depth + 1));
     }
     is_whole_ = is_whole_ && inner.is_whole_;
     return graph = std::move(inner.graph_);
@@ -431,7 +431,6 @@ class CycleCheck : public RuleCheck {
   bool follows_providers_ = false;
   /// Whether no dependency inside a child module has been left out for its size or depth.
   bool is_whole_ = true;
-  std::optional<ModuleProviders> own_providers_{};
   /// The block of the most recent expression, and its node.
   BlockView current_block_{};
   std::string current_{};

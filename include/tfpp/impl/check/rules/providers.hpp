@@ -28,15 +28,14 @@ class ProviderCheck : public RuleCheck {
       : RuleCheck(context),
         is_root_(context.is_root),
         root_(context.root),
-        folders_(context.folders),
-        keys_(context.module) {
+        folders_(context.folders) {
     for_each_requirement(module_.merged(), [&](std::string_view name, const ValueReader& value) {
       take_aliases(value);
-      names_.emplace(keys_.key({name, {}}), name);
+      names_.emplace(module_.provider_key({name, {}}), name);
     });
     for (const BlockView& provider : module_.merged().blocks(grammar::provider_block.name)) {
       const std::string alias = provider.get("alias").try_as<std::string>().value_or("");
-      configured_.insert(keys_.key({provider.label(0), alias}));
+      configured_.insert(module_.provider_key({provider.label(0), alias}));
     }
     for_each_version_constraint(module_.merged(), [&](std::string_view, const ValueReader& value) {
       constraints_.emplace(text_in(value));
@@ -83,7 +82,7 @@ class ProviderCheck : public RuleCheck {
 
   void take_aliases(const ValueReader& requirement) {
     for (const ValueReader alias : requirement["configuration_aliases"])
-      configured_.insert(keys_.key(provider_name(text_in(alias))));
+      configured_.insert(module_.provider_key(provider_name(text_in(alias))));
   }
 
   // Requirements.
@@ -103,7 +102,7 @@ class ProviderCheck : public RuleCheck {
     }
     if (!source.is_built_in() || source.type == grammar::built_in_provider) return;
     // Terraform parses an overridden source, but does not look for the provider.
-    if (!keys_.key({name, {}}).starts_with(source.text() + " ")) return;
+    if (!module_.provider_key({name, {}}).starts_with(source.text() + " ")) return;
     problems_.add({rules::built_in_provider,
                    "The only built-in provider is terraform. Other providers have a source such as "
                    "hashicorp/aws."},
@@ -123,7 +122,7 @@ class ProviderCheck : public RuleCheck {
   /// Warns if the provider is already required under another local name.
   void check_repeated(std::string_view name, const ValueReader& value) {
     const auto [first, is_new] = required_.try_emplace(
-        keys_.key({name, {}}), Requirement{std::string(name), part_of(value)});
+        module_.provider_key({name, {}}), Requirement{std::string(name), part_of(value)});
     if (is_new || first->second.name == name) return;
     report_repeated(name, part_of(value), first->second);
   }
@@ -143,7 +142,7 @@ class ProviderCheck : public RuleCheck {
   void check_passed(const ValueReader& reference) {
     const ProviderName name = provider_name(text_in(reference));
     if (!name.alias.empty()) return check_alias(reference);
-    const std::string key = keys_.key(name);
+    const std::string key = module_.provider_key(name);
     if (name.name.empty() || configured_.contains(key) || names_.contains(key)) return;
     problems_.add({rules::undeclared_provider_configuration,
                    joined({"This module has no configuration of the provider \"", name.name,
@@ -153,9 +152,9 @@ class ProviderCheck : public RuleCheck {
 
   void check_alias(const ValueReader& own) {
     const ProviderName name = provider_name(text_in(own));
-    if (name.alias.empty() || configured_.contains(keys_.key(name))) return;
+    if (name.alias.empty() || configured_.contains(module_.provider_key(name))) return;
     // `PassedProviderCheck` judges the missing declaration.
-    if (!is_root_ && passed_by_all().contains(keys_.key(name))) return;
+    if (!is_root_ && passed_by_all().contains(module_.provider_key(name))) return;
     const std::string wanted = joined({name.name, ".", name.alias});
     const std::string nearby = module_.suggest(wanted, [&](const auto& consider) {
       for (const BlockView& other : module_.merged().blocks(grammar::provider_block.name)) {
@@ -178,7 +177,7 @@ class ProviderCheck : public RuleCheck {
         if (folders_.child_of(caller, call) != &module_) continue;
         std::unordered_set<std::string> common;
         for (const ObjectMember& member : call.get("providers").members()) {
-          std::string key = keys_.key(provider_name(member.name));
+          std::string key = module_.provider_key(provider_name(member.name));
           if (!passed_ || passed_->contains(key)) common.insert(std::move(key));
         }
         passed_ = std::move(common);
@@ -196,7 +195,7 @@ class ProviderCheck : public RuleCheck {
   bool check_instance_key(const ValueReader& reference, std::string_view user) {
     if (module_.is_for_terraform() || !module_.is_whole()) return true;
     const ProviderName name = provider_name(text_in(reference));
-    const BlockView provider = module_.find_provider(name.name, name.alias);
+    const BlockView provider = module_.find_provider(name);
     if (name.has_key == (provider && module_.repetition_of(provider).has_for_each)) return true;
     const std::string address = joined({name.name, name.alias.empty() ? "" : ".", name.alias});
     problems_.add(
@@ -211,7 +210,7 @@ class ProviderCheck : public RuleCheck {
 
   /// Warns if the provider that a resource type implies is required under another local name.
   void check_implied_name(const BlockView& block, std::string_view name) {
-    const std::string key = keys_.key({name, {}});
+    const std::string key = module_.provider_key({name, {}});
     const auto other = names_.find(key);
     if (other == names_.end() || other->second == name || !implied_.insert(key).second) return;
     report_repeated(name, part_of(block), {other->second, {}});
@@ -253,7 +252,6 @@ class ProviderCheck : public RuleCheck {
   bool is_root_;
   const CheckedModule& root_;
   ModuleFolders& folders_;
-  ProviderKeys keys_;
   std::optional<std::unordered_set<std::string>> passed_{};
   /// Requirements by source address.
   std::unordered_map<std::string, Requirement> required_{};

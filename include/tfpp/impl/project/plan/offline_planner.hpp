@@ -193,7 +193,7 @@ class OfflinePlanner {
     const auto require = [&](const ValueReader& reference) {
       const ProviderName wanted = provider_name(text_in(reference));
       const std::string name = ModuleProviders::joined_name(wanted.name, wanted.alias);
-      if (wanted.alias.empty() || plan_.root_module.find_provider(wanted.name, wanted.alias) ||
+      if (wanted.alias.empty() || plan_.root_module.find_provider(wanted) ||
           plan_.inputs.mocks.replaces(name) || !plan_.findings.is_new("provider " + name))
         return;
       plan_.findings.warn(

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/language/syntax/address/provider_name.hpp>
+#include <tfpp/impl/check/module/provider_inheritance.hpp>
 #include <tfpp/impl/project/plan/object_shape.hpp>
 #include <tfpp/impl/project/plan/plan_context.hpp>
 
@@ -24,21 +24,14 @@ using EnteredCall = std::pair<BlockView, const CheckedModule*>;
 /// Returns the name, such as `aws.eu`, that the provider configuration of a block has in the root
 /// module, or nothing if a called module has its own.
 /// @param calls the calls that lead to the block's module, the innermost last
-inline std::string root_provider(const BlockView& block, const std::vector<EnteredCall>& calls) {
-  const std::string_view named = text_in(block.get("provider"));
-  const std::string_view type = block.label(0);
-  ProviderName provider = provider_name(named.empty() ? type.substr(0, type.find('_')) : named);
-  for (std::size_t i = calls.size(); i-- != 0;) {
-    std::string_view outer;
-    for (const ObjectMember& passed : calls[i].first.get("providers").members()) {
-      const ProviderName inner = provider_name(passed.name);
-      if (inner.name == provider.name && inner.alias == provider.alias)
-        outer = text_in(passed.value);
-    }
-    if (outer.empty() && calls[i].second->find_provider(provider.name, provider.alias)) return {};
-    if (!outer.empty()) provider = provider_name(outer);
-  }
-  return ModuleProviders::joined_name(provider.name, provider.alias);
+inline std::string root_provider(const CheckedModule& root, const BlockView& block,
+                                 const std::vector<EnteredCall>& calls) {
+  std::optional<std::string> key =
+      (calls.empty() ? root : *calls.back().second).provider_key(provider_named_by(block));
+  for (std::size_t i = calls.size(); key && i-- != 0;)
+    key =
+        key_in_caller(i == 0 ? root : *calls[i - 1].second, calls[i].first, *calls[i].second, *key);
+  return key ? configuration_name(root, *key) : "";
 }
 
 /// The variables that a test sets. Those of a run replace those of its file, and can read them.
@@ -139,9 +132,7 @@ class PlanMocks {
     if (table_.empty() && plan_.inputs.test->configurations.empty()) return;
     const CheckedModule& root = plan_.root_module;
     for_each_provider_block(root.merged(), [&](const BlockView& block) {
-      root_names_.insert(block.row() == grammar::provider_block
-                             ? ModuleProviders::joined_name(block.label(0), alias_of(block))
-                             : root_provider(block, {}));
+      root_names_.insert(root_provider(root, block, {}));
     });
     for (const BlockView& call : root.merged().blocks(grammar::module_block.name))
       for (const ObjectMember& passed : call.get("providers").members())
@@ -218,7 +209,7 @@ class PlanMocks {
     return {.kind = kind_of(site.block),
             .address = site.address(),
             .type = is_call ? "" : site.block.label(0),
-            .provider = is_call ? "" : root_provider(site.block, calls_),
+            .provider = is_call ? "" : root_provider(plan_.root_module, site.block, calls_),
             .is_for_opentofu = module.is_for_opentofu(),
             .allows_calls = module.evaluates(grammar::Reading::mock_data)};
   }
@@ -226,9 +217,7 @@ class PlanMocks {
   void declare_providers(const CheckedModule& module) {
     if (plan_.inputs.test->configurations.empty()) return;
     for_each_provider_block(module.merged(), [&](const BlockView& block) {
-      const bool is_own = block.row() == grammar::provider_block;
-      table_.declare_provider(is_own ? block.label(0)
-                                     : provider_name(root_provider(block, {})).name);
+      table_.declare_provider(provider_named_by(block).name);
     });
     const ModuleProviders providers(module);
     for (const TestSettings::Entry& one : plan_.inputs.test->configurations) {

@@ -46,10 +46,9 @@ class PlanPlugins {
   explicit PlanPlugins(PlanContext& plan) : plan_(plan) {}
 
   void add(const CheckedModule& module) {
-    const ProviderKeys keys(module);
     for_each_version_constraint(
         module.merged(), [&](std::string_view name, const ValueReader& value) {
-          constraints_[keys.key({name, {}})].add(module, name, text_in(value));
+          constraints_[module.provider_key({name, {}})].add(module, name, text_in(value));
         });
     for (const BlockView& block : module.merged().blocks(grammar::terraform_block.name)) {
       const std::string_view constraint = text_in(block.get("required_version"));

@@ -33,10 +33,10 @@ class PlanProviders {
     for (const ResourceChange& one : out) known.insert(one.provider);
     for (const auto* objects : {&plan.changes, &plan.reads}) {
       for (const ResourceChange& object : *objects) {
-        if (object.provider.find('.') != std::string::npos || !known.insert(object.provider).second)
-          continue;
+        const std::string name = object.provider.substr(object.provider.rfind('/') + 1);
+        if (name.find('.') != std::string::npos || !known.insert(object.provider).second) continue;
         out.push_back({.address = "provider." + object.provider,
-                       .type = object.provider,
+                       .type = name,
                        .action = ChangeAction::create,
                        .after = JsonValue(Object()),
                        .provider = object.provider});
@@ -46,10 +46,17 @@ class PlanProviders {
   }
 
  private:
+  static bool is_replaced(const ModuleInstance& module, const BlockView& provider) {
+    const CheckedModule& own = module.facts.module;
+    return module.call != nullptr &&
+           !own.passed_provider(module.call->block, own.provider_key(provider_named_by(provider)))
+                .empty();
+  }
+
   /// The planner has already been this deep.
   void add_module(ModuleInstance& module) {
     for (const BlockView& block : module.facts.blocks) {
-      if (block.row() == grammar::provider_block && (module.call == nullptr || has_settings(block)))
+      if (block.row() == grammar::provider_block && !is_replaced(module, block))
         add(plan_.instances(module, block));
       if (block.row() != grammar::module_block) continue;
       BlockInstances& call = plan_.instances(module, block);

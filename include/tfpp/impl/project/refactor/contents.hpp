@@ -315,16 +315,14 @@ class BlockContents : private RootFolders, protected InstanceTree {
     if (module.call == nullptr) return common + provider_key(reference, scope);
     if (providers.configured().contains(name)) {
       Scope own(*this, scope.module().site({}));
-      const BlockView block = module.facts.module.find_provider(provider.name, provider.alias);
+      const BlockView block = module.facts.module.find_provider(provider);
       return common + provider_key(reference, scope) + text_of_value(body_value(block, own));
     }
     Scope outer(*this, module.call->site(module.index));
-    for (const ObjectMember& passed : module.call->block.get("providers").members()) {
-      const ProviderName inner = provider_name(passed.name);
-      if (inner.name == provider.name && inner.alias == provider.alias)
-        return provider_of(text_in(passed.value), outer);
-    }
-    return provider_of(common, outer);
+    const CheckedModule& called = module.facts.module;
+    const std::string_view passed =
+        called.passed_provider(module.call->block, called.provider_key(provider));
+    return provider_of(passed.empty() ? common : passed, outer);
   }
 
   /// Returns the value of the key in OpenTofu's `aws.by_region[each.key]`.
