@@ -46,6 +46,28 @@ BOOST_AUTO_TEST_CASE(a_verdict_that_needs_the_account_asks_for_it) {
   BOOST_TEST(databases_are_private(stack_of(text)));
 }
 
+BOOST_AUTO_TEST_CASE(only_a_provider_with_the_same_credentials_gets_the_account) {
+  const auto verdict = [](const std::string& first, const std::string& second,
+                          const Deployment& given = {.account = "1"}) {
+    return ssh_is_closed(stack_of(
+        "variable v { type = string }\nprovider aws {\n" + first +
+            "\n}\nprovider aws {\nalias = \"b\"\n" + second +
+            "\n}\ndata aws_caller_identity a {}\ndata aws_caller_identity b { provider = aws.b "
+            "}\n" +
+            open_group("data.aws_caller_identity.a.id == data.aws_caller_identity.b.id ? 0 : 1"),
+        given));
+  };
+  const std::string role = R"(assume_role { role_arn = "deploy" })";
+  BOOST_TEST(verdict("", R"(region = "us-east-1")"));
+  BOOST_TEST(verdict(role, role));
+  BOOST_TEST(verdict("", role).undecided());
+  BOOST_TEST(verdict(role, "").undecided());
+  BOOST_TEST(verdict("", "profile = var.v").undecided());
+  Deployment both{.account = "1"};
+  both.mocks.data("data.aws_caller_identity.b", {{"id", "2"}});
+  BOOST_TEST(fails(verdict("", role, both)));
+}
+
 BOOST_AUTO_TEST_CASE(a_verdict_that_needs_the_workspace_asks_for_it) {
   const std::string text = open_group(R"(terraform.workspace == "prod" ? 1 : 0)");
   const Verdict unknown = ssh_is_closed(stack_of(text));

@@ -25,7 +25,9 @@ inline Verdict require(const std::string& rule, const std::vector<Verdict>& part
   }
   if (!failures.empty()) return {false, "expected that " + rule + failures};
   const std::string advice =
-      "\nPass the account to planned, as in Deployment{.account = \"123456789012\"}.";
+      "\nPass the account to planned, as in Deployment{.account = \"123456789012\"}. For a "
+      "provider "
+      "with other credentials, mock the data source.";
   if (doubts.find("aws_caller_identity") != std::string::npos && !doubts.ends_with(advice))
     doubts += advice;
   return doubts.empty() ? Verdict(true, rule)

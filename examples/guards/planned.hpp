@@ -9,6 +9,7 @@
 
 #include <concepts>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -61,7 +62,9 @@ inline Mocks shared_mocks() {
 /// Where a root is deployed, and with which values. What you leave out is unknown, but a variable
 /// that has a default takes that.
 struct Deployment {
-  /// The id of the AWS account.
+  /// The id of the AWS account of the default provider configuration, and of those that have the
+  /// same
+  /// credentials. For any other, mock its `aws_caller_identity` by address.
   std::string account{};
   std::string workspace{};
   /// The paths that you pass to Terraform with `-var-file`.
@@ -83,6 +86,69 @@ inline OfflineOptions options_for(const Schemas& schemas, const Object& variable
           .allow_missing_files = true};
 }
 
+/// Returns a text that two provider configurations share only if they have the same credentials.
+inline std::string credentials_of(const ResourceChange& provider) {
+  const std::string own = provider.root + ':' + provider.address;
+  if (provider.action == ChangeAction::other) return own;
+  std::string out;
+  for (const char* name :
+       {"access_key", "assume_role", "assume_role_with_web_identity", "profile",
+        "shared_config_files", "shared_credentials_file", "shared_credentials_files"}) {
+    const ValueReader unknown = provider.after_unknown[name];
+    if (unknown && unknown.json().find("true") != std::string::npos) return own;
+    const ValueReader value = provider.after[name];
+    if (value && !value.is_null() && value.json() != "[]") out += name + value.json();
+  }
+  return out;
+}
+
+/// Returns the addresses of the `aws_caller_identity` instances that read the deployment's account,
+/// or `*` for all. If the default configurations of a project's roots differ, that is the account
+/// of the configurations that take their credentials from the environment.
+inline std::set<std::string> own_identities(const Plan& plan) {
+  std::set<std::string> readers;
+  for (const ResourceChange& one : plan.reads)
+    if (one.type == "aws_caller_identity") readers.insert(one.provider);
+  std::set<std::string> all;
+  std::set<std::string> defaults;
+  std::map<std::string, std::set<std::string>> by_provider;
+  for (const ResourceChange& one : plan.providers) {
+    if (one.type != "aws" && !readers.contains(one.provider)) continue;
+    const std::string credentials = credentials_of(one);
+    all.insert(credentials);
+    by_provider[one.root + ':' + one.provider].insert(credentials);
+    if (one.provider == one.type) defaults.insert(credentials);
+  }
+  if (plan.ok && all.size() <= 1) return {"*"};
+  if (defaults.size() != 1) defaults = {""};
+  std::set<std::string> own;
+  std::set<std::string> others;
+  for (const ResourceChange& one : plan.reads)
+    if (one.type == "aws_caller_identity")
+      (by_provider[one.root + ':' + one.provider] == defaults ? own : others).insert(one.address);
+  // A mock applies to that address in every root.
+  for (const std::string& address : others) own.erase(address);
+  return own;
+}
+
+/// Plans again while the account leads to more data sources that read it, as through a `count`.
+template <class Subject>
+auto plan_in_account(const Subject& subject, OfflineOptions options, const std::string& account) {
+  if (account.empty()) return plan_offline(subject, options);
+  std::set<std::string> own;
+  const auto identity = [&](const MockedInstance& it) {
+    const bool is_own = own.contains("*") || own.contains(it.address);
+    return is_own ? Object{{"account_id", account}, {"id", account}} : Object();
+  };
+  options.mocks.data("aws_caller_identity", identity).optional();
+  while (true) {
+    auto plan = plan_offline(subject, options);
+    const auto known = own.size();
+    own.merge(own_identities(plan));
+    if (own.size() == known) return plan;
+  }
+}
+
 /// Plans a document, whose module calls are left out; or `load_directory(path)`, with its variable
 /// files and its local and installed modules; or each root of a project, for whose installed
 /// modules you call `Project::laid_over` first.
@@ -94,12 +160,7 @@ Stack planned(const Subject& subject, const Schemas& schemas, const Given& deplo
   options.variable_files = deployment.variable_files;
   options.unknown_workspace = deployment.workspace.empty();
   if (!deployment.workspace.empty()) options.workspace = deployment.workspace;
-  if (!deployment.account.empty())
-    options.mocks
-        .data("aws_caller_identity",
-              {{"account_id", deployment.account}, {"id", deployment.account}})
-        .optional();
-  const auto plan = plan_offline(subject, options);
+  const auto plan = plan_in_account(subject, options, deployment.account);
   if constexpr (std::derived_from<decltype(plan), ProjectPlans>) {
     return {Document(), plan, plan, deployment.account};
   } else if constexpr (std::same_as<Subject, LoadedDirectory>) {

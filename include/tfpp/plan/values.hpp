@@ -293,9 +293,9 @@ struct Plan {  // Write ::Plan for a type of your own.
   detail::Memo memo{};
   /// Internal: the sensitive outputs of other roots that can reach this one, for messages to hide.
   std::map<std::string, JsonValue> read_secrets{};
-  /// Internal: the data sources of an offline plan, which are not among its `changes`.
+  /// The data sources of an offline plan, which are not among its `changes`.
   std::vector<ResourceChange> reads{};
-  /// Internal: the provider configurations of an offline plan. The `name` of each is its alias.
+  /// The provider configurations of an offline plan. The `name` of each is its alias.
   std::vector<ResourceChange> providers{};
   /// Internal: what an offline plan was made from, for each root. Empty for any other plan.
   std::vector<detail::Shared<detail::PlanOrigin>> origins{};
