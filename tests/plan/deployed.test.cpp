@@ -296,6 +296,20 @@ BOOST_AUTO_TEST_CASE(a_provider_with_for_each_may_stand_beside_the_default_one) 
   BOOST_TEST(has(plan, creates("aws_*").where_provider(with("region", "eu-west-1"))));
 }
 
+BOOST_AUTO_TEST_CASE(a_file_named_like_working_data_is_an_input) {
+  const tfpp_test::ScratchDirectory folder;
+  folder.write({{".terraform-version", "1.11"}, {"shop/team.yaml", ""}, {"prod/main.tf", R"(
+    resource terraform_data x {
+      for_each = fileset("${path.module}/..", "*/team.yaml")
+      input    = file("${path.module}/../.terraform-version")
+    })"}});
+  const Project project =
+      Project().laid_over(folder.path()).add(Root("prod").file("more.tf", Document()));
+  BOOST_TEST(creates(plan_offline(project), "terraform_data.x", with("input", "1.11")));
+  BOOST_TEST(creates(plan_offline(load_directory(folder.path() / "prod")), "terraform_data.x",
+                     with("input", "1.11")));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace plan_deployed_tests

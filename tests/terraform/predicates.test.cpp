@@ -140,6 +140,22 @@ BOOST_AUTO_TEST_CASE(only_a_source_without_a_connection_is_a_failed_download,
   BOOST_TEST((!wrong.has_failed_download() && wrong.rejected_roots().size() == 1), wrong);
 }
 
+BOOST_AUTO_TEST_CASE(validate_sees_the_files_of_a_version_manager, *tfpp_test::needs_terraform()) {
+  const tfpp_test::ScratchDirectory folder;
+  folder.write({{".terraform-version", "1.11"}, {"app/.terraform-version", "1.11"}});
+  const auto reads = [](const char* path) {
+    return Document().add(Output("v").value(fn::file(path)));
+  };
+  AcceptOptions options = clean();
+  BOOST_TEST(
+      accepted_by_terraform(Project()
+                                .laid_over(folder.path())
+                                .add(Root("app").file("main.tf", reads("../.terraform-version"))),
+                            options));
+  options.directory = folder.path() / "app";
+  BOOST_TEST(accepted_by_terraform(reads(".terraform-version"), options));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace terraform_predicates_tests

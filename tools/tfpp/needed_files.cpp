@@ -270,10 +270,11 @@ std::string NeededPath::description(const std::string& directory) const {
 std::set<std::string> files_at(const std::filesystem::path& path, const std::string& pattern) {
   std::error_code error;
   if (pattern.empty() && std::filesystem::is_regular_file(path, error)) return {""};
-  std::set<std::string> files = tfpp::detail::files_below(tfpp::PathText(path));
-  if (!pattern.empty())
-    std::erase_if(
-        files, [&](const std::string& file) { return !tfpp::detail::matches_glob(pattern, file); });
+  std::set<std::string> files;
+  const auto add = [&](const std::string& file) {
+    if (pattern.empty() || tfpp::detail::matches_glob(pattern, file)) files.insert(file);
+  };
+  tfpp::detail::for_each_file_below(tfpp::PathText(path), add, tfpp::detail::belongs_to_tool);
   return files;
 }
 

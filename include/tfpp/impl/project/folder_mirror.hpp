@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/language/grammar/working_data.hpp>
 #include <tfpp/impl/project/hand_written.hpp>
 #include <tfpp/impl/project/real_path.hpp>
 
@@ -89,10 +90,8 @@ class FolderMirror {
     if (system::type_of(PathText(copy_of(real))) != system::FileType::directory)
       make_parent_directories(PathText(copy_of(real) / "."));
     system::for_each_entry(PathText(real), [&](std::string_view name) {
-      // `init` writes to the entries that start with `.terraform`.
-      if (name == "." || name == ".." || name.starts_with(".terraform") ||
-          name.starts_with(".tfpp-"))
-        return;
+      // Through a link, `init` would write to the original.
+      if (name == "." || name == ".." || is_from_init(name) || name.starts_with(".tfpp-")) return;
       const std::filesystem::path entry = real / filesystem_path(name);
       if (!withheld_.contains(entry) &&
           !files_.is_generated(PathText(entry.lexically_relative(folder_))))

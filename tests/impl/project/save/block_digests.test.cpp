@@ -155,6 +155,16 @@ BOOST_AUTO_TEST_CASE(the_manifest_is_the_same_in_every_checkout) {
   BOOST_TEST(manifest_with("\r\n") == first);
 }
 
+BOOST_AUTO_TEST_CASE(a_file_named_like_working_data_leaves_the_digests_of_release_0_7) {
+  const Folder out;
+  out.write({{".terraform-version", "1.1\n"}, {"h/a.txt", "a\n"}, {"app/h.tf", R"(
+    resource terraform_data b { for_each = fileset("..", "*/a.txt") }
+    resource terraform_data c { for_each = toset([file("../.terraform-version")]) })"}});
+  said_by(Project().add(Root("app").file("gen.tf", Document())), out);
+  BOOST_TEST(says(tfpp_test::read_file(out.path() / ".tfpp-manifest.json"),
+                  {"5c27f6b7b9718f28", "6c6b7671cc318b2d"}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace block_digests_tests

@@ -5,7 +5,9 @@
 #include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/base/mapped_file.hpp>
 #include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/language/grammar/working_data.hpp>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstddef>
 #include <cstdint>
@@ -100,30 +102,23 @@ class ModuleDataFiles {
     return path.starts_with('~') || filesystem_path(path).has_root_path();
   }
 
-  /// Returns whether Terraform may create an entry of this name in its directory.
-  static bool is_working_file(std::string_view name) noexcept {
-    for (const char* each : working_files)
-      if (name == each) return true;
-    return false;
-  }
-
  private:
-  static constexpr const char* working_files[] = {
-      ".terraform", ".terraform.lock.hcl", ".terraform.tfstate.lock.info", "terraform.tfstate"};
-
   [[nodiscard]] bool is_installed_directory(std::string_view path) const {
-    return !root_.empty() && path.starts_with(".terraform") &&
+    return !root_.empty() && path.substr(0, path.find('/')) == default_data_directory &&
            system::type_of(full_path(path)) == system::FileType::directory;
   }
 
-  static bool is_from_init(std::string_view path) {
-    return path.find(".terraform") != std::string_view::npos;
+  static bool leads_through_init(std::string_view path) {
+    const std::filesystem::path names = filesystem_path(path);
+    return std::any_of(names.begin(), names.end(), [](const std::filesystem::path& name) {
+      return is_from_init(PathText(name));
+    });
   }
 
   [[nodiscard]] bool is_distributed(std::string_view path) const {
     if (root_.empty() || path.find('\0') != std::string_view::npos || is_absolute(path))
       return false;
-    return !is_from_init(path) || is_in_installed_module(path);
+    return !leads_through_init(path) || is_in_installed_module(path);
   }
 
   [[nodiscard]] bool is_in_installed_module(std::string_view path) const {
@@ -131,7 +126,7 @@ class ModuleDataFiles {
     const std::u8string generic = filesystem_path(path).lexically_normal().generic_u8string();
     const std::string normal(generic.begin(), generic.end());
     if (!normal.starts_with(modules) || normal == modules ||
-        is_from_init(normal.substr(modules.size())))
+        leads_through_init(normal.substr(modules.size())))
       return false;
     const std::string package = normal.substr(0, normal.find('/', modules.size()));
     return system::type_of(full_path(package)) == system::FileType::directory;
@@ -164,11 +159,11 @@ class ModuleDataFiles {
 
   /// Adds unknown entries for what Terraform may create in its directory before it evaluates.
   static void add_working_files(std::vector<DirectoryEntry>& entries) {
-    for (const char* name : working_files) {
+    for (const std::string_view name : working_data) {
       bool is_listed = false;
       for (const DirectoryEntry& entry : entries) is_listed = is_listed || entry.name == name;
-      if (!is_listed || name == std::string_view(".terraform"))
-        entries.push_back({name, ReferencedFile::Kind::unknown});
+      if (!is_listed || name == default_data_directory)
+        entries.push_back({std::string(name), ReferencedFile::Kind::unknown});
     }
   }
 

@@ -172,8 +172,7 @@ class PlanScope final : public InstanceScope {
     auto entries = InstanceScope::files_in(path);
     for (std::size_t i = 0; entries && i < entries->size(); ++i) {
       const DirectoryEntry& entry = (*entries)[i];
-      if (entry.kind == ReferencedFile::Kind::unknown &&
-          !ModuleDataFiles::is_working_file(entry.name))
+      if (entry.kind == ReferencedFile::Kind::unknown && !is_working_data(entry.name))
         odd_entry_ = functions::pathnames::cleaned(joined({path, "/", entry.name}));
     }
     return entries;

@@ -109,10 +109,10 @@ class TerraformTrial {
       if (name == grammar::dependency_lock_file && !error)
         fs::copy_file(entry.path(), directory_.path() / name, fs::copy_options::skip_existing,
                       error);
-      if (name == ".terraform" && fs::is_directory(entry.path() / "providers"))
+      if (name == default_data_directory && fs::is_directory(entry.path() / "providers"))
         installed_ = {entry.path() / "providers"};
       // With a copy of the installed modules, `init` need not download them.
-      if (name == ".terraform" && fs::is_directory(entry.path() / "modules") && !error) {
+      if (name == default_data_directory && fs::is_directory(entry.path() / "modules") && !error) {
         fs::create_directory(directory_.path() / name, error);
         fs::copy(entry.path() / "modules", directory_.path() / name / "modules",
                  fs::copy_options::recursive | fs::copy_options::copy_symlinks, error);

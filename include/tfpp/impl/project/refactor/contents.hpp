@@ -6,6 +6,7 @@
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/language/syntax/printer.hpp>
+#include <tfpp/impl/project/refactor/folder_entries.hpp>
 #include <tfpp/impl/project/refactor/root_version.hpp>
 #include <tfpp/impl/project/refactor/symbols.hpp>
 
@@ -58,11 +59,19 @@ class BlockContents : private RootFolders, protected InstanceTree {
     }
     ReferencedFile file_at(std::string_view path) override {
       if (contents_.version_.fetch) contents_.version_.fetch(path);
+      if (contents_.is_recorded() && is_unknown_in_digests(path)) return {};
       return InstanceScope::file_at(path);
     }
     std::optional<std::vector<DirectoryEntry>> files_in(std::string_view path) override {
       if (contents_.version_.fetch) contents_.version_.fetch(path);
-      return InstanceScope::files_in(path);
+      auto entries = InstanceScope::files_in(path);
+      if (!entries || !contents_.is_recorded()) return entries;
+      if (is_unknown_in_digests(path) && !path.starts_with(default_data_directory))
+        return std::nullopt;
+      for (DirectoryEntry& entry : *entries)
+        if (entry.kind == ReferencedFile::Kind::file && is_unknown_in_digests(entry.name))
+          entry.kind = ReferencedFile::Kind::unknown;
+      return entries;
     }
 
    private:

@@ -98,7 +98,7 @@ class DataFiles {
     system::for_each_entry(in_root(folder), [&](std::string_view entry) {
       const std::string name(entry);
       const std::string other = folder + name + end.substr(slash);
-      if (!name.ends_with(end.substr(0, slash)) || belongs_to_tool(name) ||
+      if (!name.ends_with(end.substr(0, slash)) || is_outside_digests(name) ||
           FileName(other).suffixes != nullptr || name == "README.md")
         return;
       if (version_.fetch) version_.fetch(other);

@@ -57,7 +57,7 @@ class FileIndex {
     const std::string path = normal(file);
     for (std::size_t end = path.size(), start = 0;
          end != 0 && (start = path.rfind('/', end - 1)) != std::string::npos; end = start) {
-      if (belongs_to_tool(path.substr(start + 1, end - start - 1))) return;
+      if (is_outside_digests(path.substr(start + 1, end - start - 1))) return;
       const auto folder = folders_.find(path.substr(0, start + 1));
       if (folder == folders_.end()) continue;
       folder->second.files.insert(path.substr(start + 1));

@@ -4,6 +4,7 @@
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
+#include <tfpp/impl/language/grammar/working_data.hpp>
 
 #include <cstddef>
 #include <filesystem>
@@ -29,24 +30,41 @@ bool is_in_any(const std::string& path, const Folders& folders) {
 
 /// Returns whether a directory entry is the working data of a tool, and no part of a module.
 inline bool is_tool_data(std::string_view name) noexcept {
-  // Emacs locks a file with a dangling link.
-  return name.starts_with(".#") ||
+  // The lock file is committed with a root. Emacs locks a file with a dangling link.
+  return (is_from_init(name) && name != grammar::dependency_lock_file) || name.starts_with(".#") ||
          grammar::has_word(
-             ".DS_Store .git .hg .svn .terraform .terraform.tfstate.lock.info "
-             ".terragrunt-cache .tfpp-journal .tfpp-manifest.json .tfpp-schemas",
+             ".DS_Store .git .hg .svn .terragrunt-cache .tfpp-journal .tfpp-manifest.json "
+             ".tfpp-schemas",
              name);
 }
 
 /// Returns whether an entry is a tool's data, a state or a lock file, and so is no input.
 inline bool belongs_to_tool(const std::string& name) noexcept {
-  return is_tool_data(name) || name.starts_with(".terraform") ||
-         name.find(".tfstate") != std::string::npos;
+  return is_tool_data(name) || is_working_data(name) || name.find(".tfstate") != std::string::npos;
 }
 
-/// Calls `found` with the relative path of each file below `directory`, except those that belong to
-/// a tool. Follows one link to each other directory that is not above the link.
+/// Returns whether the digests of a folder leave an entry out. Manifests store them, so this must
+/// not change.
+inline bool is_outside_digests(const std::string& name) noexcept {
+  return belongs_to_tool(name) || name.starts_with(default_data_directory);
+}
+
+/// Returns whether a path has a name that only resembles working data. The stored digests of blocks
+/// take its value as unknown, which must not change either.
+inline bool is_unknown_in_digests(std::string_view path) {
+  for (const std::filesystem::path& part : filesystem_path(path)) {
+    const std::string name = PathText(part);
+    if (name.find(default_data_directory) != std::string::npos && !is_working_data(name))
+      return true;
+  }
+  return false;
+}
+
+/// Calls `found` with the relative path of each file below `directory`, except those whose names
+/// `skips` accepts. Follows one link to each other directory that is not above the link.
 inline void for_each_file_below(const std::string& directory,
-                                FunctionRef<void(const std::string&)> found) {
+                                FunctionRef<void(const std::string&)> found,
+                                bool (*skips)(const std::string&) = is_outside_digests) {
   namespace fs = std::filesystem;
   std::error_code error;
   const fs::path start = filesystem_path(directory);
@@ -61,7 +79,7 @@ inline void for_each_file_below(const std::string& directory,
                                                fs::directory_options::follow_directory_symlink,
                                            error);
        at != fs::recursive_directory_iterator(); at.increment(error)) {
-    if (belongs_to_tool(PathText(at->path().filename())) ||
+    if (skips(PathText(at->path().filename())) ||
         (at->is_symlink(error) && at->is_directory(error) && !is_new(at->path()))) {
       at.disable_recursion_pending();
     } else if (at->is_regular_file(error)) {

@@ -183,7 +183,7 @@ class FolderPreview {
       share(first->second, real);
     }
     note_if_shared(PathText(real.lexically_relative(folder_)));
-    has_own_files_ = has_own_files_ || !belongs_to_tool(PathText(real.filename()));
+    has_own_files_ = has_own_files_ || !is_outside_digests(PathText(real.filename()));
   }
 
   /// Returns false for a file that no configuration reads.

@@ -3,6 +3,7 @@
 
 #include <tfpp/evaluate/scope.hpp>
 #include <tfpp/impl/base/utf8.hpp>
+#include <tfpp/impl/language/grammar/working_data.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/file_access.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/file_pattern.hpp>
@@ -94,8 +95,7 @@ class FileSearch {
   /// Returns whether an entry of unknown kind can change the result. Terraform's own files can only
   /// if the pattern takes their names.
   bool may_matter(std::string_view name, bool is_match, bool is_entered) {
-    if (name != ".terraform")
-      return is_match || !(name.starts_with(".terraform.") || name == "terraform.tfstate");
+    if (name != default_data_directory) return is_match || !is_working_data(name);
     for (const char* made :
          {"modules.json", "terraform.tfstate", "environment", "terraform-provider-x", "LICENSE",
           "LICENSE.txt", "README.md", "CHANGELOG.md"})

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/grammar/backend_settings.hpp>
+
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Where `init` installs modules and providers, unless `TF_DATA_DIR` is set.
+inline constexpr std::string_view default_data_directory = ".terraform";
+
+/// What Terraform creates in its working directory. A file with a similar name, such as
+/// `.terraform-version`, is an input like any other.
+inline constexpr std::string_view working_data[] = {
+    default_data_directory, grammar::dependency_lock_file, ".terraform.tfstate.lock.info",
+    grammar::default_state_file};
+
+constexpr bool is_working_data(std::string_view name) noexcept {
+  for (const std::string_view each : working_data)
+    if (name == each) return true;
+  return false;
+}
+
+/// Returns whether it is working data other than the state, which a configuration may read.
+constexpr bool is_from_init(std::string_view name) noexcept {
+  return name != grammar::default_state_file && is_working_data(name);
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
