@@ -128,6 +128,15 @@ BOOST_AUTO_TEST_CASE(a_missing_file_is_an_error) {
   BOOST_CHECK_THROW(static_cast<void>(without_known_findings({}, "none/known.txt")), Error);
 }
 
+BOOST_AUTO_TEST_CASE(no_line_accepts_the_problems_that_are_not_shown) {
+  std::string locals;
+  for (int i = 0; i < 1100; ++i) locals += "idle" + std::to_string(i) + " = 1\n";
+  const Diagnostics left = without(findings(locals + "last = var.none", ""),
+                                   "app/:::unused-local\n:::too-many-problems:\n");
+  BOOST_TEST(left.has_errors());
+  BOOST_TEST(tfpp_test::says(left.text(), {"[too-many-problems]", "CheckOptions::disabled"}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace known_findings_tests

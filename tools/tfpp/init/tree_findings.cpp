@@ -159,6 +159,12 @@ TreeFindings findings_of(const ConvertedTree& converted, const std::string& prog
       out.lacks_schemas = true;
       continue;
     }
+    if (each.violates(tfpp::rules::too_many_problems)) {
+      out.list +=
+          "  and too many to record; the project fails until you fix some, or disable their rule "
+          "in check_options\n";
+      continue;
+    }
     std::string path = each.range.file;
     while (!folders.contains(path) && path != ".") path = tfpp::detail::folder_of(path);
     const bool is_inside = folders.contains(path) && !each.range.file.starts_with("../");

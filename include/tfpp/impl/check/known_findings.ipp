@@ -94,11 +94,17 @@ TFPP_INLINE Diagnostics without_known_findings(const Diagnostics& found, const P
   }
   Diagnostics out;
   for (Diagnostic finding : found.with_notes()) {
-    if (is_known_finding(finding, known)) continue;
-    if (finding.severity != Severity::note)
+    if (finding.violates(rules::too_many_problems)) {
+      finding.detail +=
+          "\nNo line accepts this, because a new problem may be among those that are not shown. "
+          "If a rule has too many findings to fix, add it to CheckOptions::disabled.";
+    } else if (is_known_finding(finding, known)) {
+      continue;
+    } else if (finding.severity != Severity::note) {
       finding.detail += joined({"\nTo accept this, add a line to ",
                                 std::string_view(file).substr(system::name_offset(file)), ": ",
                                 line_of_finding(finding)});
+    }
     out.add(std::move(finding));
   }
   return out;
