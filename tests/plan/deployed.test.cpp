@@ -310,6 +310,27 @@ BOOST_AUTO_TEST_CASE(a_file_named_like_working_data_is_an_input) {
                      with("input", "1.11")));
 }
 
+BOOST_AUTO_TEST_CASE(can_and_try_are_unknown_if_they_depend_on_an_unknown_element) {
+  const auto is_true = [](const std::string& input) {
+    const Plan plan = plan_with(input, {.allow_deferral = true}, R"(
+      variable m { type = map(string) }
+      locals {
+        items = [jsondecode(var.u)]
+        maps  = [var.m]
+        known = [{ cidr = var.u }]
+      })");
+    return outcome(creates(plan, "terraform_data.x", with("input", true)));
+  };
+  for (const char* input :
+       {"can(local.items[*].cidr)", "can(local.maps[*].cidr)",
+        R"(can(tolist(concat(local.items, ["a"]))))", R"(can(true ? local.items : ["a"]))",
+        "length(try(local.items[*].cidr, [])) == 1"})
+    BOOST_TEST(is_true(input) == "cannot tell", input);
+  for (const char* input :
+       {"can(local.items)", "can(local.known[*].cidr)", "can(tolist(local.known))"})
+    BOOST_TEST(is_true(input) == "passes", input);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace plan_deployed_tests

@@ -154,6 +154,8 @@ class EvaluationScope {
   /// Returns whether Terraform is taken to have a state, and so to know the unknown values. `try`
   /// and `can` then go by the parts that are known.
   [[nodiscard]] virtual bool is_deployed() const { return false; }
+  /// Internal. Counts the splats that `value_of` has applied to an unknown element.
+  [[nodiscard]] virtual std::size_t open_splats() const noexcept { return 0; }
 };
 
 /// The result of evaluating an expression.

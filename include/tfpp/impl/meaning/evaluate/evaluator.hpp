@@ -100,8 +100,10 @@ class TreeEvaluator {
     return report(places_.whole(node), rule, std::move(detail));
   }
   [[nodiscard]] std::size_t problem_count() const noexcept { return problems_.size(); }
-  /// Counts the results of which nothing is known. Only an expression with one can fail later.
-  [[nodiscard]] std::size_t open_results() const noexcept { return open_results_; }
+  /// Counts the steps that depend on something unknown. Only an expression with one can fail later.
+  [[nodiscard]] std::size_t open_results() const noexcept {
+    return open_results_ + scope_.open_splats();
+  }
 
   /// Returns the `hidden` words if the expression has a secret. Otherwise returns the `shown` ones,
   /// and the next problem keeps both, in case its value turns out to be secret later.
@@ -211,6 +213,8 @@ class TreeEvaluator {
   SyntaxPlaces places_;
   Problems problems_{};
   std::size_t open_results_ = 0;
+  /// Counts the results that have a part of unknown type.
+  std::size_t untyped_results_ = 0;
   /// Errors that deserve a warning if they are suppressed, as in an untaken branch.
   Problems latent_{};
   /// Whether a sensitive or ephemeral value has been computed. Its parts lose the mark in loops.

@@ -29,10 +29,16 @@ TFPP_INLINE Evaluated TreeEvaluator::evaluate(const SyntaxNode& root) {
 TFPP_INLINE EvaluatedValue TreeEvaluator::value(const SyntaxNode& node) {
   if (lacks_stack(depth_, StackRoom::for_value)) budget_.stop_for_stack();
   if (depth_ == max_depth || !budget_.spend()) return {};
+  const std::size_t untyped = untyped_results_;
   ++depth_;
   EvaluatedValue result = evaluated(node);
   --depth_;
   if (!result.is_known() && result.known_content() == nullptr) ++open_results_;
+  if (!result.has_known_type()) ++untyped_results_;
+  // These convert elements, which fails if an unknown one turns out to have another type.
+  const bool converts = node.kind() == SyntaxKind::call || node.kind() == SyntaxKind::conditional;
+  if (converts && untyped_results_ != untyped && result.is_known() && !result.is_wholly_known())
+    ++open_results_;
   if (node.kind() != SyntaxKind::reference && !is_affordable(result)) return {};
   if (result.has_content() && result.deep_marks() != EvaluatedMarks::none) has_secret_ = true;
   return result;

@@ -39,6 +39,7 @@ class ForwardingScope : public EvaluationScope {
   std::string known_working_directory() override { return outer_.known_working_directory(); }
   [[nodiscard]] bool keeps_text_parts() const override { return outer_.keeps_text_parts(); }
   [[nodiscard]] bool is_deployed() const override { return outer_.is_deployed(); }
+  [[nodiscard]] std::size_t open_splats() const noexcept override { return outer_.open_splats(); }
   std::optional<grammar::Product> product() override { return outer_.product(); }
   std::optional<grammar::Target> target() override { return outer_.target(); }
   void lacks_library(std::string_view operation) override { outer_.lacks_library(operation); }

@@ -77,6 +77,8 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::steps(EvaluatedValue at, const Steps& 
     ++step;
     // A part of an unknown value is unknown for the same reason.
     const std::uint32_t origin = at.origin();
+    // In a splat, this may be one element of a known list.
+    if (!at.is_known()) ++open_results_;
     switch (current.kind()) {
       case SyntaxKind::attribute:
         at = attribute(current, at);

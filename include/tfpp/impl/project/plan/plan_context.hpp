@@ -97,8 +97,13 @@ class PlanContext : public RootFolders, public InstanceTree {
   std::set<std::string_view> unset_names{};
   /// The attributes of whole new objects that a provider may know when it plans.
   std::set<std::string_view> computed_names{};
+  struct Splat {
+    Traced result;
+    /// Whether it looks into an unknown element.
+    bool is_open = false;
+  };
   /// The results of references with splats, by their module and their place in the source.
-  std::map<std::pair<const ModuleInstance*, const char*>, Traced> splats{};
+  std::map<std::pair<const ModuleInstance*, const char*>, Splat> splats{};
   /// The strings that data sources have got as arguments. One may name a file that it writes.
   std::set<std::string, std::less<>> data_arguments{};
   /// Whether a block with unknown instances has one object that stands for them.

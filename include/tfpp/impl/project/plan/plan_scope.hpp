@@ -102,6 +102,8 @@ class PlanScope final : public InstanceScope {
     return {std::move(resolved.found.value), resolved.steps};
   }
 
+  [[nodiscard]] std::size_t open_splats() const noexcept override { return open_splats_; }
+
   EvaluatedValue provider_result(std::string_view name, const EvaluatedValue& computed,
                                  FunctionRef<std::vector<EvaluatedValue>()> arguments) override {
     std::optional<EvaluatedValue> mocked =
@@ -404,17 +406,21 @@ class PlanScope final : public InstanceScope {
   /// Applies a splat once, so that `element(a.b[*].id, count.index)` takes linear time in all.
   Resolved splat(const SyntaxNode& reference, std::size_t steps) {
     const std::pair place(&module(), current_->source().data() + reference.begin_offset());
-    if (const auto known = plan_.splats.find(place); known != plan_.splats.end())
-      return {known->second, steps};
+    if (const auto known = plan_.splats.find(place); known != plan_.splats.end()) {
+      if (known->second.is_open) ++open_splats_;
+      return {known->second.result, steps};
+    }
     Causes outer = std::exchange(causes_, {});
     is_in_splat_ = true;
-    Evaluated result = TreeEvaluator(current_->source(), *this, budget()).evaluate(reference);
+    TreeEvaluator evaluator(current_->source(), *this, budget());
+    Evaluated result = evaluator.evaluate(reference);
     is_in_splat_ = false;
     const Traced found{std::move(result.value), std::exchange(causes_, std::move(outer))};
     // The evaluator must find an error itself, because `try` may expect it.
     if (!result.ok()) return resolve(reference);
-    plan_.splats.emplace(place, found);
-    return {found, steps};
+    plan_.splats.emplace(place,
+                         PlanContext::Splat{found, evaluator.open_results() != open_splats_});
+    return splat(reference, steps);
   }
 
   /// Notes the causes of the part of `found` to which the steps after the first `taken` lead.
@@ -443,6 +449,7 @@ class PlanScope final : public InstanceScope {
   std::string odd_entry_{};
   std::vector<std::string> lacking_{};
   bool is_in_splat_ = false;
+  std::size_t open_splats_ = 0;
   bool is_partial_ = false;
   bool lacks_file_ = false;
   bool has_unread_file_ = false;
