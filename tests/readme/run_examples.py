@@ -54,7 +54,8 @@ class Program:
 def read_page(text: str) -> tuple[list[Program], dict[str, str]]:
     """Returns the programs of a page, and its input files by name."""
     programs: list[Program] = []
-    files = {"schemas.json": (ROOT / "examples/unit_tested/schemas.json").read_text("utf-8")}
+    files = {"schemas.json": (ROOT / "examples/unit_tested/schemas.json").read_text("utf-8"),
+             "aws.json": (ROOT / "examples/guards/aws.json").read_text("utf-8")}
     previous = None
     for number, match in enumerate(FENCED.finditer(text), 1):
         block = Block(number, text.count("\n", 0, match.start(3)), match[2], match[3])

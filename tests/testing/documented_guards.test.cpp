@@ -129,8 +129,9 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
   TFPP_REJECTS(none(plan, data_sources("aws_iam_policy_document"),
                     with("statement", contains(superset({{"actions", contains("s3:*")}})))));
   TFPP_REJECTS(all(plan, creates("aws_*").having("tags"), with("tags.Owner")));
-  TFPP_REJECTS(none(plan, creates("aws_*").where_provider(without("default_tags.tags.Owner")),
-                    without("tags.Owner")));
+  const auto without_default =
+      creates("aws_*").having("tags").where_provider(without("default_tags.tags.Owner"));
+  TFPP_REJECTS(none(plan, without_default, without("tags.Owner")));
   TFPP_REJECTS(none(plan, creates("aws_iam_policy"), with("policy", for_everything)));
   TFPP_REJECTS(none(plan, creates("aws_subnet"), with("map_public_ip_on_launch", true)));
   TFPP_REJECTS(none(removal, destroys("aws_db_*")));
