@@ -46,6 +46,7 @@ class HandWrittenFiles {
         generated_.insert(file.first);
         if (!manifest.layout_mark_of(file.first).empty()) with_kept_layout_.insert(file.first);
       }
+      for (const auto& file : manifest.history.originals) with_kept_layout_.insert(file.first);
     }
     std::erase_if(generated_, [&](const std::string& path) { return handed_back.has(path); });
   }
@@ -54,7 +55,7 @@ class HandWrittenFiles {
   /// Returns the files that the last save wrote.
   [[nodiscard]] const std::set<std::string>& generated() const noexcept { return generated_; }
 
-  /// Returns whether the last save kept the layout of a file.
+  /// Returns whether the last save kept the layout of a file, or it has just been converted.
   [[nodiscard]] bool has_kept_layout(const std::string& path) const {
     return with_kept_layout_.contains(path);
   }
