@@ -22,3 +22,4 @@ add_test(NAME tools/counted_ctest
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/counted_ctest.test.sh $<TARGET_FILE:tfpp_counted_cases>)
 add_test(NAME tools/packages COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/packages.test.sh)
 add_test(NAME tools/count_gate COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/count_gate.test.sh)
+add_test(NAME tools/select_tests COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/select_tests.test.sh)
