@@ -23,3 +23,4 @@ add_test(NAME tools/counted_ctest
 add_test(NAME tools/packages COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/packages.test.sh)
 add_test(NAME tools/count_gate COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/count_gate.test.sh)
 add_test(NAME tools/select_tests COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/select_tests.test.sh)
+add_test(NAME tools/comment_judge COMMAND ${PROJECT_SOURCE_DIR}/benchmarks/comments/check_judge.py)
