@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# Tests that tools/checks/lint.py finds a flaw in each kind of new file, and leaves old and moved files alone.
+# Tests that tools/checks/lint.py finds a flaw in each kind of new file, and leaves the listed ones alone.
 set -euo pipefail
 root=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../..")
 for program in git clang-tidy-16 shellcheck flake8 mypy; do
@@ -10,20 +10,20 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
 git init -q
-mkdir include tests tools
-cp "$root/.clang-tidy" .
+mkdir -p include tests tools/checks
+cp "$root"/.{clang-tidy,flake8,mypy.ini,shellcheckrc} .
+printf 'include/old.hpp\ntools/old.py\n' >tools/checks/unlinted_files.txt
 echo 'typedef int Old;' >include/old.hpp
 echo 'import os' >tools/old.py
 git add .
 git -c user.name=test -c user.email=test@example.com commit -qm old
-git mv tools/old.py tools/moved.py
 echo '#include "old.hpp"' >include/new.hpp
-"$root/tools/checks/lint.py" --since HEAD
+"$root/tools/checks/lint.py"
 
 # finds FILE TEXT PROGRAM
 finds() {
   printf '%b\n' "$2" >"$1"
-  if output=$("$root/tools/checks/lint.py" --since HEAD --only "$3") || [[ $output != *"$1"* ]]; then
+  if output=$("$root/tools/checks/lint.py" --only "$3") || [[ $output != *"$1"* ]]; then
     printf '%s finds nothing in %s:\n%s\n' "$3" "$1" "$output"
     exit 1
   fi
@@ -41,7 +41,14 @@ finds tools/flawed.py 'def untyped(value):\n    return value' mypy
 echo 'import os' >tools/new.py
 git add .
 git -c user.name=test -c user.email=test@example.com commit -qm new
-lint_changes() { "$root/tools/checks/lint.py" --since HEAD~ --changed-since HEAD --only flake8; }
+lint_changes() { "$root/tools/checks/lint.py" --changed-since HEAD --only flake8; }
 lint_changes
 echo 'import re' >>tools/new.py
 [[ $(lint_changes || true) == *'flake8: FAILED'* ]]
+
+# A shallow clone lacks that commit, so every file counts.
+first=$(git rev-parse HEAD~)
+git clone -q --depth 1 "file://$work" shallow
+cd shallow
+output=$("$root/tools/checks/lint.py" --changed-since "$first" --only flake8 || true)
+[[ $output == *tools/new.py* && $output != *tools/old.py* ]]

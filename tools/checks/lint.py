@@ -1,15 +1,14 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: BSL-1.0
-"""Lints every file that was added after a commit, including files that are not committed yet.
+"""Lints every file that unlinted_files.txt does not list, including files that are not committed yet.
 
-    tools/checks/lint.py [--since COMMIT] [--changed-since COMMIT] [--only PROGRAM]
+    tools/checks/lint.py [--changed-since COMMIT] [--only PROGRAM]
 
 C++ goes through clang-tidy, shell scripts through shellcheck, and Python through flake8 and, outside tests/, mypy.
-Files that are older or were only moved are left alone. With --changed-since, so are those that are the same as in
-that commit. Run it in the top folder of the repository.
+With --changed-since, the files that are the same as in that commit are left alone, unless the clone lacks it.
+Run it in the top folder of the repository, which has the linters' settings.
 """
 import argparse
-import os
 import re
 import shutil
 import subprocess
@@ -18,7 +17,7 @@ import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-RELEASE_0_2 = "e2fb989"
+UNLINTED = Path("tools/checks/unlinted_files.txt")
 # Copies of what a release shipped, and what was generated from one. They must stay as they were.
 FROZEN = re.compile(r"tests/compat/(0\.1|[\d.]+/generated|[\d.]+/record)/")
 CXX_FLAGS = ["-std=c++20", "-Iinclude", "-Isrc", "-Itests", "-Ibuild/tidy/tests/tfpp_generated",
@@ -35,18 +34,18 @@ Command = list[str]
 def git(*arguments: str) -> list[str]:
     done = subprocess.run(["git", *arguments], stdout=subprocess.PIPE, text=True, check=False)
     if done.returncode != 0:
-        sys.exit("lint: git cannot list the new files; in a shallow clone, run `git fetch --unshallow`")
+        sys.exit("lint: git cannot list the files; run it in a clone")
     return done.stdout.split("\0")[:-1]
 
 
-def new_files(commit: str) -> list[Path]:
-    names = git("diff", "-z", "--name-only", "--find-renames", "-l0", "--diff-filter=A", commit, "--")
-    # git misses a move if the file has also changed much. The scripts in tools/ kept their names.
-    gone = git("diff", "-z", "--name-only", "--find-renames", "-l0", "--diff-filter=D", commit, "--")
-    moved = {Path(name).name for name in gone if Path(name).parent == Path("tools")}
-    names = [name for name in names if not (name.startswith("tools/") and Path(name).name in moved)]
-    names += git("ls-files", "-z", "--others", "--exclude-standard")
+def linted_files() -> list[Path]:
+    names = set(git("ls-files", "-z", "--cached", "--others", "--exclude-standard"))
+    names -= set(UNLINTED.read_text("utf-8").splitlines())
     return sorted(Path(name) for name in names if not FROZEN.match(name) and Path(name).is_file())
+
+
+def has_commit(commit: str) -> bool:
+    return subprocess.run(["git", "cat-file", "-e", commit], stderr=subprocess.DEVNULL, check=False).returncode == 0
 
 
 def changed_files(commit: str) -> set[Path]:
@@ -86,12 +85,7 @@ def commands(files: list[Path], scratch: Path) -> list[Command]:
     shell = [str(file) for file in files if is_script(file, ".sh", b"(ba)?sh")]
     python = [str(file) for file in files if is_script(file, ".py", b"python3?")]
     typed = [name for name in python if not name.startswith("tests/")]
-    # Other benchmarks import from these folders, whether or not their own files are checked.
-    os.environ["MYPYPATH"] = "benchmarks/public_modules:benchmarks/comments:benchmarks/plain_json"
-    others = [(["shellcheck", "--external-sources", "--source-path=SCRIPTDIR"], shell),
-              (["flake8", "--max-line-length=120"], python),
-              (["mypy", "--strict", "--follow-imports=silent", "--allow-untyped-calls", "--scripts-are-modules",
-                f"--cache-dir={scratch}/mypy"], typed)]
+    others = [(["shellcheck"], shell), (["flake8"], python), (["mypy", f"--cache-dir={scratch}/mypy"], typed)]
     return tidy_commands(files, scratch) + [command + names for command, names in others if names]
 
 
@@ -108,15 +102,15 @@ def passes(command: Command) -> bool:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--since", default=RELEASE_0_2)
     parser.add_argument("--changed-since")
     parser.add_argument("--only", default="")
     options = parser.parse_args()
-    files = new_files(options.since)
-    print(f"{len(files)} files are new since {options.since}", flush=True)
-    if options.changed_since:
+    files = linted_files()
+    if options.changed_since and has_commit(options.changed_since):
         files = sorted(changed_files(options.changed_since).intersection(files))
-        print(f"{len(files)} of them have changed since {options.changed_since}", flush=True)
+        print(f"{len(files)} files have changed since {options.changed_since}", flush=True)
+    elif options.changed_since:
+        print(f"This clone lacks the commit {options.changed_since}, so the unchanged files count too.", flush=True)
     with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(2) as pool:
         chosen = [command for command in commands(files, Path(scratch)) if command[0].startswith(options.only)]
         return 0 if all(list(pool.map(passes, chosen))) else 1
