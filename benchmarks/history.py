@@ -34,7 +34,7 @@ def compare(report):
     entries = [json.loads(line) for line in HISTORY.read_text().splitlines()]
     same = [each for each in entries if release(each["compiler"]) == release(now["compiler"])]
     if not same:
-        print(f"skipped: the history has no entry for {now['compiler']}")
+        print(f"instructions: skipped (the history has no entry for {now['compiler']})")
         return
     # An entry may have only some of the rows.
     last = {**same[-1], "rows": {what: value for entry in same for what, value in entry["rows"].items()}}

@@ -42,7 +42,7 @@ echo 'import os' >tools/new.py
 git add .
 git -c user.name=test -c user.email=test@example.com commit -qm new
 lint_changes() { "$root/tools/checks/lint.py" --changed-since HEAD --only flake8; }
-lint_changes
+[[ $(lint_changes) == *'lint: skipped ('* ]]
 echo 'import re' >>tools/new.py
 [[ $(lint_changes || true) == *'flake8: FAILED'* ]]
 

@@ -113,6 +113,8 @@ def main() -> int:
         print(f"This clone lacks the commit {options.changed_since}, so the unchanged files count too.", flush=True)
     with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(2) as pool:
         chosen = [command for command in commands(files, Path(scratch)) if command[0].startswith(options.only)]
+        if not chosen:
+            print("lint: skipped (there is no file to check)")
         return 0 if all(list(pool.map(passes, chosen))) else 1
 
 
