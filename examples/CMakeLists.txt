@@ -31,16 +31,15 @@ tfpp_add_example(json_block_types validate)
 tfpp_add_example(streaming apply ARGUMENTS 3)
 
 # These examples also load and check.
-set(aws_schemas aws-v6-popular__assembled.json)
 tfpp_generate(infra SCHEMA typed/aws.json VERSION "~> 6.0")
-tfpp_add_example(aws_web_stack schemas ${aws_schemas} SOURCE typed/aws_web_stack.cpp)
+tfpp_add_example(aws_web_stack schemas SOURCE typed/aws_web_stack.cpp)
 target_link_libraries(aws_web_stack PRIVATE infra tfpp::compiled)
 if(TARGET tfpp_functions)
   tfpp_add_example(emitter apply SOURCE emitter/emitter.cpp
     ARGUMENTS ${CMAKE_CURRENT_SOURCE_DIR}/emitter/teams.yaml)
   target_link_libraries(emitter PRIVATE tfpp::compiled tfpp::functions)
 endif()
-tfpp_add_example(tour schemas ${aws_schemas} ARGUMENTS ${CMAKE_CURRENT_SOURCE_DIR}/typed/aws.json)
+tfpp_add_example(tour schemas ARGUMENTS ${CMAKE_CURRENT_SOURCE_DIR}/typed/aws.json)
 target_link_libraries(tour PRIVATE tfpp::compiled)
 
 # The tour for `./dev demo`, with only the definitions that it calls, in two units for two cores.

@@ -10,7 +10,7 @@
 #     validate      `terraform validate` succeeds without warnings
 #     apply         validate and apply succeed, and the outputs equal examples/expected/NAME.outputs
 #     test          validate and `terraform test` succeed
-#     schemas FILE  validate succeeds in each root with stub providers that replay $TFPP_SCHEMAS/FILE
+#     schemas       validate succeeds in each root with stub providers that replay $TFPP_REAL_SCHEMAS
 #
 # TFPP_TERRAFORM names Terraform or OpenTofu; the default is the `terraform` on PATH.
 # TFPP_UPDATE_GOLDEN=1 rewrites the expected files. The script exits with 77 (skipped) if Terraform
@@ -20,10 +20,6 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 expected=$here/expected
 mode=$1
 shift
-if [[ $mode == schemas ]]; then
-  schemas=$1
-  shift
-fi
 program=$(realpath "$1")
 name=$(basename "$program")
 shift
@@ -59,8 +55,11 @@ skip() {
 
 terraform=("${TFPP_TERRAFORM:-terraform}")
 if [[ $mode == schemas ]]; then
-  [[ -n ${TFPP_SCHEMAS:-} ]] || skip 'set TFPP_SCHEMAS to recorded provider schemas (docs/contributing/test-data.md)'
-  terraform=("${TFPP_TERRAFORM_OFFLINE:-$here/../tests/replay/terraform-offline}" -schemas "$TFPP_SCHEMAS/$schemas")
+  [[ -n ${TFPP_REAL_SCHEMAS:-} ]] || skip 'run ./dev judges, which records the schemas of the providers'
+  for needed in terraform node npm openssl; do
+    command -v "$needed" >/dev/null || [[ ${TFPP_REQUIRE_TERRAFORM:-} == 1 ]] || skip "install $needed"
+  done
+  terraform=("${TFPP_TERRAFORM_OFFLINE:-$here/../tests/replay/terraform-offline}" -schemas "$TFPP_REAL_SCHEMAS")
 elif ! command -v "${terraform[0]}" >/dev/null; then
   if [[ ${TFPP_REQUIRE_TERRAFORM:-} == 1 || -n ${TFPP_TERRAFORM:-} ]]; then
     echo "cannot find the program ${terraform[0]}"

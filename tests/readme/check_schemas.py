@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: BSL-1.0
-"""Checks the code blocks of the guides against the providers' schemas in TFPP_SCHEMAS.
+"""Checks the code blocks of the guides against the providers' schemas in TFPP_REAL_SCHEMAS.
 
     check_schemas.py TFPP RECORDS PAGE...
 
@@ -20,11 +20,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-SCHEMA_FILES = ["aws-v6-popular__assembled", "local-v2__rebuilt", "null-v3__upjet-provider-template",
-                "random-v3-full__assembled", "time-v0__rebuilt", "tls-v4-full__assembled", "archive-v2__rebuilt"]
 # tests/package/generate/run.sh compiles this page's C++ and compares what it writes with the page's JSON.
 COMPILED_ELSEWHERE = "typed-classes"
-# The recorded schemas have no action, so the guide shows one of this provider.
+# The guide shows an action of this provider.
 MADE_UP_PROVIDER = "acme"
 SUFFIXES = {"json": ".tf.json", "hcl": ".tf"}
 # The schema of the built-in provider is always used, so its findings do not depend on --schemas.
@@ -150,11 +148,11 @@ def problems(block: Block, found: dict[Path, list[Any]], types: set[str]) -> Ite
 
 
 def main(tfpp: str, records: str, *pages: str) -> int:
-    folder = os.environ.get("TFPP_SCHEMAS")
-    if not folder:
-        print("set TFPP_SCHEMAS to recorded provider schemas (docs/contributing/test-data.md)")
+    recorded = os.environ.get("TFPP_REAL_SCHEMAS")
+    if not recorded:
+        print("run ./dev judges, which records the schemas of the providers")
         return 77
-    schemas = [Path(folder, name + ".json") for name in SCHEMA_FILES]
+    schemas = [Path(recorded)]
     types = types_in(schemas)
     with tempfile.TemporaryDirectory() as scratch:
         blocks = [block for page in pages for block in blocks_of(Path(page), Path(records), Path(scratch))]

@@ -4,8 +4,8 @@
 # check against schemas, for exactly those mistakes.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-if [[ -z ${TFPP_SCHEMAS:-} ]]; then
-  echo 'set TFPP_SCHEMAS to recorded provider schemas (docs/contributing/test-data.md)'
+if [[ -z ${TFPP_REAL_SCHEMAS:-} ]]; then
+  echo 'run ./dev judges, which records the schemas of the providers'
   exit 77
 fi
 work=$(mktemp -d)

@@ -141,10 +141,10 @@ class PageRun:
 
     def validate(self, block: Block) -> None:
         """Lets Terraform judge the modules that a program has saved, if there are recorded schemas."""
-        if not os.environ.get("TFPP_SCHEMAS"):
+        if not os.environ.get("TFPP_REAL_SCHEMAS"):
             return
         terraform = [os.environ.get("TFPP_TERRAFORM_OFFLINE") or str(ROOT / "tests/replay/terraform-offline"),
-                     "-schemas", os.environ["TFPP_SCHEMAS"] + "/aws-v6-popular__assembled.json"]
+                     "-schemas", os.environ["TFPP_REAL_SCHEMAS"]]
         patterns = ["main.tf", "main.tf.json", "*/main.tf", "*/main.tf.json"]
         for module in {file.parent for pattern in patterns for file in self.folder_of(block).glob(pattern)}:
             for command in ("get", "validate"):

@@ -9,6 +9,7 @@
 #     bin/terraform, bin/tofu   the programs, for TFPP_TERRAFORM
 #     providers/                a mirror for both programs, for TFPP_PROVIDERS
 #     offline.tfrc              settings that take providers from that mirror only, for TF_CLI_CONFIG_FILE
+#     schemas.json              the schemas of those providers, AWS and archive, for TFPP_REAL_SCHEMAS
 #
 # Nothing is downloaded if the packages are already there.
 set -euo pipefail
@@ -65,3 +66,5 @@ for program in terraform tofu; do
   echo "${version%%$'\n'*}: $judges/bin/$program"
 done
 echo "providers: $judges/providers"
+[[ -f $judges/schemas.json ]] || "$root/tools/setup/record_schemas.sh" "$judges"
+echo "schemas: $judges/schemas.json"
