@@ -20,7 +20,7 @@ tfpp_assign(document
   blocks/ impl/document/
   body document error impl/base/output ostream stream_writer write write_options)
 tfpp_assign(edit
-  impl/document/view/ impl/meaning/compare/
+  impl/document/view/
   impl/document/model/joined_requirements)
 tfpp_assign(laws
   laws/
@@ -30,16 +30,12 @@ tfpp_assign(load
   convert diagnostic impl/base/mapped_file impl/base/system impl/document/write/hcl_writer load load_directory rewrite
   save verify)
 tfpp_assign(check
-  check/ evaluate/ impl/check/ impl/files/schema/ schema/
+  check/ evaluate/ impl/check/ impl/files/schema/ impl/meaning/evaluate/ schema/
   check evaluate example_values fill impl/base/opaque impl/files/places/built_lines impl/files/places/document_places
-  impl/meaning/evaluate/argument_rules impl/meaning/evaluate/brackets impl/meaning/evaluate/call_evaluator
-  impl/meaning/evaluate/conditional impl/meaning/evaluate/convert impl/meaning/evaluate/file_functions
-  impl/meaning/evaluate/function_rules impl/meaning/evaluate/functions impl/meaning/evaluate/operators
-  impl/meaning/evaluate/steps impl/meaning/evaluate/syntax_place impl/meaning/evaluate/templates
-  impl/meaning/evaluate/type_constraint impl/meaning/evaluate/unify impl/meaning/evaluate/value_evaluator
   implied_providers minimum_version rules schema schema_diff)
 tfpp_assign(functions
-  impl/meaning/)
+  impl/meaning/evaluate/functions/
+  impl/meaning/evaluate/number_format impl/meaning/evaluate/unknown_values)
 tfpp_assign(project
   compat/ impl/project/ plan/ structs/ testing/
   edit/deep_merge holders impl/check/built_lint laws/policies laws/references laws/states load/broken_files plan
