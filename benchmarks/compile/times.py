@@ -2,13 +2,14 @@
 # SPDX-License-Identifier: BSL-1.0
 """Prints the CPU time that g++ needs for header-only programs, or for an installation.
 
-    benchmarks/compile/times.py            the README's two commands, and two jobs with tfpp and with Boost.JSON
+    benchmarks/compile/times.py            the README's programs, and two jobs with tfpp and with Boost.JSON
     benchmarks/compile/times.py DIRECTORY  the documented build of an installation, in this new directory
 
-Each figure is the user and system time of one run.
+Each figure is user and system time: the median of five runs, or one run for a build of the whole library.
 """
 import re
 import resource
+import statistics
 import subprocess
 import sys
 import tempfile
@@ -17,6 +18,7 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 WITH_BOOST_JSON = ["-include", "boost/json/src.hpp"]
+RUNS = 5
 
 
 def cpu_seconds(*command: str) -> float:
@@ -31,17 +33,36 @@ def compile_time(source: Path, scratch: Path, *flags: str) -> float:
 
 
 def measure_readme(scratch: Path) -> None:
-    program, test = re.findall(r"^```cpp\n(.*?)^```$", (ROOT / "README.md").read_text("utf-8"), re.M | re.S)
+    readme = (ROOT / "README.md").read_text("utf-8")
+    program, test = re.findall(r"^```cpp\n(.*?)^```$", readme, re.M | re.S)
     (scratch / "stack.hpp").write_text(program[:program.index("int main")], "utf-8")
-    for name, text in (("program", program), ("test", test)):
+    header_only_test = "#include <boost/json/src.hpp>\n" + test.replace("test/unit_test", "test/included/unit_test")
+    for name, text in (("program", program), ("test", header_only_test)):
         (scratch / "main.cpp").write_text(text, "utf-8")
-        print(f"the README's {name}: {compile_time(scratch / 'main.cpp', scratch):.0f} s", flush=True)
+        seconds = statistics.median(compile_time(scratch / "main.cpp", scratch) for _ in range(RUNS))
+        print(f"the README's {name}, header-only: {seconds:.1f} s", flush=True)
+    (scratch / "stack.test.cpp").write_text(test, "utf-8")
+    project = re.findall(r"^```cmake\n(.*?)^```$", readme, re.M | re.S)[0]
+    (scratch / "CMakeLists.txt").write_text(project.replace("(.. ", f'("{ROOT}" '), "utf-8")
+    measure_edits(scratch)
+
+
+def measure_edits(project: Path) -> None:
+    build = ["cmake", "--build", str(project / "build")]
+    first = cpu_seconds("cmake", "-S", str(project), "-B", build[-1], "-DCMAKE_CXX_COMPILER_LAUNCHER=")
+    first += cpu_seconds(*build)
+    edits = []
+    for _ in range(RUNS):
+        (project / "stack.hpp").touch()
+        edits.append(cpu_seconds(*build))
+    print(f"the README's test, compiled: {statistics.median(edits):.1f} s, after a first build of {first:.0f} s")
 
 
 def measure_pair(scratch: Path, job: str, level: str, our_flags: list[str]) -> None:
-    ours = compile_time(HERE / f"{job}.cpp", scratch, level, *our_flags)
-    theirs = compile_time(HERE / f"{job}.boost.cpp", scratch, level, *WITH_BOOST_JSON)
-    print(f"{job} {level}: tfpp {ours:.0f} s, Boost.JSON {theirs:.0f} s, ratio {ours / theirs:.1f}", flush=True)
+    runs = [(compile_time(HERE / f"{job}.cpp", scratch, level, *our_flags),
+             compile_time(HERE / f"{job}.boost.cpp", scratch, level, *WITH_BOOST_JSON)) for _ in range(RUNS)]
+    ours, theirs = (statistics.median(times) for times in zip(*runs))
+    print(f"{job} {level}: tfpp {ours:.1f} s, Boost.JSON {theirs:.1f} s, ratio {ours / theirs:.1f}", flush=True)
 
 
 def measure_installation(directory: str) -> None:

@@ -3,7 +3,7 @@
 # Follows the README: builds its program and its tests with its own commands, and compares their output
 # with what it shows. Terraform validates the file, with a stub provider and a registry on 127.0.0.1.
 #   front_page.test.sh LIBRARY
-# The tests link LIBRARY, which is tfpp::compiled. TFPP_TEST_EXHAUSTIVE=1 builds them header-only, as shown.
+# The tests link LIBRARY, which is tfpp::compiled. TFPP_TEST_EXHAUSTIVE=1 builds the library too.
 set -euo pipefail
 library=$(realpath "$1")
 root=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../..")
@@ -16,24 +16,37 @@ split_fences "$root/README.md" "$work/fences"
 sources=("$work"/fences/*.cpp)
 commands=("$work"/fences/*.sh)
 cd "$work/clone"
-ln -s "$root/include" include
+ln -s "$root"/{include,src,cmake,tools} .
+if [[ ${TFPP_TEST_EXHAUSTIVE:-} == 1 ]]; then
+  cp "$root/CMakeLists.txt" .
+else
+  cat >CMakeLists.txt <<END
+find_package(Boost CONFIG REQUIRED json)
+add_library(prebuilt INTERFACE)
+add_library(tfpp::compiled ALIAS prebuilt)
+target_include_directories(prebuilt INTERFACE include)
+target_compile_features(prebuilt INTERFACE cxx_std_20)
+target_compile_definitions(prebuilt INTERFACE TFPP_SEPARATE_COMPILATION)
+target_link_libraries(prebuilt INTERFACE "$library" Boost::json)
+END
+fi
 
 cp "${sources[0]}" main.cpp
 bash -e "${commands[0]}"
 diff -u "$work"/fences/*.json main.tf.json
 
-sed '/^int main/d' main.cpp >stack.hpp
-cp "${sources[1]}" stack.test.cpp
-command=$(<"${commands[1]}")
-[[ ${TFPP_TEST_EXHAUSTIVE:-} == 1 ]] || command=${command/ -o / -DTFPP_SEPARATE_COMPILATION \"$library\" -o }
-if BOOST_TEST_COLOR_OUTPUT=no bash -ec "$command" >printed 2>&1; then
+mkdir stack
+sed '/^int main/d' main.cpp >stack/stack.hpp
+cp "${sources[1]}" stack/stack.test.cpp
+cp "$work"/fences/*.cmake stack/CMakeLists.txt
+if BOOST_TEST_COLOR_OUTPUT=no bash -e "${commands[1]}" >printed 2>&1; then
   echo 'the second test passes' && exit 1
 fi
-sed '/^$/d' printed | diff -u "$work"/fences/*.text -
+sed -n "s|$PWD/stack/|.../|; /^\$/d; /^Running/,\$p" printed | diff -u "$work"/fences/*.text - || { cat printed && exit 1; }
 
 # The other pieces of C++ are lines of programs that the guides' tests run.
 cat "$work"/fences/*.c++ | while IFS= read -r line; do
-  grep -qF -- "$line" "$root"/docs/*.md || { echo "no guide has this line: $line" && exit 1; }
+  grep -qF -- "$line" "$root"/docs/{,recipes/}*.md || { echo "no guide has this line: $line" && exit 1; }
 done
 
 for program in terraform node npm openssl git; do
