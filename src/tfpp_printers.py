@@ -7,7 +7,7 @@ import contextlib
 import re
 from typing import Iterator, Optional
 
-import gdb  # type: ignore[import]
+import gdb
 
 FUNCTION = "(const char* (*)(const char*, const void*)) &tfpp_debug_text"
 PRINTED = re.compile(r"tfpp::v1::(?:detail::)?(Document|BodyStore|StoredValue|Expr|ValueReader|BlockView)")
@@ -64,7 +64,7 @@ def printer_for(value: gdb.Value) -> Optional[Printer]:
     if value.type.code in (gdb.TYPE_CODE_REF, gdb.TYPE_CODE_RVALUE_REF):
         value = value.referenced_value()
     base = printed_base(value.type)
-    if base is None or value.address is None:
+    if base is None or base.tag is None or value.address is None:
         return None
     return Printer(base.tag.rpartition("::")[2], int(value.address.cast(base.pointer())))
 
