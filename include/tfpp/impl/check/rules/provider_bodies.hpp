@@ -264,7 +264,7 @@ class ProviderBodyCheck {
                        suggest_item(type, body.schema.items())});
     } else if (body.is_legacy && schema.is_attribute_as_blocks()) {
       detail = joined({"\"", type,
-                       "\" is already set as an argument here, as JSON sets any fixed rule, so a "
+                       "\" is already set as an argument here, so a "
                        "dynamic block cannot add to it. conform(document, schemas) joins both. In "
                        "a for expression, each object would need every attribute."});
     }
