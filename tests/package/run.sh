@@ -138,7 +138,7 @@ try 'an exported library that links tfpp' exported/run.sh "$work/command"
 try 'tfpp::functions' functions/run.sh "$work/command"
 try 'the Debian package' packs_for_debian
 try 'what that package recommends' recommends_the_tools
-try 'docs/start.md with that package' ./start.sh "$work/root/usr"
+try 'docs/first-project.md with that package' ./start.sh "$work/root/usr"
 try 'a new project on a machine that lacks something' ./cloned.sh "$work/command"
 try 'a new project with two providers' ./providers.sh "$work/command"
 try 'the shared components of docs/components.md' ./sharing.sh "$work/command"

@@ -1,25 +1,25 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# start.sh PREFIX: runs the commands of docs/start.md with the tfpp that is installed there.
+# start.sh PREFIX: runs the commands of docs/first-project.md with the tfpp that is installed there.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 source "$root/tests/readme/fences.sh"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
-split_fences "$root/docs/start.md" .
+split_fences "$root/docs/first-project.md" .
 export PATH=$1/bin:$PATH CMAKE_PREFIX_PATH=$1
 
 cat ./*.sh >commands
 # The next section continues in the same shell. Its providers would need Terraform and a network.
-sed -n '/^## With real providers/,/^## Next/{s/ --provider .*//;s/^    //p}' "$root/docs/start.md" >>commands
+sed -n '/^## With real providers/,/^## Next/{s/ --provider .*//;s/^    //p}' "$root/docs/first-project.md" >>commands
 bash -e commands 2>&1 | tee log
 shown=$(cat ./*.hcl)
-[[ $(<log) == *"$shown"* ]] || { echo 'docs/start.md shows another configuration'; exit 1; }
+[[ $(<log) == *"$shown"* ]] || { echo 'docs/first-project.md shows another configuration'; exit 1; }
 grep -A5 'error: .*undeclared-local' log | grep 'configuration.cpp:[0-9]*: built here'
 grep -q 'Did you mean "prefix"?' log
 grep -A5 'warning: .*reference-in-text' log | grep 'configuration.cpp:[0-9]*: built here'
-[[ $(grep -c '^100% tests passed' log) == 2 ]] || { echo 'docs/start.md does not end with passing tests'; exit 1; }
+[[ $(grep -c '^100% tests passed' log) == 2 ]] || { echo 'docs/first-project.md does not end with passing tests'; exit 1; }
 infra/build/tests
 projects=(./*/configuration.cpp)
 ((${#projects[@]} == 2)) || { echo 'the project with providers is not next to the first'; exit 1; }
@@ -31,7 +31,7 @@ grep -q 'PROJECT_DIRECTORY=' 'a#b/build/build.ninja'
 
 cd infra
 build/generate main.tf
-[[ $(<main.tf) == "$shown" ]] || { echo 'main.tf is not what docs/start.md shows'; exit 1; }
+[[ $(<main.tf) == "$shown" ]] || { echo 'main.tf is not what docs/first-project.md shows'; exit 1; }
 rm main.tf
 
 echo '== an edit by hand fails the tests, and stops the save'
