@@ -308,6 +308,20 @@ struct CommandLine {
 
   void add_graph() {
     graph = app.add_subcommand("graph", "Print the reference graph in Graphviz DOT format");
+    graph->footer(
+        "An arrow leads from an object to one that it refers to, but not to itself\n"
+        "where Terraform allows that. A block without labels appears only if it refers\n"
+        "to something. If a file has errors, the graph shows what could be loaded.\n\n"
+        "Nodes:\n"
+        "  box         a resource, or any block not listed below\n"
+        "  dashed box  a data source\n"
+        "  note        a variable or an output\n"
+        "  ellipse     a local value\n"
+        "  folder      a module call\n"
+        "  component   a provider configuration\n"
+        "  red         an object that the module does not declare\n"
+        "  gray        an object that may be in a file that has errors or was not read\n\n" +
+        graph->get_footer());
     graph->add_option("path", graph_arguments.path, "File or directory");
     graph->add_flag("--svg", graph_arguments.svg, "Render the graph as SVG (requires Graphviz)");
     graph->add_option("-o,--output", graph_arguments.output,
