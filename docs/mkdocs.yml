@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: BSL-1.0
 # The documentation site. `./dev docs` builds it; tools/site/build_site.py prepares the pages,
-# and adds the navigation from the table of pages in README.md.
+# and adds the navigation from the table of pages in docs/README.md.
 site_name: tfpp
 docs_dir: !ENV TFPP_PAGES
 use_directory_urls: false
 theme:
   name: material
   font: false
-  features: [navigation.tabs]
+  features: [navigation.tabs, navigation.sections]
   palette:
     - media: "(prefers-color-scheme: light)"
       scheme: default

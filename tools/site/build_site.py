@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: BSL-1.0
 """Builds the documentation site with MkDocs and Doxygen. Fails if a link is broken, if a page names
-code that does not exist or is missing from the README's table, or if the reference is incomplete.
+code that does not exist or is missing from docs/README.md, or if the reference is incomplete.
 
 Usage: tools/site/build_site.py OUTPUT
 
@@ -10,6 +10,7 @@ This script copies the pages and adds one for each such target.
 """
 import json
 import os
+import posixpath
 import re
 import shutil
 import subprocess
@@ -21,7 +22,8 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "checks"))
 from check_layers import reachable, read_includes, without_definitions  # noqa: E402
 
 ROOT = Path(__file__).resolve().parents[2]
-# The README's table must list each page of these.
+CONTENTS = "docs/README.md"
+# Its table must list each page of these.
 LISTED_FOLDERS = ["docs", "docs/recipes", "docs/reference", "docs/contributing"]
 # Code comes first, so that brackets in it are not taken for links.
 CODE_OR_LINK = re.compile(r"^```.*?^```|^ {4}[^\n]*|`[^`\n]*`|\]\((?!\w+:)([^)#\s]*)(#[^)\s]*)?\)", re.M | re.S)
@@ -71,24 +73,32 @@ class Pages:
         self.write(source, CODE_OR_LINK.sub(lambda match: self.link(source, match), text))
 
 
-def linked_pages(text):
-    return re.findall(r"\]\(([\w/-]+\.md)", text)
+def linked_pages(text, folder="."):
+    """Returns the pages that a text in `folder` links to, relative to the repository."""
+    return [posixpath.normpath(f"{folder}/{page}") for page in re.findall(r"\]\(([\w./-]+\.md)", text)]
 
 
 def navigation():
-    """Returns MkDocs's `nav`: a tab for each row of the README's table of pages."""
-    table = (ROOT / "README.md").read_text(encoding="utf-8").split("\n## Documentation\n")[1]
-    groups = {group: linked_pages(row) for group, row in re.findall(r"^\| (.+?) \| (\[.*)", table, re.M)}
+    """Returns MkDocs's `nav`: a tab for each part in the table of pages, and a section for each topic."""
+    layers = dict.fromkeys(linked_pages((ROOT / "ARCHITECTURE.md").read_text(encoding="utf-8")))
+    architecture = ["ARCHITECTURE.md", *(page for page in layers if page.startswith("docs/architecture/"))]
     unlisted = {page.relative_to(ROOT).as_posix() for folder in LISTED_FOLDERS
-                for page in (ROOT / folder).glob("*.md")} - set(linked_pages(table))
+                for page in (ROOT / folder).glob("*.md")} - {CONTENTS}
+    tab = ["README.md", CONTENTS]
+    tabs = {"Home": tab}
+    table = (ROOT / CONTENTS).read_text(encoding="utf-8")
+    for part, topic, links in re.findall(r"^\| (.*?) ?\| (.*?) ?\| (\[.*)", table, re.M):
+        pages = linked_pages(links, "docs")
+        unlisted -= set(pages)
+        entries = [{"Architecture": architecture} if page == architecture[0] else page for page in pages]
+        # A row without a part continues the part above it.
+        if part:
+            tab = tabs[part] = []
+        tab.extend([{topic: entries}] if topic else entries)
     if unlisted:
-        sys.exit(f"README.md: the table of pages lacks {', '.join(sorted(unlisted))}")
-    parts = dict.fromkeys(linked_pages((ROOT / "ARCHITECTURE.md").read_text(encoding="utf-8")))
-    architecture = ["ARCHITECTURE.md", *(page for page in parts if page.startswith("docs/architecture/"))]
-    groups["Reference"].insert(1, "api.md")
-    return [{"Home": "README.md"},
-            *({group: [{"Architecture": architecture} if page == architecture[0] else page for page in pages]}
-              for group, pages in groups.items())]
+        sys.exit(f"{CONTENTS}: the table of pages lacks {', '.join(sorted(unlisted))}")
+    tabs["Reference"].insert(2, "api.md")
+    return [{part: entries} for part, entries in tabs.items()]
 
 
 def link_guides(folder):
