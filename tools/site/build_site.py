@@ -147,9 +147,14 @@ def main():
     settings = output / "mkdocs.yml"
     settings.write_text(json.dumps({"INHERIT": str(ROOT / "docs/mkdocs.yml"), "nav": navigation()}), encoding="utf-8")
     shutil.copy(ROOT / "docs/site.css", pages.folder)
+    # Only the pages list inherited members with each class. The XML must show where they are declared.
+    doxyfiles = {output / "xml.doxyfile": "GENERATE_HTML = NO",
+                 output / "html.doxyfile": "GENERATE_XML = NO\nINLINE_INHERITED_MEMB = YES"}
+    for path, lines in doxyfiles.items():
+        path.write_text(f"@INCLUDE = docs/Doxyfile\n{lines}\n", encoding="utf-8")
     environment = {**os.environ, "TFPP_PAGES": str(pages.folder)}
     for command in (["tools/checks/check_names.py"],
-                    ["doxygen", "docs/Doxyfile"],
+                    *(["doxygen", path] for path in doxyfiles),
                     ["tools/checks/check_reference.py", output / "xml"],
                     ["mkdocs", "build", "--strict", "--config-file", settings, "--site-dir", output / "site"]):
         if subprocess.run(command, cwd=ROOT, env=environment, check=False).returncode != 0:
