@@ -19,7 +19,7 @@ shown=$(cat ./*.hcl)
 grep -A5 'error: .*undeclared-local' log | grep 'configuration.cpp:[0-9]*: built here'
 grep -q 'Did you mean "prefix"?' log
 grep -A5 'warning: .*reference-in-text' log | grep 'configuration.cpp:[0-9]*: built here'
-[[ $(grep -c '^100% tests passed' log) == 2 ]] || { echo 'docs/first-project.md does not end with passing tests'; exit 1; }
+[[ $(grep -c '^100% tests passed' log) == 2 ]] || { echo 'the guide does not end with passing tests'; exit 1; }
 infra/build/tests
 projects=(./*/configuration.cpp)
 ((${#projects[@]} == 2)) || { echo 'the project with providers is not next to the first'; exit 1; }
