@@ -34,7 +34,7 @@ FOR_CONTRIBUTORS = {"architecture", "contributing"}
 class Sources:
     def __init__(self, root):
         files = [path for folder in FOLDERS for path in (root / folder).rglob("*") if path.is_file()]
-        files += root.glob("CMakeLists.txt")
+        files += [*root.glob("CMakeLists.txt"), *root.glob("dev")]
         self.paths = ["/" + path.relative_to(root).as_posix() for path in files]
         self.folders = {"tfpp", *FOLDERS, *(path.name for path in root.glob("include/tfpp/**"))}
         self.words = [set(WORD.findall(COMMENT.sub("", path.read_text(encoding="utf-8", errors="replace"))))
