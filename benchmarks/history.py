@@ -44,8 +44,7 @@ def compare(report):
             print(f"{before:10g} {value:10g} {value / before - 1:+8.1%}  {what}")
     if INSTRUCTIONS not in now["rows"]:
         sys.exit("the report has no instruction count; install valgrind")
-    goal = next(row["bar"] for row in report["rows"] if row["what"] == INSTRUCTIONS)
-    print(f"instructions: the goal is {goal:g}, and the limit is {TOLERANCE * last['rows'][INSTRUCTIONS]:.0f}")
+    print(f"instructions: the limit is {TOLERANCE * last['rows'][INSTRUCTIONS]:.0f}")
     if now["rows"][INSTRUCTIONS] > TOLERANCE * last["rows"][INSTRUCTIONS]:
         sys.exit("the instruction count grew by more than 3 %; if that is intended, run ./dev bench --record")
 
