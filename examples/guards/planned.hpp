@@ -88,7 +88,7 @@ inline OfflineOptions options_for(const Schemas& schemas, const Object& variable
 
 /// Returns a text that two provider configurations share only if they have the same credentials.
 inline std::string credentials_of(const ResourceChange& provider) {
-  const std::string own = provider.root + ':' + provider.address;
+  std::string own = provider.root + ':' + provider.address;
   if (provider.action == ChangeAction::other) return own;
   std::string out;
   for (const char* name :
