@@ -8,6 +8,7 @@ docs/architecture/tests.md says which blocks are examples. If TFPP_RECORDS is se
 TFPP_RECORDS/PAGE/NUMBER for check_schemas.py. Exits with 77 if the page needs a program that is not installed.
 """
 import difflib
+import json
 import os
 import re
 import shutil
@@ -49,6 +50,17 @@ class Program:
         cases = "".join(f"case {each.number}: {{\n#line {last_line}\n{each.text}}} break;\n"
                         for each in self.continuations)
         return f'#include <cstdlib>\n#line 1\n{start}switch (std::atoi(std::getenv("TFPP_EXAMPLE"))) {{\n{cases}}}}}\n'
+
+
+def schemas_used_in(folder: Path) -> str:
+    """Returns the recorded schemas of the types that the files name, because a stub is slow to serve all of AWS."""
+    files = [*folder.rglob("*.tf"), *folder.rglob("*.tf.json")]
+    words = {word for file in files for word in re.findall(r"\w+", file.read_text("utf-8"))}
+    schemas = json.loads(Path(os.environ["TFPP_REAL_SCHEMAS"]).read_bytes())
+    for provider in schemas["provider_schemas"].values():
+        for kind in [kind for kind in provider if kind.endswith("_schemas")]:
+            provider[kind] = {name: schema for name, schema in provider[kind].items() if name in words}
+    return json.dumps(schemas)
 
 
 def read_page(text: str) -> tuple[list[Program], dict[str, str]]:
@@ -143,10 +155,12 @@ class PageRun:
         """Lets Terraform judge the modules that a program has saved, if there are recorded schemas."""
         if not os.environ.get("TFPP_REAL_SCHEMAS"):
             return
+        schemas = self.folder_of(block) / "used.schemas"
         terraform = [os.environ.get("TFPP_TERRAFORM_OFFLINE") or str(ROOT / "tests/replay/terraform-offline"),
-                     "-schemas", os.environ["TFPP_REAL_SCHEMAS"]]
+                     "-schemas", str(schemas)]
         patterns = ["main.tf", "main.tf.json", "*/main.tf", "*/main.tf.json"]
         for module in {file.parent for pattern in patterns for file in self.folder_of(block).glob(pattern)}:
+            schemas.write_text(schemas_used_in(self.folder_of(block)), "utf-8")
             for command in ("get", "validate"):
                 status, printed = run([*terraform, command, "-no-color"], module)
                 if status != 0:
