@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// The table of operations in docs/reference/projects.md.
+// The operations that take a root, a module or a project in place of a document.
 #include "support/scratch_directory.hpp"
 #include "support/written.hpp"
 #include <tfpp/built_in.hpp>
