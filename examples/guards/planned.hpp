@@ -63,8 +63,7 @@ inline Mocks shared_mocks() {
 /// that has a default takes that.
 struct Deployment {
   /// The id of the AWS account of the default provider configuration, and of those that have the
-  /// same
-  /// credentials. For any other, mock its `aws_caller_identity` by address.
+  /// same credentials. For any other, mock its `aws_caller_identity` by address.
   std::string account{};
   std::string workspace{};
   /// The paths that you pass to Terraform with `-var-file`.
