@@ -16,7 +16,8 @@ inline namespace v1 {
 ///
 /// A line is `FILE:BLOCK:ARGUMENT:RULE:NAME`, where `NAME` is the name or reference that the
 /// finding is about, if any. Without a name, a line accepts all findings of that rule at that
-/// place. `FOLDER/:::RULE` accepts the rule in all files of a folder.
+/// place. `FOLDER/:::RULE` accepts the rule in all files of a folder. No line accepts
+/// `too-many-problems`, because that would hide new errors.
 ///
 /// @throws Error if the file cannot be read.
 [[nodiscard]] Diagnostics without_known_findings(const Diagnostics& found, const PathText& file);
