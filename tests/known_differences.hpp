@@ -91,6 +91,8 @@ struct KnownBehavior {
 inline constexpr KnownBehavior known_behaviors[] = {
     {terraform_1_15, R"({"run": [{"r": {}}, {"r": {}}]})",
      "both reject the second run, in different columns"},
+    {terraform_1_15, "warning c/main.tf.json:2 Backend configuration ignored",
+     "`validate` does not warn about the backend of a child module"},
     {opentofu_1_11, R"({"run": {"r": {"override_resource": [{"target": "terraform_data.a"},)",
      "tfpp reports the duplicate with Terraform's summary"},
     {opentofu_1_11, R"({"run": {"r": {"override_module": {"target": "module.a"}}},)",

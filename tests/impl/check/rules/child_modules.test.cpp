@@ -110,7 +110,10 @@ BOOST_AUTO_TEST_CASE(terraform_agrees, *tfpp_test::needs_terraform()) {
     const bool is_told_by_init =
         !verdict.diagnostics.empty() && verdict.diagnostics[0].summary == "terraform init";
     if (!is_told_by_init) {
-      BOOST_TEST(tfpp_test::findings_of(verdict) == one.expected, verdict);
+      const bool is_silent =
+          one.expected.empty() || tfpp_test::TerraformJudge::differs_in(one.expected[0]);
+      BOOST_TEST(tfpp_test::findings_of(verdict) == (is_silent ? Findings() : one.expected),
+                 verdict << "\nfor " << one.files.at("main.tf.json"));
       continue;
     }
     const std::string summary = one.expected.at(0).substr(one.expected.at(0).find(' ') + 1);
