@@ -15,8 +15,19 @@ boost::unit_test::precondition needs_terraform() {
 bool TerraformJudge::available() { return false; }
 tfpp::grammar::Target TerraformJudge::target() { std::abort(); }
 Verdict TerraformJudge::validate(const Files& /*files*/) { std::abort(); }
+bool TerraformJudge::differs_in(std::string_view /*name*/) { std::abort(); }
+Verdict TerraformJudge::get_and_validate(const Files& /*files*/) { std::abort(); }
+Verdict TerraformJudge::plan(const Files& /*files*/) { std::abort(); }
 Verdict TerraformJudge::get_and_plan(const Files& /*files*/) { std::abort(); }
 Verdict TerraformJudge::init_and_validate(const Files& /*files*/) { std::abort(); }
+TestReport TerraformJudge::test(const Files& /*files*/) { std::abort(); }
+std::map<std::string, boost::json::value> TerraformJudge::outputs(const Files& /*files*/) {
+  std::abort();
+}
+std::map<std::string, boost::json::value> TerraformJudge::init_and_outputs(const Files& /*files*/) {
+  std::abort();
+}
+std::ostream& operator<<(std::ostream& /*out*/, const TestReport& /*report*/) { std::abort(); }
 std::ostream& operator<<(std::ostream& /*out*/, const Verdict& /*verdict*/) { std::abort(); }
 ProcessResult run_process(const std::vector<std::string>& /*arguments*/,
                           const std::vector<std::string>& /*environment*/) {
