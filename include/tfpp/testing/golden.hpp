@@ -10,9 +10,9 @@ namespace tfpp {
 inline namespace v1 {
 
 namespace testing {
-/// Passes if `subject`, written in the syntax of the name `path`, equals that file byte for byte.
-/// The failure message shows the `diff`, or the first differing line if only the formatting
-/// differs. It hides the defaults of sensitive and ephemeral variables.
+/// Passes if the text of `subject` equals the file at `path`, byte for byte. The file's extension
+/// selects JSON or HCL. The failure message shows the `diff`, or the first differing line if only
+/// the formatting differs. It hides the defaults of sensitive and ephemeral variables.
 ///
 ///     BOOST_TEST(matches_golden(doc, "tests/expected/network.tf.json"));
 ///
