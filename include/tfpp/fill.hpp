@@ -23,5 +23,5 @@ void fill_variables(Document& document, const ValueView& values);
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/meaning/evaluate/fill.ipp>
+#include <tfpp/impl/meaning/fill/fill.ipp>
 #endif

@@ -114,7 +114,6 @@
 #include <tfpp/impl/meaning/evaluate/evaluate.ipp>
 #include <tfpp/impl/meaning/evaluate/evaluator.ipp>
 #include <tfpp/impl/meaning/evaluate/example_values.ipp>
-#include <tfpp/impl/meaning/evaluate/fill.ipp>
 #include <tfpp/impl/meaning/evaluate/loops.ipp>
 #include <tfpp/impl/meaning/evaluate/mismatch.ipp>
 #include <tfpp/impl/meaning/evaluate/number.ipp>
@@ -131,6 +130,7 @@
 #include <tfpp/impl/meaning/evaluate/value.ipp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.ipp>
 #include <tfpp/impl/meaning/evaluate/without_calls.ipp>
+#include <tfpp/impl/meaning/fill/fill.ipp>
 #include <tfpp/impl/meaning/structs/struct_reader.ipp>
 #include <tfpp/impl/meaning/structs/tables.ipp>
 

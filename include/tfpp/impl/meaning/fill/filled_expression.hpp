@@ -3,7 +3,7 @@
 
 #include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/language/syntax/native_text.hpp>
-#include <tfpp/impl/meaning/evaluate/filled_variables.hpp>
+#include <tfpp/impl/meaning/fill/filled_variables.hpp>
 
 #include <algorithm>
 #include <charconv>

@@ -3,7 +3,7 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
-#include <tfpp/impl/meaning/evaluate/typed_spelling.hpp>
+#include <tfpp/impl/meaning/fill/typed_spelling.hpp>
 
 #include <cstddef>
 #include <initializer_list>

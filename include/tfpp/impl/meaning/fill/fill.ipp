@@ -6,7 +6,7 @@
 #include <tfpp/impl/document/model/argument_comments.hpp>
 #include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
-#include <tfpp/impl/meaning/evaluate/filled_expression.hpp>
+#include <tfpp/impl/meaning/fill/filled_expression.hpp>
 
 #include <cstddef>
 #include <cstdint>
