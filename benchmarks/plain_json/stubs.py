@@ -44,10 +44,15 @@ def validate(recording: Recording) -> None:
     terraform(recording, "validate", "-no-tests")
 
 
-def plan(recording: Recording) -> dict[str, Any]:
-    """Returns the parts of the plan that do not depend on the syntax or the time."""
+def whole_plan(recording: Recording) -> str:
+    """Returns the plan as JSON."""
     file = recording.folder / "plan"
     terraform(recording, "plan", "-input=false", f"-out={file}")
-    shown = json.loads(terraform(recording, "show", "-json", str(file)))
+    return terraform(recording, "show", "-json", str(file))
+
+
+def plan(recording: Recording) -> dict[str, Any]:
+    """Returns the parts of the plan that do not depend on the syntax or the time."""
+    shown = json.loads(whole_plan(recording))
     parts = {key: shown.get(key) for key in ("variables", "resource_changes", "output_changes", "prior_state")}
     return {**parts, "relevant_attributes": sorted(shown.get("relevant_attributes", []), key=json.dumps)}
