@@ -28,7 +28,9 @@ BY_KIND = {
     "ProviderLike": ["tfpp::Provider"],
     "detail::BlockValues": ["std::vector<tfpp::Body>", "std::vector<Plain>", "Plain"],
     "detail::BodyFunction": ["std::function<void(tfpp::Body&)>"],
+    "detail::BodySource": ["std::map<std::string, int>"],
     "detail::Holder": ["tfpp::Root"],
+    "detail::LabelRange": ["std::vector<std::string>"],
     "detail::TextStream": ["std::ostream"],
     "std::size_t": ["2"],
 }
@@ -60,6 +62,7 @@ BY_NAME: dict[str, list[str]] = {
     "Visitor": ["Visitor"],
     "Where": ["tfpp::BlockView"],
     "Write": ["std::function<void(const char*, std::size_t)>"],
+    "X": ["std::map<std::string, int>"],
 }
 
 # The samples above that the library and the standard library do not define.
@@ -86,6 +89,10 @@ def arguments_of(parameter_type: str) -> list[str]:
         return ['"{}"']
     if "detail::TestedPlans" in parameter_type:
         return ["a<tfpp::Plan>()"]
+    if "detail::SoughtName" in parameter_type:
+        return ["a<tfpp::Name>()"]
+    if "detail::ArrayView" in parameter_type:
+        return ["a<std::vector<tfpp::Type>>()", "a<std::vector<tfpp::types::NamedAttribute>>()"]
     if parameter_type.startswith("const char(&)"):
         return ['"a"']
     if re.search(r"typed::(Argument|Blocks)<", parameter_type):
