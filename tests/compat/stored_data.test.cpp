@@ -2,6 +2,7 @@
 // Opens the files in data/, which earlier releases wrote.
 #include "compat/data/configuration.hpp"
 #include "compat/data/fleet.hpp"
+#include "compat/data/gateway.hpp"
 #include "compat/data/project.hpp"
 #include "compat/data/shop.hpp"
 #include "compat/data/sites.hpp"
@@ -13,6 +14,7 @@
 #include <tfpp/schema.hpp>
 #include <tfpp/schema_diff.hpp>
 #include <tfpp/source_map.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <boost/test/unit_test.hpp>
 
@@ -406,6 +408,37 @@ BOOST_AUTO_TEST_CASE(the_variable_file_of_a_former_root_does_not_apply_to_the_ot
   const Project project = stored_data::teams({"kept"});
   BOOST_TEST(project.is_current(folder.path(), with_moves(3)));
   BOOST_TEST(addresses_at_risk(project.save(folder.path(), with_moves(3))) == "");
+}
+
+using stored_data::gateway;
+using stored_data::with_kept_layout;
+
+BOOST_AUTO_TEST_CASE(a_project_with_a_kept_layout_is_current_and_continues_its_moves) {
+  const StoredProject folder("0.8/kept_layout");
+  BOOST_TEST(gateway("second").is_current(folder.path(), with_kept_layout(3)));
+  BOOST_TEST(addresses_at_risk(gateway("third").save(folder.path(), with_kept_layout(3))) == "");
+  BOOST_TEST(folder.moves_other_than({"first", "second", "third"}) == "");
+  BOOST_TEST(tfpp_test::read_file(folder.path() / "app/main.tf") ==
+             "resource \"terraform_data\" \"third\" { input = \"edge\" }\n");
+}
+
+BOOST_AUTO_TEST_CASE(the_stored_digests_tell_a_change_of_layout_from_an_edit) {
+  const StoredProject folder("0.8/kept_layout");
+  for (const char* file : {"app/firewall.tf.json", "app/main.tf", "app/settings.tf"})
+    folder.write({{file, tfpp_test::read_file(folder.path() / file) + "\n\n"}});
+  BOOST_TEST(gateway("second").is_current(folder.path(), with_kept_layout(3)));
+
+  // This project has none of the files, so only the manifest can vouch for them.
+  const Project other = Project().add(Root("app").add(Variable("zone")));
+  BOOST_TEST(other.save(folder.path(), {.dry_run = true}).edited.empty());
+  folder.write({{"app/main.tf", R"(resource "terraform_data" "second" { input = "core" })"}});
+  const SaveReport report = other.save(folder.path(), {.dry_run = true});
+  BOOST_TEST(report.edited == Texts{"app/main.tf"}, boost::test_tools::per_element());
+}
+
+BOOST_AUTO_TEST_CASE(a_dynamic_block_that_stands_for_a_plain_one_loads_as_that_block) {
+  const Document doc = load_file(stored("0.8/kept_layout/app/firewall.tf.json")).value();
+  BOOST_TEST(to_hcl(doc) == to_hcl(stored_data::gateway_firewall()));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
