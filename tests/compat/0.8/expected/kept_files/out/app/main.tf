@@ -1,0 +1,5 @@
+locals {
+    port = 443
+
+    name = "web"
+}
