@@ -97,8 +97,8 @@ class Document : public detail::Printable, private detail::Watched {
   /// The entries of a second `required_providers` block join those of the first.
   ///
   /// @throws Error if a block is not allowed in this kind of file or conflicts with an existing
-  ///   block. For a conflict, the message names the C++ lines of both. Earlier arguments of the
-  ///   call remain added.
+  ///   block. For a conflict, the message names the C++ lines or files of both. Earlier arguments
+  ///   of the call remain added.
   template <detail::AnyBlock... Blocks>
   requires(sizeof...(Blocks) > 0) Document& add(const Blocks&... blocks) TFPP_LIFETIMEBOUND {
     (add_block(blocks), ...);
@@ -261,7 +261,7 @@ class Document : public detail::Printable, private detail::Watched {
   void append(const Document& other, detail::FunctionRef<void(const detail::BodyStore&)> add_one);
 
   [[noreturn]] void fail_collision(const detail::Collision& collision,
-                                   const std::source_location& where) const;
+                                   detail::BlockRef later) const;
 
   detail::Tape tape_{};
   detail::BlockTree tree_{};
@@ -316,17 +316,14 @@ struct DocumentAccess {
   static Document& owner_of(Watched& checkpoints) noexcept {
     return static_cast<Document&>(checkpoints);
   }
-  static void check_addition(const Document& document, const Document& other) {
-    document.check_addition(other);
-  }
   static void append(Document& document, const Document& other,
                      FunctionRef<void(const BodyStore&)> add_one) {
     document.append(other, add_one);
   }
-  /// Throws an `Error` that describes `collision`. The later block was created at `where`.
+  /// Throws an `Error` that describes the `collision` of the block `later`.
   [[noreturn]] static void fail_collision(const Document& document, const Collision& collision,
-                                          const std::source_location& where) {
-    document.fail_collision(collision, where);
+                                          BlockRef later) {
+    document.fail_collision(collision, later);
   }
 };
 

@@ -30,6 +30,9 @@ struct MergeConflict {
   std::source_location TFPP_RENAMED(incoming, here){};
   /// Whether the two declarations are equal, in which case nothing was lost.
   bool identical = false;
+  /// The files that the two blocks were loaded from. Empty for a block that was built in C++.
+  std::string existing_file{};
+  std::string incoming_file{};
 
   /// Describes the conflict in one sentence.
   ///

@@ -49,6 +49,7 @@
 #include <tfpp/impl/document/expr/template.ipp>
 #include <tfpp/impl/document/expr/type.ipp>
 #include <tfpp/impl/document/expr/visit.ipp>
+#include <tfpp/impl/document/model/block_place.ipp>
 #include <tfpp/impl/document/model/body.ipp>
 #include <tfpp/impl/document/model/body_storage.ipp>
 #include <tfpp/impl/document/model/body_store.ipp>

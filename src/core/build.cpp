@@ -18,6 +18,7 @@
 #include <tfpp/impl/document/expr/operators.ipp>
 #include <tfpp/impl/document/expr/reference.ipp>
 #include <tfpp/impl/document/expr/template.ipp>
+#include <tfpp/impl/document/model/block_place.ipp>
 #include <tfpp/impl/document/model/body.ipp>
 #include <tfpp/impl/document/model/body_storage.ipp>
 #include <tfpp/impl/document/model/body_store.ipp>

@@ -4,6 +4,7 @@
 #include <tfpp/compare.hpp>
 #include <tfpp/impl/base/graph.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/project/hand_written.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
@@ -368,8 +369,8 @@ class Assembly {
       if (!existing) continue;
       if (equal_bodies(existing.store(), output, /*with_comments=*/false)) return true;
       fail({"the root ", root, " would have two different outputs named ", output.label(0),
-            ", created at ", to_text(existing.where()), " and at ", to_text(output.where()),
-            "; rename one of them"});
+            ", created at ", block_place(existing.node()), " and at ",
+            block_place(store_of(output).node()), "; rename one of them"});
     }
     return false;
   }

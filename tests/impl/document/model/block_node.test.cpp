@@ -2,6 +2,7 @@
 #include "support/written.hpp"
 #include <tfpp/blocks/block.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
+#include <tfpp/impl/document/model/block_place.hpp>
 
 #include <boost/test/unit_test.hpp>
 

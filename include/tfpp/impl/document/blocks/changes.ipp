@@ -3,6 +3,7 @@
 
 #include <tfpp/blocks/changes.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/block_place.hpp>
 
 #include <source_location>
 #include <string_view>

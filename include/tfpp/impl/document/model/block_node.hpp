@@ -44,11 +44,6 @@ TFPP_NOINLINE inline std::string describe_block(BlockRef block) {
   return out;
 }
 
-/// Returns a description such as `resource "aws_instance" "web" (main.cpp:12)`.
-inline std::string describe_with_place(BlockRef block) {
-  return joined({describe_block(block), " (", to_text(block.where()), ")"});
-}
-
 /// Returns whether two blocks have the same type and labels.
 inline bool same_labels(BlockRef a, BlockRef b) noexcept {
   if (a.label_count() != b.label_count() || a.type() != b.type()) return false;

@@ -3,6 +3,7 @@
 
 #include <tfpp/body.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/generated_content.hpp>
 #include <tfpp/impl/document/model/placement.hpp>
 

@@ -4,6 +4,7 @@
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
+#include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/body_storage.hpp>
 
 #include <cstddef>

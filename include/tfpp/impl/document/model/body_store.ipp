@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/body_blocks.hpp>
 #include <tfpp/impl/document/model/body_store.hpp>
+#include <tfpp/impl/document/tape/loaded_file.hpp>
 
 #include <cstddef>
 #include <initializer_list>
@@ -254,6 +255,7 @@ TFPP_INLINE void BodyStore::edit_block(const Name& type, const std::source_locat
     const auto before = tape().cursor<BlockRef>(at);
     BodyStorage single(row());
     nest_body(single, type, {}, body.storage_, before.where());
+    set_loaded_file(single.open_tape(), 0, loaded_file_of(before));
     storage_.splice(at, before.byte_size(), single.tape());
     storage_.note_depth(single.depth());
     storage_.note_comments(single.comment_code());

@@ -3,18 +3,35 @@
 
 #include <tfpp/document.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/document_watch.hpp>
 #include <tfpp/impl/document/model/joined_requirements.hpp>
 #include <tfpp/impl/document/tape/item_encoder.hpp>
 
 #include <cstddef>
 #include <cstdint>
-#include <source_location>
 #include <string>
 #include <string_view>
 
 namespace tfpp {
 inline namespace v1 {
+
+namespace detail {
+
+/// Returns the end of a message about two blocks that come from the same C++ line or file.
+inline const char* repeat_advice(BlockRef block) noexcept {
+  const bool is_renamed_by_scope =
+      block.row() == grammar::locals_block ||
+      (block.label_count() != 0 && block.row() != grammar::provider_block);
+  if (!is_renamed_by_scope)
+    return "; add it once, and keep it out of a part that is added repeatedly";
+  if (block.where().line() == 0)
+    return "; to add a file more than once, use a Scope with another name each time";
+  return "; if that line runs twice, look for a repeat in your data, give each block its own name, "
+         "or use a Scope";
+}
+
+}  // namespace detail
 
 TFPP_INLINE Document::Document() noexcept = default;
 
@@ -57,7 +74,7 @@ TFPP_INLINE void Document::add_block(const detail::BodyStore& block) {
     append_top_level(tape_, block, row);
     declarations_.enter(
         tree_, tape_, tape_.cursor<BlockRef>(at), BlockTree::none,
-        [&](const Collision& collision) { fail_collision(collision, block.where()); });
+        [&](const Collision& collision) { fail_collision(collision, block.node()); });
     // Saves 5 % of the time to build and write. It comes last, so that the lookup of the name does
     // not wait behind it.
     tape_.prefetch_free_space();
@@ -104,7 +121,7 @@ TFPP_INLINE void Document::check_addition(const Document& other) const {
     declarations_.check(tree_, tape_, block, [&](const Collision& collision) {
       if (collision.what != grammar::required_providers_block.name ||
           entry_to_join(*this, block) == BlockTree::none)
-        fail_collision(collision, block.where());
+        fail_collision(collision, block);
     });
     alone.add_block(BodyStore::copy_of(block));
   }
@@ -137,30 +154,25 @@ TFPP_INLINE void Document::append(const Document& other,
 }
 
 TFPP_INLINE void Document::fail_collision(const detail::Collision& collision,
-                                          const std::source_location& where) const {
-  using detail::to_text;
+                                          detail::BlockRef later) const {
+  const std::string here = detail::block_place(later);
   if (collision.earlier == tree_.entries().size()) {
-    detail::fail({collision.what, " is declared twice in the block created at ", to_text(where),
+    detail::fail({collision.what, " is declared twice in the block created at ", here,
                   "; it must be unique within ", detail::scope_of(collision, kind_)});
   }
-  const bool is_from_file =
-      tree_.entry(collision.earlier).origin != detail::BlockTree::none && !source_.name.empty();
-  const std::string there =
-      is_from_file ? source_.name : to_text(detail::block_of(*this, collision.earlier).where());
+  const std::string there = detail::block_place(detail::block_of(*this, collision.earlier));
   if (collision.what == grammar::required_providers_block.name) {
-    detail::fail({collision.what, " is declared twice, at ", there, " and at ", to_text(where),
+    detail::fail({collision.what, " is declared twice, at ", there, " and at ", here,
                   "; give a provider the same source and version in both, or change the first "
                   "with edit<Terraform>"});
   }
   if (!collision.conflicts_with.empty()) {
-    detail::fail({collision.what, ", at ", to_text(where), ", cannot be combined with ",
+    detail::fail({collision.what, ", at ", here, ", cannot be combined with ",
                   collision.conflicts_with, ", at ", there, "; use only one of them"});
   }
-  detail::fail({collision.what, " is declared twice, at ", there, " and at ", to_text(where),
+  detail::fail({collision.what, " is declared twice, at ", there, " and at ", here,
                 "; it must be unique within ", detail::scope_of(collision, kind_),
-                there == to_text(where) ? "; if that line runs twice, look for a repeat in your "
-                                          "data, give each block its own name, or use a Scope"
-                                        : ""});
+                there == here ? detail::repeat_advice(later) : ""});
 }
 
 }  // namespace v1

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/document/model/argument_check.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
+#include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/tape/item_encoder.hpp>
 #include <tfpp/model/name.hpp>
 
@@ -53,7 +54,7 @@ inline bool is_single(const grammar::NestedBlock& place) noexcept {
 inline void check_occurrence(Items earlier, BlockRef block) {
   if (const BlockRef other = earlier.block(block.type())) {
     fail({"only one ", block.type(), " block is allowed here, but there are two, created at ",
-          to_text(other.where()), " and at ", to_text(block.where()),
+          block_place(other), " and at ", block_place(block),
           "; to change the first, call edit_blocks(\"", block.type(),
           "\", ...); to replace it, call erase_blocks(\"", block.type(), "\") first"});
   }

@@ -329,8 +329,10 @@ class BlockRef : public ItemRef {
     return text_of(word);
   }
   [[nodiscard]] const grammar::BlockType& row() const noexcept { return *read_head(at_).row; }
-  /// Returns the C++ location that created the block.
-  [[nodiscard]] std::source_location where() const noexcept { return read_head(at_).where; }
+  /// Returns the C++ location that created the block. Its line is 0 for a loaded block.
+  [[nodiscard]] std::source_location where() const noexcept {
+    return has(BlockFlag::has_file) ? std::source_location() : read_head(at_).where;
+  }
   [[nodiscard]] Items items() const noexcept;
 
   /// Returns the next block of the same body, or a null cursor, without visiting the items between.

@@ -84,6 +84,8 @@ struct ArgumentFlag {
   static constexpr std::uint8_t never_blocks = 64;
 };
 struct BlockFlag {
+  /// `BlockHead::where` holds the name of a file instead; see loaded_file.hpp.
+  static constexpr std::uint8_t has_file = 1;
   /// Notes follow the labels.
   static constexpr std::uint8_t has_notes = 4;
   /// The block replaced another, and lacks some of its items.

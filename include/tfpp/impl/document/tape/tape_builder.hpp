@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/document/tape/item_encoder.hpp>
+#include <tfpp/impl/document/tape/loaded_file.hpp>
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 
 #include <cstddef>
@@ -117,10 +118,11 @@ class TapeBuilder {
     append_labels(tape_, at, texts);
     add_flag(tape_.bytes_at(at), BlockFlag::has_notes);
   }
-  /// Gives the block at `at`, which must have no items yet, the flags and notes of `model`.
+  /// Gives the block at `at`, which must have no items yet, the flags, notes and file of `model`.
   void copy_flags(std::size_t at, BlockRef model) {
     for (const auto [key, value] : model.notes()) note(at, key.text(), value.text());
     add_flag(tape_.bytes_at(at), read_node(model.first_byte()).flags);
+    set_loaded_file(tape_, at, loaded_file_of(model));
   }
   /// See `BlockRef::is_known`.
   void mark_known_block(std::size_t at) noexcept {

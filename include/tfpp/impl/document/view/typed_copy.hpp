@@ -3,6 +3,7 @@
 
 #include <tfpp/blocks/block.hpp>
 #include <tfpp/body.hpp>
+#include <tfpp/impl/document/model/block_place.hpp>
 
 #include <concepts>
 #include <string_view>

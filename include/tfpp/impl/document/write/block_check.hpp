@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/model/argument_index.hpp>
+#include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/placement.hpp>
 #include <tfpp/impl/document/write/variable_default.hpp>
 #include <tfpp/impl/language/diagnostic/remedies.hpp>

@@ -3,6 +3,7 @@
 
 #include <tfpp/document.hpp>
 #include <tfpp/impl/base/exchange.hpp>
+#include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/write/json_writer.hpp>
 #include <tfpp/impl/document/write/key_of_block.hpp>
 #include <tfpp/impl/document/write/stray_marks.hpp>
@@ -162,7 +163,7 @@ class BlockStream {
       ++common;
     const bool under_block = common != 0 && levels_[common - 1].holds_blocks;
     if ((common == length) != under_block && common != 0 && (under_block || repeats)) {
-      fail({block.describe(), " (", to_text(block.where()),
+      fail({block.describe(), " (", block_place(block.node()),
             "): all blocks of one type in a file must have the same number of labels, "
             "because JSON nests them by label"});
     }
@@ -174,7 +175,7 @@ class BlockStream {
       const ValueRef key = key_of_block(current, i);
       const bool last = i + 1 == length;
       if (last && !repeats && !names_.insert(key.text())) {
-        fail({block.describe(), " (", to_text(block.where()),
+        fail({block.describe(), " (", block_place(block.node()),
               "): a block with this name was already written; it must be unique within a "
               "module"});
       }
@@ -198,8 +199,8 @@ class BlockStream {
     for (const Level& level : levels_) path.append(level.key).push_back('\0');
     for (const std::string& group : groups_) {
       if (group != path) continue;
-      fail({block.describe(), " (", to_text(block.where()), "): the group \"", levels_.back().key,
-            "\" is already closed; add all blocks of a group consecutively"});
+      fail({block.describe(), " (", block_place(block.node()), "): the group \"",
+            levels_.back().key, "\" is already closed; add all blocks of a group consecutively"});
     }
     groups_.push_back(std::move(path));
   }

@@ -3,6 +3,7 @@
 
 #include <tfpp/document.hpp>
 #include <tfpp/impl/document/expr/marks.hpp>
+#include <tfpp/impl/document/model/block_place.hpp>
 
 namespace tfpp {
 inline namespace v1 {

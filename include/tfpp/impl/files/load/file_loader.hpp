@@ -9,6 +9,7 @@
 #include <tfpp/impl/files/load/hcl_loader.hpp>
 #include <tfpp/impl/files/load/json_loader.hpp>
 #include <tfpp/impl/files/load/json_reading.hpp>
+#include <tfpp/impl/files/load/lasting_name.hpp>
 #include <tfpp/impl/files/load/loss.hpp>
 #include <tfpp/impl/files/load/reload.hpp>
 
@@ -29,8 +30,9 @@ class FileLoader {
  public:
   FileLoader(Source source, FileKind kind, bool is_override)
       : source_(std::move(source)),
-        context_{file_row(kind).row, source_.target, is_override,
-                 is_native() ? nullptr : schemas_of(source_), source_.syntax},
+        context_{file_row(kind).row, source_.target,
+                 is_override,        is_native() ? nullptr : schemas_of(source_),
+                 source_.syntax,     lasting_name(source_.name)},
         document_(DocumentAccess::make(kind)) {}
 
   /// Returns as much of the document as could be read, and adds any problems to `diagnostics`.

@@ -20,7 +20,8 @@ inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE Reloaded reload(const Source& like, FileKind kind, std::string text) {
-  return FileLoader({.text = std::move(text),
+  return FileLoader({.name = like.name,
+                     .text = std::move(text),
                      .target = like.target,
                      .schemas = like.schemas,
                      .syntax = like.syntax},

@@ -26,6 +26,8 @@ struct LoadContext {
   /// The schemas that tell arguments from nested blocks, or null.
   const ModuleSchemas* schemas = nullptr;
   Syntax syntax = Syntax::json;
+  /// The `lasting_name` of the file, or null.
+  const char* file_name = nullptr;
 
   /// Returns whether the target has a feature. Without a target, every feature is available.
   [[nodiscard]] bool has(grammar::Since since) const noexcept {

@@ -57,7 +57,7 @@ class DocumentEditor {
       DocumentAccess::declarations(document_).replace(
           tree, tape, tape.cursor<BlockRef>(before), tape.cursor<BlockRef>(at), entry,
           [&](const Collision& collision) {
-            DocumentAccess::fail_collision(document_, collision, block.where());
+            DocumentAccess::fail_collision(document_, collision, block.node());
           });
     } catch (...) {
       tape.truncate(at);

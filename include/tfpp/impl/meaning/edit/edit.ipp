@@ -3,6 +3,8 @@
 
 #include <tfpp/edit.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/block_place.hpp>
+#include <tfpp/impl/document/tape/loaded_file.hpp>
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
 #include <tfpp/impl/meaning/edit/filter.hpp>
 #include <tfpp/impl/meaning/edit/rename.hpp>
@@ -38,16 +40,17 @@ inline std::string former_name_in(const BodyStore& block,
   return {};
 }
 
-/// Returns `edit(block)`. A block does not know the `file` that it was loaded from, so this puts
-/// the name into an error about it.
-inline BodyStore edited(const BlockView& block, const std::string& file, BlockEdit edit) {
+/// Returns `edit(block)`. Nested blocks that are made from the objects of a JSON file do not know
+/// that file, so this puts its name into an error about them.
+inline BodyStore edited(const BlockView& block, BlockEdit edit) {
   try {
     return edit(block);
   } catch (const Error& error) {
     const std::string placeholder = to_text(no_location);
     std::string message = error.what();
     const std::size_t at = message.find(placeholder);
-    if (file.empty() || at == std::string::npos) throw;
+    const char* const file = loaded_file_of(block.node());
+    if (file == nullptr || at == std::string::npos) throw;
     fail({message.replace(at, placeholder.size(), file)});
   }
 }
@@ -60,7 +63,7 @@ inline bool edit_by_serial(Document& document, const Watch& watch, std::size_t s
   if (!before) return false;
   const Checkpoint& checkpoint = *Checkpoint::innermost(document);
   const std::size_t first_event = checkpoint.events().size();
-  const BodyStore block = edited(before, std::string(DocumentAccess::source(document).name), edit);
+  const BodyStore block = edited(before, edit);
   require_open(watch, "document");
   const auto reject = [&](std::string_view why) {
     fail({describe_with_place(before.node()), why});

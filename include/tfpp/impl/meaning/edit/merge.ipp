@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
 #include <tfpp/impl/document/model/joined_requirements.hpp>
+#include <tfpp/impl/document/tape/loaded_file.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/meaning/edit/filter.hpp>
 #include <tfpp/merge.hpp>
@@ -19,8 +20,10 @@ namespace tfpp {
 inline namespace v1 {
 
 TFPP_INLINE std::string MergeConflict::message() const {
-  const std::string first = detail::to_text(TFPP_RENAMED(existing, there));
-  const std::string second = detail::to_text(TFPP_RENAMED(incoming, here));
+  std::string first = existing_file;
+  if (first.empty()) first = detail::to_text(TFPP_RENAMED(existing, there));
+  std::string second = incoming_file;
+  if (second.empty()) second = detail::to_text(TFPP_RENAMED(incoming, here));
   if (TFPP_RENAMED(conflicts_with, beside).empty())
     return detail::joined(
         {TFPP_RENAMED(declaration, what), " is declared twice, at ", first, " and at ", second});
@@ -85,6 +88,8 @@ class Merger {
           out.push_back({std::string(collision.what), std::string(collision.conflicts_with),
                          BlockAddress::of(block).text(), earlier.where(), block.where(),
                          same(earlier, BlockView(block))});
+          if (const char* file = loaded_file_of(earlier.node())) out.back().existing_file = file;
+          if (const char* file = loaded_file_of(block)) out.back().incoming_file = file;
         });
     return out;
   }

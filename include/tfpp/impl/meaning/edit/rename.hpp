@@ -3,6 +3,7 @@
 
 #include <tfpp/blocks/changes.hpp>
 #include <tfpp/edit/rename_options.hpp>
+#include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/name_check.hpp>
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
 #include <tfpp/impl/meaning/edit/rewriter.hpp>
@@ -148,8 +149,7 @@ class Renamer {
       existing = DocumentAccess::declarations(document_).find(
           joined({"data \"", to_.labels[0], "\" \"", to_.labels[1], "\""}));
     if (existing != BlockTree::none && from_text_ != to_text_) {
-      reject(
-          {"that name is already used by the block at ", to_text(finder.block(existing).where())});
+      reject({"that name is already used by the block at ", block_place(finder.block(existing))});
     }
     if (options_.moved && from_.type != grammar::resource_block.name &&
         from_.type != grammar::module_block.name)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/write/stray_marks.hpp>
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
 #include <tfpp/impl/meaning/edit/rewriter.hpp>
@@ -271,7 +272,6 @@ class ScopeAddition {
   }
 
   [[nodiscard]] BodyStore locals_with_prefix(const BlockView& block) const {
-    Locals locals(block.where());
     Tape items;
     for (Items rest = block.items(); !rest.empty();) {
       const CommentedItem next = take_item(rest);
@@ -284,8 +284,7 @@ class ScopeAddition {
         items.append(next.items);
       }
     }
-    detail::store_of(locals).append_items(items.items());
-    return locals;
+    return block.store().with_items(items.items());
   }
 
   using Text = std::optional<std::string>;

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/document/model/block_node.hpp>
+
+#include <string>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Returns where a block came from: the name of its file, or a C++ line such as `main.cpp:12`.
+std::string block_place(BlockRef block);
+
+/// Returns a description such as `resource "aws_instance" "web" (main.cpp:12)`.
+std::string describe_with_place(BlockRef block);
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/document/model/block_place.ipp>
+#endif
