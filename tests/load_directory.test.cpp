@@ -59,7 +59,7 @@ BOOST_AUTO_TEST_CASE(combines_files_in_name_order) {
   const LoadedDirectory loaded = folder.load();
   BOOST_TEST(loaded.diagnostics().text() == "");
   BOOST_TEST(to_json(*loaded, compact) ==
-             R"({"output":{"a":{"value":1},"b":{"value":1}},"locals":{"x":1}})");
+             R"({"//":"b","output":{"a":{"value":1},"b":{"value":1}},"locals":{"x":1}})");
   BOOST_TEST(loaded.files().size() == 2U);
   BOOST_TEST(Folder::name(loaded.files()[1].path) == "b.tf.json");
 }

@@ -6,6 +6,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/compare.hpp>
 #include <tfpp/diff.hpp>
+#include <tfpp/edit.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/base/system.hpp>
@@ -88,6 +89,8 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
   ComparedSide out{
       *std::move(loaded), {}, true, !all.empty(), has_native_file, path, std::move(needed),
       std::move(comments)};
+  // The headers are compared separately, so that the order of the files does not matter.
+  out.configuration.erase_comments();
   for (const std::string& file : all) {
     const std::string relative = file.substr(path_below(path, "").size());
     const tfpp::detail::FileName name(relative);

@@ -43,7 +43,8 @@ class LoadedDirectory {
   [[nodiscard]] Diagnostics diagnostics() && noexcept { return std::move(diagnostics_); }
 
   /// Returns the module as Terraform sees it: the blocks of all configuration files in file order,
-  /// with overrides applied. File-level comments are omitted.
+  /// with overrides applied. It has the comments outside blocks too, except those of override
+  /// files. A header that several files share appears once.
   [[nodiscard]] const Document& operator*() const& noexcept TFPP_LIFETIMEBOUND { return module_; }
   [[nodiscard]] Document operator*() && noexcept { return std::move(module_); }
   /// Accesses the module that the files form, even if loading reported errors.

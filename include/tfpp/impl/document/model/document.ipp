@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/document_watch.hpp>
+#include <tfpp/impl/document/model/file_comments.hpp>
 #include <tfpp/impl/document/model/joined_requirements.hpp>
 #include <tfpp/impl/document/tape/item_encoder.hpp>
 
@@ -130,27 +131,23 @@ TFPP_INLINE void Document::check_addition(const Document& other) const {
 TFPP_INLINE void Document::append(const Document& other,
                                   detail::FunctionRef<void(const detail::BodyStore&)> add_one) {
   using namespace detail;
-  if (!other.header_.items().empty()) {
+  const bool is_first = tape_.empty() && header_.items().empty();
+  if (!holds_values(kind_)) {
+    add_leading_comments(*this, other);
+  } else if (!other.header_.items().empty()) {
     BodyStore combined = header_;
     combined.add_items(other.header_);
     header_.swap(combined);
   }
   DocumentAccess::inherit_loss(*this, other);
-  const BlockTree& from = other.tree_;
-  std::uint32_t done = 0;
-  const auto add_until = [&](std::size_t end) {
-    for (; done < end && done < other.size(); ++done)
-      add_one(BodyStore::copy_of(block_of(other, done)));
-  };
-  for (std::uint32_t id = from.root().first_child; id != BlockTree::none;
-       id = from.group(id).next_sibling) {
-    if (!from.group(id).is_comment) continue;
-    add_until(from.group(id).blocks_before);
-    const std::size_t at = tape_.size();
-    tape_.append(other.tape_.cursor<CommentRef>(from.group(id).key));
-    tree_.add_comment(tape_, tape_.cursor<CommentRef>(at));
-  }
-  add_until(other.size());
+  other.tree_.for_each(
+      [&](std::size_t at) {
+        const auto comment = other.tape_.cursor<CommentRef>(at);
+        if (is_first || comment.attachment() != Attachment::block ||
+            !has_header_comment(*this, comment))
+          add_comment_between(*this, comment, comment.attachment());
+      },
+      [&](std::uint32_t entry) { add_one(BodyStore::copy_of(block_of(other, entry))); });
 }
 
 TFPP_INLINE void Document::fail_collision(const detail::Collision& collision,

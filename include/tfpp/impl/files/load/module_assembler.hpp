@@ -3,10 +3,12 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/impl/files/load/finding_locator.hpp>
+#include <tfpp/impl/files/load/module_comments.hpp>
 #include <tfpp/impl/files/load/summaries.hpp>
 #include <tfpp/merge.hpp>
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -23,23 +25,15 @@ class ModuleAssembler {
  public:
   explicit ModuleAssembler(Diagnostics& diagnostics) : diagnostics_(diagnostics) {}
 
-  /// Appends the blocks of an ordinary file.
+  /// Appends the blocks and comments of an ordinary file.
   void add(const Document& file) {
     DocumentAccess::inherit_loss(module_, file);
-    Tape& tape = DocumentAccess::tape(module_);
-    for (const BlockTree::Entry& entry : file.tree().entries()) {
-      const std::size_t at = tape.size();
-      tape.append(block_of(file, entry));
-      const auto block = tape.cursor<BlockRef>(at);
-      // Duplicates within the file were reported when it was loaded.
-      DocumentAccess::declarations(module_).enter(
-          DocumentAccess::tree(module_), tape, block, BlockTree::none,
-          [&](const Collision& collision) {
-            if (collision.earlier < origins_.size() && origins_[collision.earlier].file != &file)
-              report_collision(collision, block, {&file, entry.origin});
-          });
-      origins_.push_back({&file, entry.origin});
-    }
+    comments_.add(module_, file);
+    file.tree().for_each(
+        [&](std::size_t at) {
+          add_comment_between(module_, file.tape().cursor<CommentRef>(at), Attachment::none);
+        },
+        [&](std::uint32_t entry) { add_block(file, file.tree().entry(entry)); });
   }
 
   /// Applies an override file. Call this after adding all ordinary files.
@@ -74,7 +68,10 @@ class ModuleAssembler {
     }
   }
 
-  [[nodiscard]] Document take() && { return std::move(module_); }
+  [[nodiscard]] Document take() && {
+    comments_.finish(module_);
+    return std::move(module_);
+  }
 
  private:
   /// The file that a block of the module came from, and the first token of its body.
@@ -82,6 +79,21 @@ class ModuleAssembler {
     const Document* file = nullptr;
     TokenIndex token = no_token;
   };
+
+  void add_block(const Document& file, const BlockTree::Entry& entry) {
+    Tape& tape = DocumentAccess::tape(module_);
+    const std::size_t at = tape.size();
+    tape.append(block_of(file, entry));
+    const auto block = tape.cursor<BlockRef>(at);
+    // Duplicates within the file were reported when it was loaded.
+    DocumentAccess::declarations(module_).enter(
+        DocumentAccess::tree(module_), tape, block, BlockTree::none,
+        [&](const Collision& collision) {
+          if (collision.earlier < origins_.size() && origins_[collision.earlier].file != &file)
+            report_collision(collision, block, {&file, entry.origin});
+        });
+    origins_.push_back({&file, entry.origin});
+  }
 
   static std::unordered_map<std::string, TokenIndex> origins_by_address(const Document& file) {
     std::unordered_map<std::string, TokenIndex> out;
@@ -105,6 +117,7 @@ class ModuleAssembler {
 
   Diagnostics& diagnostics_;
   Document module_{};
+  ModuleComments comments_{};
   /// One for each top-level block of the module.
   std::vector<Origin> origins_{};
 };

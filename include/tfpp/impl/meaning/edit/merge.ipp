@@ -63,18 +63,6 @@ class Merger {
     for (MergeConflict& conflict : conflicts) found_.push_back(std::move(conflict));
   }
 
-  void add_comment(CommentRef comment) {
-    Tape& tape = DocumentAccess::tape(into_);
-    const std::size_t at = tape.size();
-    tape.append(comment);
-    DocumentAccess::tree(into_).add_comment(tape, tape.cursor<CommentRef>(at));
-  }
-
-  void add_header(const Document& from) {
-    BodyStore& header = DocumentAccess::header(into_);
-    if (!(header == DocumentAccess::header(from))) header.add_items(DocumentAccess::header(from));
-  }
-
   [[nodiscard]] std::vector<MergeConflict> conflicts() && { return std::move(found_); }
 
  private:
@@ -137,11 +125,7 @@ TFPP_INLINE std::vector<MergeConflict> merge(Document& into, const Document& fro
           "; merging requires two files of the same kind that contain blocks"});
   }
   Merger merger(into);
-  merger.add_header(from);
-  DocumentAccess::inherit_loss(into, from);
-  const BlockTree& tree = from.tree();
-  tree.for_each([&](std::size_t at) { merger.add_comment(from.tape().cursor<CommentRef>(at)); },
-                [&](std::uint32_t entry) { merger.add(block_of(from, entry)); });
+  DocumentAccess::append(into, from, [&](const BodyStore& block) { merger.add(block.node()); });
   return std::move(merger).conflicts();
 }
 
