@@ -45,6 +45,8 @@ struct Source {
   Syntax syntax = Syntax::json;
   /// Says which text the loader had to drop, here or in a document that was added. Otherwise empty.
   std::string loss{};
+  /// The `BlockOrigins` of loaded blocks that came from other documents.
+  Opaque origins{};
 };
 
 struct DocumentAccess;

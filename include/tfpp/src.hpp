@@ -66,6 +66,7 @@
 #include <tfpp/impl/document/view/debug.ipp>
 #include <tfpp/impl/document/view/implied_providers.ipp>
 #include <tfpp/impl/document/view/path.ipp>
+#include <tfpp/impl/document/view/place_text.ipp>
 #include <tfpp/impl/document/view/references.ipp>
 #include <tfpp/impl/document/view/text_role.ipp>
 #include <tfpp/impl/document/view/value_path.ipp>

@@ -3,6 +3,7 @@
 
 #include <tfpp/document.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/block_origins.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/document_watch.hpp>
 #include <tfpp/impl/document/model/file_comments.hpp>
@@ -140,6 +141,7 @@ TFPP_INLINE void Document::append(const Document& other,
     header_.swap(combined);
   }
   DocumentAccess::inherit_loss(*this, other);
+  OriginCopier origins(*this, other);
   other.tree_.for_each(
       [&](std::size_t at) {
         const auto comment = other.tape_.cursor<CommentRef>(at);
@@ -147,7 +149,11 @@ TFPP_INLINE void Document::append(const Document& other,
             !has_header_comment(*this, comment))
           add_comment_between(*this, comment, comment.attachment());
       },
-      [&](std::uint32_t entry) { add_one(BodyStore::copy_of(block_of(other, entry))); });
+      [&](std::uint32_t entry) {
+        const std::size_t next = size();
+        add_one(BodyStore::copy_of(block_of(other, entry)));
+        if (size() > next) origins.copy(entry, next);
+      });
 }
 
 TFPP_INLINE void Document::fail_collision(const detail::Collision& collision,

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/impl/document/model/block_origins.hpp>
 #include <tfpp/impl/files/load/finding_locator.hpp>
 #include <tfpp/impl/files/load/module_comments.hpp>
 #include <tfpp/impl/files/load/summaries.hpp>
@@ -29,11 +30,15 @@ class ModuleAssembler {
   void add(const Document& file) {
     DocumentAccess::inherit_loss(module_, file);
     comments_.add(module_, file);
+    OriginCopier origins(module_, file);
     file.tree().for_each(
         [&](std::size_t at) {
           add_comment_between(module_, file.tape().cursor<CommentRef>(at), Attachment::none);
         },
-        [&](std::uint32_t entry) { add_block(file, file.tree().entry(entry)); });
+        [&](std::uint32_t entry) {
+          add_block(file, file.tree().entry(entry));
+          origins.copy(entry, module_.size() - 1);
+        });
   }
 
   /// Applies an override file. Call this after adding all ordinary files.

@@ -3,6 +3,7 @@
 
 #include <tfpp/edit/override.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/block_origins.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/impl/language/diagnostic/versioned_summaries.hpp>
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
@@ -10,6 +11,7 @@
 #include <tfpp/impl/meaning/edit/override_body.hpp>
 
 #include <cstdint>
+#include <set>
 #include <source_location>
 #include <string>
 #include <string_view>
@@ -32,11 +34,31 @@ class Overrider {
     override_versions(override);
     override_backend(override, grammar::backend_block);
     override_backend(override, grammar::cloud_block);
+    copy_origins(override);
   }
 
   [[nodiscard]] std::vector<OverrideProblem> problems() && { return std::move(problems_); }
 
  private:
+  /// Lets a message about an overridden argument name the override file.
+  void copy_origins(const Document& override) {
+    OriginCopier origins(base_, override);
+    for (std::uint32_t entry = 0; entry < override.size(); ++entry) {
+      const BlockRef block = block_of(override, entry);
+      std::set<std::uint32_t> targets;
+      if (block.row() == grammar::locals_block) {
+        for (const ArgumentRef local : block.items().arguments())
+          targets.insert(find(BlockAddress::of_local(local.name())));
+      } else if (block.row() == grammar::terraform_block) {
+        for (const std::uint32_t target : terraform_blocks()) targets.insert(target);
+      } else if (block.label_count() != 0) {
+        targets.insert(find(BlockAddress::of(block)));
+      }
+      targets.erase(BlockTree::none);
+      for (const std::uint32_t target : targets) origins.copy(entry, target);
+    }
+  }
+
   void apply(const BlockView& block) {
     const grammar::BlockType* row = &block.row();
     const grammar::BlockOverride rule = grammar::block_override(*row);

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/block_origins.hpp>
+#include <tfpp/impl/document/tape/loaded_file.hpp>
+#include <tfpp/impl/document/view/outline_search.hpp>
+#include <tfpp/impl/document/view/place_text.hpp>
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <memory>
+#include <source_location>
+#include <string>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+TFPP_INLINE LoadedSpan LoadedSpans::find(const Document& document, const BlockTree::Entry& entry,
+                                         NodeRef node) {
+  const BlockRef block = block_of(document, entry);
+  const PlainArray<BlockOrigin> origins = BlockOrigins::of(document, entry);
+  if (origins.empty()) return {};
+  // `add_or_replace` gives the entry of one block to another.
+  const char* const file = loaded_file_of(block);
+  if (file != nullptr && origins[origins.size() - 1].file != file) return {};
+
+  auto& outlines = outlines_.ensure<std::map<const char*, std::shared_ptr<TextOutline>>>();
+  LoadedSpan best;
+  std::size_t best_depth = 0;
+  for (const BlockOrigin& origin : origins) {
+    std::shared_ptr<TextOutline>& outline = outlines[origin.text.data()];
+    if (outline == nullptr) outline = std::make_shared<TextOutline>(origin.text, origin.syntax);
+    const TextOutline::Part* const body = outline->body_at(origin.token);
+    if (body == nullptr) continue;
+    // The latest file that has the item wins. If none has it, the block's own file does.
+    const OutlineSearch search(*body, block, node);
+    if (best_depth != 0 && search.depth() <= best_depth) continue;
+    const TextSpan span = search.found().span;
+    best = {origin.file, origin.text.substr(0, span.begin), span.in(origin.text)};
+    best_depth = search.depth();
+  }
+  return best;
+}
+
+/// Returns the C++ location of the innermost item around `node` that has one. Its line may be 0.
+inline std::source_location innermost_location(BlockRef block, NodeRef node) {
+  std::source_location inner;
+  for (const ItemRef item : block.items()) {
+    if (!node || !item.contains(node)) continue;
+    if (item.as_argument()) inner = item.as_argument().where();
+    if (item.as_block()) inner = innermost_location(item.as_block(), node);
+  }
+  return inner.line() != 0 ? inner : block.where();
+}
+
+TFPP_INLINE std::string place_text(const Document& document, BlockRef block, NodeRef node) {
+  if (!block) return {};
+  if (const std::source_location built = innermost_location(block, node); built.line() != 0)
+    return to_text(built);
+  for (const BlockTree::Entry& entry : document.tree().entries()) {
+    if (block_of(document, entry) != block) continue;
+    const LoadedSpan span = LoadedSpans().find(document, entry, node);
+    if (span.text.empty()) break;
+    const std::string line =
+        std::to_string(std::count(span.before.begin(), span.before.end(), '\n') + 1);
+    if (span.file.empty()) return "line " + line;
+    return joined({span.file, ":", line});
+  }
+  const char* const file = loaded_file_of(block);
+  return file == nullptr ? "" : file;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
