@@ -93,6 +93,9 @@ bool replace_namesake(Document& document, const BodyStore& block);
 /// The block keeps its position and its source locations. Takes amortized time linear in the size
 /// of the block, regardless of the size of the document.
 ///
+/// For the address `terraform`, `edit` gets the settings of all `terraform` blocks. A change goes
+/// to the first block that has the setting, and a new setting goes to the first block.
+///
 /// @param edit gets a copy, which replaces the block afterward. It may read and change the
 /// document.
 /// @throws Error if there is no such block, if its type does not match `B`, if `edit` changes the

@@ -8,6 +8,7 @@
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
 #include <tfpp/impl/meaning/edit/filter.hpp>
 #include <tfpp/impl/meaning/edit/rename.hpp>
+#include <tfpp/impl/meaning/edit/spread_settings.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -92,6 +93,21 @@ inline bool edit_by_serial(Document& document, const Watch& watch, std::size_t s
   return true;
 }
 
+/// Calls `edit` once, inside an edit of each of the first `count` blocks, and returns its result.
+inline BodyStore edit_settings(Document& document, const Watch& watch,
+                               const SpreadSettings& settings, std::size_t count, BlockEdit edit) {
+  if (count == 0) {
+    const BodyStore all = settings.combined();
+    return edit(BlockView(all));
+  }
+  BodyStore result;
+  edit_by_serial(document, watch, settings.serial(count - 1), [&](const BlockView&) {
+    result = edit_settings(document, watch, settings, count - 1, edit);
+    return settings.share_of(result, count - 1);
+  });
+  return result;
+}
+
 inline Serials matching_serials(const Document& document, BlockCondition is_wanted,
                                 std::string_view pattern) {
   Serials serials;
@@ -105,7 +121,14 @@ inline Serials matching_serials(const Document& document, BlockCondition is_want
 TFPP_INLINE void edit_at(Document& document, std::string_view address, BlockEdit edit) {
   const std::uint32_t entry = DocumentEditor(document).entry_at(address);
   Checkpoint::change_or_restore(document, [&](const Watch& watch) {
-    edit_by_serial(document, watch, document.tree().entry(entry).serial, edit);
+    const BlockTree::Entry first = document.tree().entry(entry);
+    if (first.next != BlockTree::none &&
+        block_of(document, first).row() == grammar::terraform_block) {
+      const SpreadSettings settings(document, entry);
+      edit_settings(document, watch, settings, settings.size(), edit);
+    } else {
+      edit_by_serial(document, watch, first.serial, edit);
+    }
   });
 }
 
