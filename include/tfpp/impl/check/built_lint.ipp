@@ -6,7 +6,9 @@
 #include <tfpp/impl/check/built_lint.hpp>
 #include <tfpp/impl/check/diagnostics.hpp>
 #include <tfpp/impl/check/hidden_iterators.hpp>
+#include <tfpp/impl/check/inserted_references.hpp>
 #include <tfpp/impl/check/module/views.hpp>
+#include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/files/places/built_lines.hpp>
 #include <tfpp/impl/language/syntax/address/step_scanner.hpp>
 #include <tfpp/impl/language/syntax/address/traversal.hpp>
@@ -34,12 +36,19 @@ class BuiltLint {
     declare(module);
     for (const ModuleFile& file : files) {
       file_ = file.name;
-      for (const BlockView& block : file.document->blocks()) {
+      document_ = &*file.document;
+      for (const BlockTree::Entry& entry : document_->tree().entries()) {
+        const BlockView block(block_of(*document_, entry));
+        entry_ = entry;
         block_ = block.node();
         // A scope prefixes loaded blocks too.
         for (const auto [kind, address] : block_.notes())
           if (kind.text() == former_name_note) check_former_name(address.text());
-        if (with_loaded || block.where().line() != 0) check_block(block);
+        if (with_loaded || block.where().line() != 0) {
+          check_block(block);
+        } else {
+          check_loaded_block(block);
+        }
       }
     }
     return std::move(found_);
@@ -52,7 +61,7 @@ class BuiltLint {
       for (const std::string& address : declared_by(block.node())) {
         const std::source_location own =
             block.row() == grammar::locals_block ? (*local++).where() : no_location;
-        declared_.emplace(address, own.line() != 0 ? own : block.where());
+        declared_.emplace(address, own.line() != 0 ? to_text(own) : block_place(block.node()));
         printed_.insert(address);
       }
       for (const auto [written, other] : block.node().notes())
@@ -60,7 +69,7 @@ class BuiltLint {
     }
   }
 
-  void check_block(const BlockView& block) {
+  void find_rivals() {
     rivals_.clear();
     for (const auto [used, other] : block_.notes()) {
       if (used.text() == other.text() || !declared_.contains(other.text())) continue;
@@ -68,10 +77,23 @@ class BuiltLint {
       if (used.empty())
         report(rules::ambiguous_reference, block_, {},
                {"Scope::resolve returned ", with_line(other.text()), " before this block (",
-                to_text(block_.where()),
+                block_place(block_),
                 ") declared that name in the scope. Call resolve after add, or pass it "
                 "scope.outer(...)."});
     }
+  }
+
+  void check_loaded_block(const BlockView& block) {
+    find_rivals();
+    if (rivals_.empty()) return;
+    for_each_value_in(block, [this](const ValuePosition& position) {
+      if (holds_text(position.value) && role_at(position) != TextRole::data)
+        check_references(position, role_at(position));
+    });
+  }
+
+  void check_block(const BlockView& block) {
+    find_rivals();
     check_nested(block_);
     iterators_ = HiddenIterators(block_);
     for_each_value_in(block, [this](const ValuePosition& position) { check_value(position); });
@@ -191,8 +213,11 @@ class BuiltLint {
     if (rivals_.empty()) return;
     const ValueRef value = position.value.node();
     for (const Reference& used : references_in(value.text(), role, position.local_names)) {
-      const auto rival = rivals_.extract(used.address.text());
-      if (!rival || !declared_.contains(rival.key())) continue;
+      const std::string address = used.address.text();
+      if (!rivals_.contains(address) || !declared_.contains(address)) continue;
+      const bool is_loaded = block_.where().line() == 0;
+      if (is_loaded && !inserted_.has(*document_, entry_, value, address)) continue;
+      const auto rival = rivals_.extract(address);
       report(rules::ambiguous_reference, value, position.path,
              {"This block refers to ", with_line(rival.key()), ", but the program may mean ",
               with_line(rival.mapped()),
@@ -250,8 +275,7 @@ class BuiltLint {
   }
 
   [[nodiscard]] std::string with_line(std::string_view address) const {
-    const std::source_location where = declared_.find(address)->second;
-    return joined({address, " (", where.line() == 0 ? "loaded" : to_text(where), ")"});
+    return joined({address, " (", declared_.find(address)->second, ")"});
   }
 
   void report_discarded(NodeRef node, std::string_view path) {
@@ -278,7 +302,8 @@ class BuiltLint {
     return line;
   }
 
-  std::map<std::string, std::source_location, std::less<>> declared_{};
+  /// The C++ line or the file for each address.
+  std::map<std::string, std::string, std::less<>> declared_{};
   /// The addresses that the program can have printed, including those that a scope has prefixed.
   std::set<std::string, std::less<>> printed_{"count.index", "each.key",  "each.value",
                                               "path.module", "path.root", "terraform.workspace"};
@@ -286,6 +311,9 @@ class BuiltLint {
   Diagnostics found_{};
   std::string file_{};
   HiddenIterators iterators_{};
+  InsertedReferences inserted_{};
+  const Document* document_ = nullptr;
+  BlockTree::Entry entry_{};
   BlockRef block_{};
   /// For addresses that the block may refer to, another that the program may mean.
   std::map<std::string_view, std::string_view> rivals_{};

@@ -25,8 +25,10 @@ namespace detail {
 /// - `{a, ""}`: the program knows the block as `a`, without the prefix.
 /// - `{"", b}`: `Scope::resolve` returned `b` for that name before the block was added.
 /// - `{former_name_note, b}`: a `moved` or `removed` block names `b`, which got no prefix.
+/// - `{inner_note, b}`: `Scope::inner` chose `b`.
 using ScopeNotes = std::set<std::pair<std::string, std::string>>;
 inline constexpr std::string_view former_name_note = "from";
+inline constexpr std::string_view inner_note = "inner";
 
 /// Returns the addresses by which expressions refer to what `block` declares.
 inline std::vector<std::string> declared_by(BlockRef block) {

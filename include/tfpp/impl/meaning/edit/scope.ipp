@@ -77,6 +77,7 @@ class ScopeAddition {
       const ScopeMention& mention = use.mentions.emplace_back(scope_.look_up(address));
       if (block.row() == grammar::moved_block || block.row() == grammar::removed_block)
         note_former_name(mention, notes);
+      if (mention.is_inner) notes.emplace(inner_note, mention.text);
       // A validation has to refer to its own variable.
       if (block.row() != grammar::variable_block || address != block.view().address())
         note(notes, old, address, mention);
