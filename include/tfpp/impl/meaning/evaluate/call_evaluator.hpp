@@ -506,10 +506,6 @@ class CallEvaluator {
   std::vector<Argument> arguments_{};
 };
 
-inline EvaluatedValue evaluate_call(TreeEvaluator& evaluator, const SyntaxNode& call) {
-  return CallEvaluator(evaluator, call).evaluate();
-}
-
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp

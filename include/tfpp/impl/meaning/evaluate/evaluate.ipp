@@ -11,6 +11,10 @@
 namespace tfpp {
 inline namespace v1 {
 
+TFPP_INLINE EvaluatedValue detail::evaluate_call(TreeEvaluator& evaluator, const SyntaxNode& call) {
+  return CallEvaluator(evaluator, call).evaluate();
+}
+
 TFPP_INLINE Evaluated evaluate(const SyntaxTree& tree, std::string_view source,
                                EvaluationScope& scope, EvaluationBudget& budget) {
   return detail::TreeEvaluator(source, scope, budget, detail::evaluate_call).evaluate(tree.root());

@@ -84,6 +84,9 @@ class TreeEvaluator {
   Outcome attempt(const SyntaxNode& node);
   /// Like `attempt`, for the argument of `try` or `can`, where errors are intended.
   Outcome attempt_expecting_errors(const SyntaxNode& node);
+  using ChildOutcome = FunctionRef<Outcome(const SyntaxNode&)>;
+  /// Like `attempt`, for a caller that has evaluated the node's operands already.
+  Outcome attempt_with(const SyntaxNode& node, const ChildOutcome& outcome_of);
   /// Turns the misspellings in a part that Terraform may evaluate into warnings.
   void warn_of_slips(const Problems& problems);
 
@@ -146,6 +149,7 @@ class TreeEvaluator {
   // ---- evaluator.ipp
 
   EvaluatedValue evaluated(const SyntaxNode& node);
+  EvaluatedValue given_value(const SyntaxNode& node);
   EvaluatedValue tuple(const SyntaxNode& node);
   EvaluatedValue object(const SyntaxNode& node);
   [[nodiscard]] bool is_affordable(const EvaluatedValue& built) noexcept;
@@ -224,7 +228,12 @@ class TreeEvaluator {
   bool checks_versions_ = false;
   std::vector<Variable> variables_{};
   std::size_t depth_ = 0;
+  /// Is set during `attempt_with`.
+  const ChildOutcome* child_outcome_ = nullptr;
 };
+
+/// The `EvaluateCall` that runs the functions. `<tfpp/evaluate.hpp>` brings its definition.
+EvaluatedValue evaluate_call(TreeEvaluator& evaluator, const SyntaxNode& call);
 
 }  // namespace detail
 }  // namespace v1

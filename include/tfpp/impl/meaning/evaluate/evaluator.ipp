@@ -27,6 +27,8 @@ TFPP_INLINE Evaluated TreeEvaluator::evaluate(const SyntaxNode& root) {
 }
 
 TFPP_INLINE EvaluatedValue TreeEvaluator::value(const SyntaxNode& node) {
+  if (child_outcome_ != nullptr && depth_ != 0) [[unlikely]]
+    return given_value(node);
   if (lacks_stack(depth_, StackRoom::for_value)) budget_.stop_for_stack();
   if (depth_ == max_depth || !budget_.spend()) return {};
   const std::size_t untyped = untyped_results_;
@@ -165,6 +167,20 @@ TFPP_INLINE TreeEvaluator::Outcome TreeEvaluator::attempt_expecting_errors(const
   checks_versions_ = checked_versions;
   latent_ = std::move(before);
   return outcome;
+}
+
+TFPP_INLINE TreeEvaluator::Outcome TreeEvaluator::attempt_with(const SyntaxNode& node,
+                                                               const ChildOutcome& outcome_of) {
+  child_outcome_ = &outcome_of;
+  Outcome outcome = attempt(node);
+  child_outcome_ = nullptr;
+  return outcome;
+}
+
+TFPP_INLINE EvaluatedValue TreeEvaluator::given_value(const SyntaxNode& node) {
+  Outcome given = (*child_outcome_)(node);
+  report(std::move(given.problems));
+  return std::move(given.value);
 }
 
 TFPP_INLINE void TreeEvaluator::warn_of_slips(const Problems& problems) {

@@ -21,6 +21,18 @@ using LibraryAbi = std::vector<std::string>;
 template <class Library, class = LibraryAbi>
 class Link;
 
+/// How many objects of `HiddenLibraries` this thread has.
+TFPP_VISIBLE inline constinit thread_local unsigned library_hiders = 0;
+
+/// While it lives, its thread evaluates like a program that links none of the libraries.
+class HiddenLibraries {
+ public:
+  HiddenLibraries() noexcept { ++library_hiders; }
+  HiddenLibraries(const HiddenLibraries&) = delete;
+  HiddenLibraries& operator=(const HiddenLibraries&) = delete;
+  ~HiddenLibraries() { --library_hiders; }
+};
+
 /// Acts as a pointer to the implementation in use. It also holds the offers, because two symbols
 /// could come from different binaries.
 template <class Library>
@@ -29,7 +41,7 @@ struct Linked {
   Link<Library>* oldest = nullptr;
 
   // NOLINTNEXTLINE(google-explicit-constructor): it stands for the pointer.
-  operator const Library*() const noexcept { return in_use; }
+  operator const Library*() const noexcept { return library_hiders == 0 ? in_use : nullptr; }
   const Library* operator->() const noexcept { return in_use; }
 };
 
