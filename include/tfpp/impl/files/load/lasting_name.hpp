@@ -14,7 +14,7 @@ namespace detail {
 
 /// Returns a copy of a file's `name` that is never freed, so that blocks can point to it. Equal
 /// names share one copy. Returns null for an empty name, and for new names once 16 MiB are in use.
-TFPP_NOINLINE inline const char* lasting_name(const std::string& name) {
+TFPP_HIDDEN TFPP_NOINLINE inline const char* lasting_name(const std::string& name) {
   constexpr std::size_t limit = std::size_t{16} << 20U;
   constexpr std::size_t overhead = 96;
   struct Names {
