@@ -9,7 +9,7 @@ cmake_policy(VERSION 3.24)
 function(tfpp_sources variable folder)
   set(core_hottest core/build.cpp)
   set(core_hot core/native.cpp)
-  set(core_cold core/access.cpp core/author.cpp core/edit.cpp core/evaluate.cpp)
+  set(core_cold core/access.cpp core/author.cpp core/edit.cpp core/evaluate.cpp core/fill.cpp)
   set(hot load.cpp)
   set(cold check.cpp convert.cpp project.cpp rewrite.cpp schema.cpp testing.cpp)
   # Without CMake, the two groups above include these and the core.

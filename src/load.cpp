@@ -16,6 +16,7 @@
 #include "core/build.cpp"
 #include "core/edit.cpp"
 #include "core/evaluate.cpp"
+#include "core/fill.cpp"
 #include "core/native.cpp"
 #include "files/places.cpp"
 // NOLINTEND(bugprone-suspicious-include)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/linked_libraries.hpp"
 #include "support/terraform.hpp"
 #include <tfpp/fill.hpp>
+#include <tfpp/impl/meaning/evaluate/linked/patterns.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/scope.hpp>
@@ -233,6 +235,85 @@ BOOST_AUTO_TEST_CASE(terraform_accepts_constant_conditions_and_disabled_blocks,
     const auto verdict = TerraformJudge::plan({{"main.tf", to_hcl(doc)}});
     BOOST_TEST(verdict.valid == (key == "a"), verdict);
   }
+}
+
+/// Returns whether an argument is hidden from validation, in a block that `value` switches off.
+bool is_guarded(const std::string& expression, const ValueView& value) {
+  Document doc =
+      native("variable \"a\" {}\nresource \"a_b\" \"c\" {\ncount = var.a != " + to_native(value) +
+             " ? 1 : 0\nx = " + expression + "\n}\n");
+  fill_variables(doc, Object().set("a", value));
+  return to_native(doc.at("a_b.c").get("x")).starts_with("[for _ in");
+}
+
+BOOST_AUTO_TEST_CASE(a_disabled_block_hides_what_tfpp_cannot_try) {
+  const tfpp_test::Unlinked<detail::PatternLibrary> no_patterns;
+  BOOST_TEST(is_guarded("file(var.a)", ""));
+  BOOST_TEST(is_guarded(R"(filebase64sha256("${path.module}/${var.a}"))", "missing.zip"));
+  BOOST_TEST(is_guarded("templatefile(var.a, {})", ""));
+  BOOST_TEST(is_guarded(R"(regex("[0-9]+", var.a))", ""));
+  BOOST_TEST(is_guarded("var.a", "none"));
+  BOOST_TEST(is_guarded("var.a", 0));
+}
+
+BOOST_AUTO_TEST_CASE(a_disabled_block_shows_what_terraform_accepts) {
+  BOOST_TEST(!is_guarded("try(file(var.a), u.v.id)", ""));
+  BOOST_TEST(!is_guarded(R"(templatefile("a.tpl", { a = var.a }))", "b"));
+  BOOST_TEST(!is_guarded(R"("${var.a}-db")", "none"));
+}
+
+BOOST_AUTO_TEST_CASE(an_accent_may_be_a_character_of_its_own) {
+  BOOST_TEST(filled("", {{"e\u0301", "x"}}).find(R"(= "x")") != std::string::npos);
+  BOOST_TEST(filled("", "\u0301", "f(<<-E\n  ${var.a}\n  E\n)").find("${") != std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(fills_a_backend_in_json) {
+  Document doc = *load(R"({"variable": {"env": {}},
+    "terraform": {"backend": {"local": {"path": "${var.env}.tfstate"}}}})");
+  fill_variables(doc, {{"env", "prod"}});
+  BOOST_TEST(to_json(doc).find("prod.tfstate") != std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(computes_a_constant_where_json_takes_no_expression) {
+  Document doc = native(R"(variable "env" {}
+    resource "a_b" "c" {
+      lifecycle { prevent_destroy = var.env == "prod" }
+    })");
+  fill_variables(doc, {{"env", "prod"}});
+  BOOST_TEST(to_json(doc).find(R"("prevent_destroy": true)") != std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(terraform_accepts_a_filled_pattern, *needs_terraform()) {
+  Document doc = native(R"(variable "a" { type = string }
+    locals { pattern = "you" }
+    output "o" { value = templatestring(var.a, { who = local.pattern }) })");
+  fill_variables(doc, {{"a", "hi ${who}"}});
+  BOOST_TEST(TerraformJudge::outputs({{"main.tf", to_hcl(doc)}}).at("o").as_string() == "hi you");
+}
+
+BOOST_AUTO_TEST_CASE(terraform_converts_an_expression_to_uneven_objects, *needs_terraform()) {
+  const Document model = native(R"(
+    variable "a" { type = map(object({ size = number, tags = optional(map(string)) })) }
+    variable "b" { type = map(list(object({ p = number, c = optional(list(string), ["x"]) }))) }
+    output "o" { value = "${var.a.jobs.tags.team}${var.b.full[0].c[0]}" })");
+  const Document locals = native(R"(locals {
+      a = { mail = { size = 1 }, jobs = { size = 2, tags = { team = "a" } } }
+      b = { empty = [], full = [{ p = 1 }] }
+    })");
+  for (const bool sees_locals : {false, true}) {
+    Document doc = model;
+    if (sees_locals) doc.add(locals);
+    fill_variables(doc, {{"a", local("a")}, {"b", local("b")}});
+    if (!sees_locals) doc.add(locals);
+    BOOST_TEST(TerraformJudge::outputs({{"main.tf", to_hcl(doc)}}).at("o").as_string() == "ax");
+  }
+}
+
+BOOST_AUTO_TEST_CASE(refuses_a_conversion_that_would_spread_a_secret) {
+  Document doc = native(R"(variable "a" { type = map(object({ password = string })) }
+    locals { all = { a = { password = sensitive("x") } } }
+    resource "terraform_data" "b" { for_each = var.a })");
+  BOOST_CHECK_THROW(fill_variables(doc, {{"a", local("all")}}), Error);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -27,4 +27,3 @@
 #include <tfpp/impl/meaning/evaluate/value.ipp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.ipp>
 #include <tfpp/impl/meaning/evaluate/without_calls.ipp>
-#include <tfpp/impl/meaning/fill/fill.ipp>

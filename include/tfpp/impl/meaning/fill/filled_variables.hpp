@@ -30,39 +30,78 @@ struct FilledVariable {
   bool is_sensitive = false;
   /// What `given` refers to.
   std::vector<Reference> uses{};
+  /// See `TypedSpelling::with_typed_nulls`.
+  bool types_nulls = false;
 
   [[noreturn]] void reject(std::initializer_list<std::string_view> reason) const {
     fail({"cannot fill var.", declaration.label(0), ": ", joined(reason)});
+  }
+
+  /// Returns the addresses that take the variable's place in `depends_on`.
+  [[nodiscard]] std::vector<std::string> dependencies() const {
+    std::vector<std::string> addresses;
+    for (const Reference& used : uses)
+      if (used.address.kind <= AddressKind::module) addresses.push_back(used.address.text());
+    return addresses;
+  }
+
+  [[nodiscard]] TypedSpelling spelling(const EvaluatedType& type) const {
+    return TypedSpelling(type, constraint.defaults(), fallback ? &*fallback : nullptr);
   }
 
   /// See `TypedSpelling::of`.
   [[nodiscard]] Value spelled(bool is_exact) const {
     // Only a literal shows what `any` stands for.
     const bool is_literal = !may_refer_to_anything(given.node()) && value.is_wholly_known();
-    const Value typed = TypedSpelling(is_literal ? value.type() : constraint.type(),
-                                      constraint.defaults(), fallback ? &*fallback : nullptr)
-                            .of(given, is_exact);
+    TypedSpelling how = spelling(is_literal ? value.type() : constraint.type());
+    if (types_nulls) how = how.with_typed_nulls();
+    Value typed = how.of(given, is_exact);
+    if (!is_sensitive) return typed;
     const ValueView view(typed);
-    return is_sensitive ? Value(call("sensitive", {&view})) : typed;
+    return call("sensitive", {&view});
   }
 };
 
 /// Converts and validates the values for a template, and evaluates its expressions with them.
 class FilledVariables final : public EvaluationScope {
  public:
-  FilledVariables(const Document& document, const ValueReader& values) {
-    std::unordered_map<std::string_view, BlockView> declared;
-    for (const BlockView& variable : document.variables()) declared[variable.label(0)] = variable;
-    for (const BlockView& block : document.blocks(grammar::locals_block.name))
-      for (const auto& [name, value] : block.arguments()) locals_[name].source = value;
-    for (const auto& [name, key, value] : values.members()) {
-      if (!declared.contains(name)) fail_unknown(document, name);
-      prepare(filled_[name] = {declared[name], value});
-    }
-    for (const ObjectMember& member : values.members())
-      for (const BlockView& validation : declared[member.name].blocks("validation"))
-        validate(filled_[member.name], validation);
+  explicit FilledVariables(const Document& document) : document_(document) {
+    for (const BlockView& variable : document.variables()) declared_[variable.label(0)] = variable;
+    forget_locals();
   }
+
+  /// @throws Error if the document does not declare the variable.
+  [[nodiscard]] const BlockView& declaration(std::string_view name) const {
+    const auto found = declared_.find(name);
+    if (found == declared_.end()) fail_unknown(document_, name);
+    return found->second;
+  }
+
+  /// Converts the value of a variable. `name` and `value` must outlive this object.
+  void add(std::string_view name, const ValueReader& value) {
+    FilledVariable& variable = filled_[name];
+    variable = {declaration(name), value};
+    prepare(variable);
+    in_order_.push_back(&variable);
+  }
+
+  /// Returns the variables in the order in which they were added.
+  [[nodiscard]] const std::vector<FilledVariable*>& all() noexcept { return in_order_; }
+
+  void validate_all() {
+    for (const FilledVariable* const variable : in_order_)
+      for (const BlockView& validation : variable->declaration.blocks("validation"))
+        validate(*variable, validation);
+  }
+
+  /// Has the local values evaluated anew when they are next read.
+  void forget_locals() {
+    for (const BlockView& block : document_.blocks(grammar::locals_block.name))
+      for (const auto& [name, value] : block.arguments()) locals_[name] = {value};
+  }
+
+  /// Counts the evaluated references that depend on a filled variable.
+  [[nodiscard]] std::size_t reads() const noexcept { return reads_; }
 
   [[nodiscard]] const FilledVariable* find(std::string_view name) const {
     const auto found = filled_.find(name);
@@ -187,9 +226,11 @@ class FilledVariables final : public EvaluationScope {
     variable.reject({subject, " fails", is_shown ? ": " + message.as_string() : ""});
   }
 
+  const Document& document_;
+  std::unordered_map<std::string_view, BlockView> declared_{};
   std::unordered_map<std::string_view, FilledVariable> filled_{};
+  std::vector<FilledVariable*> in_order_{};
   std::unordered_map<std::string_view, Local> locals_{};
-  /// Counts the evaluated references that depend on a filled variable.
   std::size_t reads_ = 0;
   std::size_t depth_ = 0;
   bool lacks_library_ = false;

@@ -9,6 +9,7 @@
 
 #include <cstddef>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -52,22 +53,7 @@ class TypedSpelling {
     return of(ValueReader(value.node(), {}), is_exact);
   }
 
- private:
-  /// A list, whose names are ignored, or an object.
-  struct Parts {
-    bool is_list;
-    std::vector<std::pair<std::string, Value>> named{};
-
-    friend void emit_value(ValueSink& sink, const Parts& parts) {
-      parts.is_list ? sink.begin_list() : sink.begin_object();
-      for (const auto& [name, value] : parts.named) {
-        if (!parts.is_list) sink.key(name, false);
-        emit_value(sink, Stored{value.node()});
-      }
-      parts.is_list ? sink.end_list() : sink.end_object();
-    }
-  };
-
+  /// Spells a wholly known value without its type.
   static Value untyped(const EvaluatedValue& value) {
     if (value.is_null()) return nullptr;
     if (!value.is_known()) fail({"cannot compute a default in a variable's declaration"});
@@ -80,6 +66,56 @@ class TypedSpelling {
     return parts;
   }
 
+  /// Returns the spelling of the element or attribute `i` of the type.
+  [[nodiscard]] TypedSpelling part(std::size_t i) const {
+    TypedSpelling inner(part_type(i));
+    inner.types_nulls_ = types_nulls_;
+    if (defaults_ == nullptr) return inner;
+    inner.defaults_ = defaults_->find(!type_.is_collection(), part_name(i));
+    const auto found = defaults_->values.find(part_name(i));
+    if (found != defaults_->values.end()) inner.fallback_ = &found->second;
+    return inner;
+  }
+
+  /// Returns a copy that also gives the nulls and empty collections in the value of an expression
+  /// their types. Without those, Terraform may find no common type for a collection's elements.
+  [[nodiscard]] TypedSpelling with_typed_nulls() const {
+    TypedSpelling copy = *this;
+    copy.types_nulls_ = true;
+    return copy;
+  }
+
+  [[nodiscard]] const EvaluatedType& type() const noexcept { return type_; }
+  [[nodiscard]] const TypeDefaults* defaults() const noexcept { return defaults_; }
+  [[nodiscard]] const EvaluatedValue* fallback() const noexcept { return fallback_; }
+
+  /// Returns `tostring`, `toset` or the like, for a primitive type or a collection.
+  [[nodiscard]] std::string function() const {
+    const std::string name = type_.name();
+    return "to" + name.substr(0, name.find(' '));
+  }
+
+ private:
+  /// A list, whose names are ignored, or an object.
+  struct Parts {
+    bool is_list;
+    std::vector<std::pair<std::string, Value>> named{};
+
+    friend void emit_value(ValueSink& sink, const Parts& parts) {
+      if (parts.is_list) {
+        sink.begin_list();
+        for (const auto& element : parts.named) emit_value(sink, Stored{element.second.node()});
+        return sink.end_list();
+      }
+      sink.begin_object();
+      for (const auto& [name, value] : parts.named) {
+        sink.key(name, false);
+        emit_value(sink, Stored{value.node()});
+      }
+      sink.end_object();
+    }
+  };
+
   /// A collection has one part: its element.
   [[nodiscard]] std::size_t part_count() const {
     return type_.is_collection() ? 1 : type_.elements().size() + type_.attributes().size();
@@ -89,14 +125,16 @@ class TypedSpelling {
     return type_.is(EvaluatedKind::object) ? type_.attributes()[i].name : std::to_string(i);
   }
 
-  [[nodiscard]] TypedSpelling part(std::size_t i) const {
-    const EvaluatedType& type = type_.is_collection() ? type_.element()
-                                : type_.is_sequence() ? type_.elements()[i]
-                                                      : type_.attributes()[i].type;
-    if (defaults_ == nullptr) return TypedSpelling(type);
-    const auto found = defaults_->values.find(part_name(i));
-    return TypedSpelling(type, defaults_->find(!type_.is_collection(), part_name(i)),
-                         found == defaults_->values.end() ? nullptr : &found->second);
+  [[nodiscard]] const EvaluatedType& part_type(std::size_t i) const {
+    if (type_.is_collection()) return type_.element();
+    if (type_.is_sequence()) return type_.elements()[i];
+    return type_.attributes()[i].type;
+  }
+
+  /// Returns the part for a member, or `part_count()`. The names in a type are normalized.
+  [[nodiscard]] std::size_t find_part(std::string_view name) const {
+    if (type_.is_collection()) return 0;
+    return type_.find(EvaluatedValue::string(name).as_string());
   }
 
   [[nodiscard]] Parts parts_of(const ValueReader& given, bool is_exact) const {
@@ -106,7 +144,7 @@ class TypedSpelling {
     std::vector<bool> is_given(part_count());
     for (const ObjectMember& member : given.members()) {
       const std::string name(constant_name(member).value_or(""));
-      const std::size_t i = type_.is_collection() ? 0 : type_.find(name);
+      const std::size_t i = find_part(name);
       if (i == part_count()) continue;
       is_given[i] = true;
       parts.named.emplace_back(name, part(i).of(member.value, is_exact));
@@ -129,7 +167,12 @@ class TypedSpelling {
     const EvaluatedValue known = evaluate(syntax(e), e.view().text, nothing).value;
     if (known.is_null()) return of_null(true);
     const bool fits = type_.is_dynamic() || (known.type() == type_ && defaults_ == nullptr);
-    Value converted = fits ? Value(e) : cast(type_.is_primitive() ? Value(e) : parts_of(e));
+    // The conditional converts the parts, and gives an empty result its type.
+    if (types_nulls_ && !fits && !type_.is_primitive() && !type_.has_dynamic())
+      return cond(e == nullptr, of_null(true), parts_of(e));
+    Value converted = e;
+    if (!fits && !type_.is_primitive()) converted = parts_of(e);
+    if (!fits) converted = cast(converted);
     const bool passes_null = fallback_ == nullptr && (fits || type_.is_primitive());
     if (passes_null || known.is_never_null()) return converted;
     return cond(e == nullptr, of_null(fallback_ != nullptr), converted);
@@ -156,8 +199,7 @@ class TypedSpelling {
   /// Calls `tostring`, `toset` or the like, if the type has such a function.
   [[nodiscard]] Value cast(const ValueView& value) const {
     if (!type_.is_primitive() && !type_.is_collection()) return Value(value);
-    const std::string name = type_.name();
-    return call(joined({"to", name.substr(0, name.find(' '))}), {&value});
+    return call(function(), {&value});
   }
 
   /// No function gives null or an empty collection its whole type, but a conditional does.
@@ -177,6 +219,7 @@ class TypedSpelling {
   EvaluatedType type_;
   const TypeDefaults* defaults_;
   const EvaluatedValue* fallback_;
+  bool types_nulls_ = false;
 };
 
 }  // namespace detail

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/blocks/locals.hpp>
+#include <tfpp/impl/meaning/fill/filled_variables.hpp>
+
+#include <cstddef>
+#include <string>
+#include <unordered_map>
+#include <unordered_set>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The local values that a result has and its template lacks.
+class AddedLocals {
+ public:
+  AddedLocals(const Document& model, FilledVariables& variables) : model_(model) {
+    for (const FilledVariable* const variable : variables.all())
+      for (const Reference& used : variable->uses) taken_.insert(used.address.text());
+  }
+
+  /// Returns `wish`, with a number if that name is taken. Call `set` for the result.
+  std::string reserve(const std::string& wish) {
+    while (true) {
+      std::string name = wish;
+      if (const std::size_t attempt = ++attempts_[wish]; attempt > 1)
+        name += "_" + std::to_string(attempt);
+      const std::string address = "local." + name;
+      if (!model_.find(address) && taken_.insert(address).second) return name;
+    }
+  }
+
+  void set(const std::string& name, const Value& value) { locals_.set(name, value); }
+
+  /// Returns a reference to `text`, because Terraform's `templatestring` takes nothing else.
+  std::string pattern(const Value& text) {
+    std::string& name = patterns_[to_native(text)];
+    if (name.empty()) {
+      name = reserve("pattern");
+      set(name, text);
+    }
+    return "local." + name;
+  }
+
+  void add_to(Document& document) const {
+    if (!attempts_.empty()) document.add(locals_);
+  }
+
+ private:
+  const Document& model_;
+  Locals locals_{std::source_location()};
+  /// The addresses that are reserved, or that the caller's values refer to.
+  std::unordered_set<std::string> taken_{};
+  std::unordered_map<std::string, std::size_t> attempts_{};
+  /// The name of each pattern, by its text.
+  std::unordered_map<std::string, std::string> patterns_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

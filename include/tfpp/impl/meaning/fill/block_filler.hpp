@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/document/view/block_walk.hpp>
+#include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
+#include <tfpp/impl/meaning/fill/filled_expression.hpp>
+#include <tfpp/impl/meaning/fill/instance_guard.hpp>
+#include <tfpp/impl/meaning/fill/replaced_values.hpp>
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Fills the variables of one top-level block.
+class BlockFiller {
+ public:
+  BlockFiller(FilledVariables& variables, AddedLocals& added, BlockRef block)
+      : variables_(variables),
+        added_(added),
+        block_(block),
+        guard_(variables, block,
+               instances_for(evaluate_value(repetition_of(block), variables).value)) {}
+
+  void append_to(Tape& tape) {
+    walk_block(block_, [this](const ValuePosition& at) { visit(at); });
+    values_.copy(tape, block_);
+  }
+
+ private:
+  static TypeNeed need_at(const ValuePosition& at) {
+    const ValuePlace& place = at.value.place();
+    if (at.is_key) return TypeNeed::converted;
+    if (place.block.row() == grammar::locals_block) return TypeNeed::exact;
+    if (at.path == "for_each" || at.path.ends_with(".for_each")) return TypeNeed::elements;
+    if (grammar::unlisted_block(place.block.row()) == nullptr || place.name == "for_each")
+      return TypeNeed::exact;
+    return need_of_provider(place);
+  }
+
+  void visit(const ValuePosition& at) {
+    const ValuePlace& place = at.value.place();
+    const TextRole role = role_in_template(at.value.node(), place.reading, at.is_key);
+    if (role == TextRole::data) return;
+    if (place.reading == grammar::Reading::traversal_list) return visit_dependency(at.value.node());
+    if (may_have_json_comments(place) && at.path.find("[\"//\"]") != std::string_view::npos) return;
+    const TypeNeed need = need_at(at);
+    std::optional<Value> value = FilledExpression(variables_, added_, at, role, need).result();
+    if (guard_.is_needed(at.value, need != TypeNeed::data))
+      value = guard_.around(value.value_or(at.value.to_value()));
+    if (value) values_.replace(at.value.node(), {fitted(*value, at, need)});
+  }
+
+  /// An element of `depends_on` gives way to what the variable's value refers to.
+  void visit_dependency(ValueRef element) {
+    for (const Reference& reference : references_in(element.text(), TextRole::native, {})) {
+      const FilledVariable* const variable = variables_.find(reference.address);
+      if (variable == nullptr) continue;
+      std::vector<Value> elements;
+      for (const std::string& address : variable->dependencies())
+        elements.emplace_back(expr(address));
+      values_.replace(element, std::move(elements));
+    }
+  }
+
+  /// Returns `value` in a form that its position accepts.
+  static Value fitted(const Value& value, const ValuePosition& at, TypeNeed need) {
+    const ValuePlace& place = at.value.place();
+    if (place.role() == grammar::Role::condition) return with_reference(value);
+    if (at.is_key) {
+      if (value.node().is_text()) return value;
+      return to_expr(value);
+    }
+    if (is_gated(place.reading) && value.node().is_expression()) return computed(value);
+    if (need == TypeNeed::converted && likeness_of(value.node()) == BlockLikeness::likely)
+      return to_expr(value);
+    return value;
+  }
+
+  /// Computes a constant for a position at which Terraform's JSON takes no expression.
+  static Value computed(const Value& value) {
+    const HiddenLibraries hidden;
+    EvaluationScope nothing;
+    const EvaluatedArgument result = evaluate_value({value.node(), {}}, nothing);
+    const bool is_public = result.value.deep_marks() == EvaluatedMarks::none;
+    if (!result.ok() || !result.value.is_wholly_known() || !is_public) return value;
+    return TypedSpelling::untyped(result.value);
+  }
+
+  FilledVariables& variables_;
+  AddedLocals& added_;
+  BlockRef block_;
+  InstanceGuard guard_;
+  ReplacedValues values_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,5 @@
+// SPDX-License-Identifier: BSL-1.0
+// Renders and fills templates.
+#include <tfpp/impl/base/separate.hpp>
+// The definitions:
+#include <tfpp/impl/meaning/fill/fill.ipp>
