@@ -30,7 +30,7 @@ tfpp_assign(load
   convert diagnostic impl/base/mapped_file impl/base/system impl/document/write/hcl_writer load load_directory rewrite
   save verify)
 tfpp_assign(check
-  check/ evaluate/ impl/check/ impl/files/schema/ impl/meaning/evaluate/ schema/
+  check/ evaluate/ impl/check/ impl/files/schema/ impl/meaning/evaluate/ render/ schema/
   check evaluate example_values fill impl/base/opaque impl/files/places/built_lines impl/files/places/document_places
   implied_providers minimum_version rules schema schema_diff)
 tfpp_assign(functions
@@ -53,7 +53,7 @@ tfpp_assign(expr_judged
 tfpp_assign(files_judged
   conformance/)
 tfpp_assign(laws_judged
-  laws/composition laws/deployments laws/guards laws/kept_work laws/merges laws/modules laws/syntaxes)
+  laws/composition laws/deployments laws/guards laws/kept_work laws/merges laws/modules laws/syntaxes laws/templates)
 tfpp_assign(functions_judged
   conformance/functions/)
 tfpp_assign(runner_judged

@@ -142,7 +142,7 @@ inline Seconds time_entries(int count, bool sets) {
 }
 
 /// Each block reads a variable of its own, and one entry of a map that all blocks share.
-inline Seconds fill_template(int count) {
+inline Seconds time_template(int count, bool renders) {
   tfpp::Document document;
   document.add(tfpp::Variable("sizes").type(tfpp::type("map(number)")));
   std::map<std::string, tfpp::Value> values;
@@ -154,8 +154,36 @@ inline Seconds fill_template(int count) {
   }
   values.emplace("sizes", tfpp::Value(values));
   return timed([&] {
-    tfpp::fill_variables(document, values);
+    if (renders) {
+      document = tfpp::render_template(document, values);
+    } else {
+      tfpp::fill_variables(document, values);
+    }
     require(document.at("output.v1").get("value").as_string() == "1-1");
+  });
+}
+
+inline Seconds fill_template(int count) { return time_template(count, false); }
+inline Seconds render_template(int count) { return time_template(count, true); }
+
+/// A chain of local values, blocks that are switched off, and loops over one long list.
+inline Seconds render_logic(int count) {
+  tfpp::Document model;
+  model.add(tfpp::Variable("ports"), tfpp::Locals().set("l0", tfpp::expr("length(var.ports)")));
+  tfpp::List<> ports;
+  for (int i = 1; i <= count; ++i) {
+    const tfpp::Expr previous = tfpp::local(numbered("l#", i - 1));
+    ports.add(i);
+    model.add(tfpp::Locals().set(numbered("l#", i), previous + 1),
+              tfpp::Resource("a_b", numbered("r#", i)).count(previous % 2));
+  }
+  const tfpp::Body rule{{"port", tfpp::expr("var.ports[rule.key]")}};
+  model.add(tfpp::Resource("a_b", "all")
+                .set("ids", tfpp::expr("{ for port in var.ports : port => c_d.e[port].id }"))
+                .dynamic(tfpp::Dynamic("rule").for_each(tfpp::var("ports")).content(rule)));
+  return timed([&] {
+    const tfpp::Document result = tfpp::render_template(model, {{"ports", ports}});
+    require(result.at("a_b.all").blocks("rule").size() == ports.size());
   });
 }
 
@@ -172,6 +200,10 @@ inline Comparisons document_comparisons() {
       linear("document/edit_inside_for_each", edit_inside_for_each, 3'000),
       linear("document/edit_while_holding_views", edit_while_holding_views, 5'000),
       linear("document/fill_variables", fill_template, 2'000),
+      linear("document/render_template", render_template, 2'000),
+      linear("document/render_logic", render_logic, 2'000),
+      {"document/render_against_filling", [] { return render_template(4'000); },
+       [] { return fill_template(4'000); }, 2},
       linear("document/compare_reordered_blocks", compare_reordered_blocks, 10'000),
       linear("document/compare_reordered_locals", compare_reordered_locals, 20'000),
       linear("document/mixed_blocks_of_one_type", mixed_blocks_of_one_type, 3'000),

@@ -3,17 +3,34 @@
 
 #include <tfpp/document.hpp>
 
-/// Fills a template: a Terraform file whose variables are the placeholders.
+/// Renders a template: a Terraform file whose variables are the placeholders, and whose own
+/// conditions and loops are the logic.
 namespace tfpp {
 inline namespace v1 {
 
-/// Replaces variables everywhere in `document`, and removes their declarations. Other variables,
-/// the order and the other blocks' comments stay. Takes time linear in the size of the result.
+/// Returns `model` without all that `values` decide: variables, decided conditions and loops,
+/// blocks without instances, and null arguments. The rest keeps its order and comments, and no
+/// address changes. Reads no file. Takes time linear in the sizes of the model and the result.
+///
+///     // name = var.fifo ? "${var.name}.fifo" : var.name
+///     render_template(model, {{"name", "jobs"}, {"fifo", true}});  // name = "jobs.fifo"
+///
+/// @param values an object, map or struct, which behaves like the inputs of a module. A variable
+///   without a value takes its default. A sensitive or ephemeral one stays a variable instead, and
+///   so does one that is given itself, as in `{"region", var("region")}`.
+/// @throws Error for a missing value, a reference to a name that `model` declares too, an
+///   expression or condition that certainly fails, and wherever `fill_variables` throws.
+[[nodiscard]] Document render_template(const Document& model, const ValueView& values);
+
+/// Replaces variables everywhere in `document`, and removes their declarations. Unlike
+/// `render_template`, this decides no condition. Other variables, the order and the other blocks'
+/// comments stay. Takes time linear in the size of the result.
 ///
 ///     fill_variables(doc, {{"env", "prod"}});  // "${var.env}-db" becomes "prod-db"
 ///
 /// @param values an object, map or struct with a value or an expression for each variable to
 ///   replace. Each is converted to its variable's type. References in `values` are not replaced.
+///   An empty optional is no value, so its variable stays.
 /// @throws Error for an unknown name, a wrong type, a validation that fails or cannot be decided, a
 ///   literal for a sensitive or ephemeral variable, or a reference that a loop would capture. The
 ///   document is then unchanged.

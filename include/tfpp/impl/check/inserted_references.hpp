@@ -26,6 +26,8 @@ class InsertedReferences {
       if (kind.text() == inner_note && chosen.text() == address) return false;
     const ArgumentRef argument = argument_around(block, value);
     if (!argument) return false;
+    for (const MemberRef note : block.notes())
+      if (note.key.text() == rendered_note && argument.where().line() == 0) return false;
     // `merge` and `set_in` keep a part of what the file had.
     const bool may_be_extended = argument.value() != value || value.text().starts_with("merge(");
     if (argument.where().line() != 0 && !may_be_extended) return true;

@@ -26,7 +26,9 @@ namespace detail {
 /// - `{"", b}`: `Scope::resolve` returned `b` for that name before the block was added.
 /// - `{former_name_note, b}`: a `moved` or `removed` block names `b`, which got no prefix.
 /// - `{inner_note, b}`: `Scope::inner` chose `b`.
+/// - `{rendered_note, rendered_note}`: `render_template` wrote the block.
 using ScopeNotes = std::set<std::pair<std::string, std::string>>;
+inline constexpr std::string_view rendered_note = "rendered";
 inline constexpr std::string_view former_name_note = "from";
 inline constexpr std::string_view inner_note = "inner";
 

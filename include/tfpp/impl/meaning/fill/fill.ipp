@@ -6,6 +6,7 @@
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
 #include <tfpp/impl/meaning/fill/block_filler.hpp>
 #include <tfpp/impl/meaning/fill/conversion_trial.hpp>
+#include <tfpp/impl/meaning/fill/render/template_renderer.hpp>
 
 #include <cstdint>
 #include <string_view>
@@ -24,6 +25,13 @@ inline ValueReader members_for(std::string_view function, const Value& values) {
 }
 
 }  // namespace detail
+
+TFPP_INLINE Document render_template(const Document& model, const ValueView& values) {
+  const Value stored(values);
+  detail::TemplateInputs inputs(model, detail::members_for("render_template", stored));
+  const detail::HiddenLibraries hidden;
+  return detail::TemplateRenderer(model, inputs).render();
+}
 
 TFPP_INLINE void fill_variables(Document& document, const ValueView& values) {
   using Fate = detail::DocumentEditor::Fate;

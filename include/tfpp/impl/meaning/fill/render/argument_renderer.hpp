@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/meaning/fill/render/argument_writer.hpp>
+#include <tfpp/impl/meaning/fill/render/definitions.hpp>
+
+#include <string>
+#include <unordered_set>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// What the renderers of all blocks share.
+struct Rendering {
+  const Document& model;
+  FilledVariables& variables;
+  TemplateScope& scope;
+  TermSpeller& speller;
+};
+
+/// Renders the arguments in one top-level block.
+class ArgumentRenderer {
+ public:
+  ArgumentRenderer(const Rendering& rendering, BlockRef top_level, Instances instances,
+                   RenderErrors& errors)
+      : rendering_(rendering),
+        top_level_(top_level),
+        instances_(instances),
+        guard_(rendering.variables, top_level, instances),
+        errors_(errors) {}
+
+  /// Says whether the next arguments are in a `dynamic` block that stays, and returns the old
+  /// setting. Terraform evaluates those only for an element.
+  bool set_generated(bool is_generated) { return std::exchange(is_generated_, is_generated); }
+
+  [[nodiscard]] bool is_certainly_evaluated() const {
+    return instances_ == Instances::some && !is_generated_;
+  }
+
+  TermPart reduce(BlockRef block, const CommentedItem& item) {
+    errors_.visit(item.item);
+    TermPart part = reduce_argument(rendering_.scope, block, item);
+    const ValuePlace place = place_of(block, item.item.as_argument());
+    if (!is_generated_ && !guard_.covers(place)) errors_.reject_failure(part.term);
+    return part;
+  }
+
+  /// Returns whether Terraform's validation may reject the argument although no instance uses it.
+  [[nodiscard]] bool needs_guard(BlockRef block, ArgumentRef argument, const Term& term) const {
+    const ValuePlace place = place_of(block, argument);
+    if (is_generated_ || !term.is_affected || !guard_.covers(place)) return false;
+    if (term.failure) return true;
+    const bool is_validated = !is_built_in_resource(block);
+    if (instances_ == Instances::none && is_validated && is_null_or_empty(term.value)) return true;
+    if (instances_ == Instances::maybe && term.is_decided()) return false;
+    return guard_.is_needed({argument.value(), place}, is_validated);
+  }
+
+  void render(Tape& out, BlockRef block, const CommentedItem& item) {
+    const ArgumentRef argument = item.item.as_argument();
+    const ValuePlace place = place_of(block, argument);
+    const grammar::Role role = place.role();
+    if (role == grammar::Role::dependencies || role == grammar::Role::replace_triggers)
+      return render_addresses(out, block, item);
+    if (!has_expression(argument.value(), place.reading)) return out.append(item.items);
+    const TermPart part = reduce(block, item);
+    if (block.row() == grammar::import_block && place.name == "to") check_import_target(part.term);
+    append(out, block, item, part, need_of_argument(place, part.term));
+  }
+
+  /// Appends an argument that is reduced already.
+  void append(Tape& out, BlockRef block, const CommentedItem& item, const TermPart& part,
+              const Need& need) {
+    const ArgumentRef argument = item.item.as_argument();
+    const ValuePlace place = place_of(block, argument);
+    const Term& term = part.term;
+    ArgumentWriter writer(rendering_.speller, block, item);
+    if (needs_guard(block, argument, term))
+      return writer.append(out, guarded(block, term, need), part.comments);
+    if (term.is_affected && term.is_decided() && term.value.is_null() &&
+        takes_null_for_unset(place))
+      return;
+    if (term.is_affected && place.role() == grammar::Role::condition)
+      return writer.append(out, condition(term), part.comments);
+    writer.append(out, part, need);
+  }
+
+ private:
+  /// Returns whether a variable can stand in the value, if only in the key of an address.
+  static bool has_expression(ValueRef value, grammar::Reading reading) {
+    using grammar::Reading;
+    if (reading == Reading::expression || is_gated(reading)) return may_refer_to_anything(value);
+    if (reading == Reading::provider_requirement) return value.may_hold_text("${");
+    if (reading == Reading::provider_reference || reading == Reading::provider_references)
+      return value.may_hold_text("[");
+    return element_reading(reading) == Reading::native_expression;
+  }
+
+  [[nodiscard]] bool takes_null_for_unset(const ValuePlace& place) const {
+    const grammar::Argument* const listed = grammar::find_argument(place.block.row(), place.name);
+    if (listed == nullptr) return top_level_.row() != grammar::module_block;
+    return !listed->required && listed->role == grammar::Role::none;
+  }
+
+  Value spelled(const Term& term, const Need& need) {
+    return ArgumentWriter::expression_of(rendering_.speller.spell(term, need));
+  }
+
+  Value guarded(BlockRef block, const Term& term, const Need& need) {
+    // A provisioner for destroying still runs for the instances that a state has.
+    const bool is_for_provider =
+        grammar::unlisted_block(block.row()) != nullptr || block.row() == grammar::dynamic_block;
+    if (instances_ == Instances::none && is_for_provider) return guard_.no_value();
+    return guard_.around(spelled(term, need));
+  }
+
+  Value condition(const Term& term) {
+    Value value = spelled(term, {});
+    if (top_level_.row() != grammar::variable_block) return with_reference(value);
+    // A validation must refer to its own variable.
+    const std::string own = joined({"var.", top_level_.label(0)});
+    for (const Reference& used : references(to_expr(value)))
+      if (used.address.text() == own) return value;
+    return between(joined({"can(", own, ") && ("}), value, ")");
+  }
+
+  /// Returns whether the address at the start of a reference names nothing in the result.
+  [[nodiscard]] bool is_gone(const Term& reference) const {
+    if (reference.form != TermForm::reference) return false;
+    const Meaning* const meaning =
+        rendering_.scope.find(read_address(reference.node()).address.text());
+    if (meaning == nullptr) return false;
+    return meaning->replaces_name || (meaning->term.is_affected && meaning->term.is_decided());
+  }
+
+  void check_import_target(const Term& target) const {
+    if (is_gone(target))
+      fail({"its target has no instances; give the import a for_each that is empty in that case"});
+  }
+
+  /// Renders `depends_on` or `replace_triggered_by`.
+  void render_addresses(Tape& out, BlockRef block, const CommentedItem& item) {
+    TermPart list = reduce(block, item);
+    if (list.term.form != TermForm::list) return out.append(item.items);
+    TermContent kept{.comments = list.term.content->comments};
+    std::vector<Value> added;
+    bool is_changed = false;
+    for (const TermPart& element : list.term.parts()) {
+      if (!is_gone(element.term)) {
+        kept.parts.push_back(element);
+        continue;
+      }
+      is_changed = true;
+      const FilledVariable* const variable =
+          rendering_.variables.find(read_address(element.term.node()).address);
+      if (variable == nullptr) continue;
+      for (const std::string& address : variable->dependencies()) added.emplace_back(expr(address));
+    }
+    std::unordered_set<std::string> seen;
+    for (const Value& address : added)
+      if (seen.emplace(address.text()).second) kept.parts.push_back({{.stored = address.node()}});
+    if (is_changed && kept.parts.empty()) return;
+    if (is_changed) list.term = affected(list_term(std::move(kept)));
+    ArgumentWriter(rendering_.speller, block, item).append(out, list, {});
+  }
+
+  const Rendering& rendering_;
+  BlockRef top_level_;
+  Instances instances_;
+  InstanceGuard guard_;
+  RenderErrors& errors_;
+  bool is_generated_ = false;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/document/model/argument_comments.hpp>
+#include <tfpp/impl/document/tape/tape_builder.hpp>
+#include <tfpp/impl/document/write/assumed_blocks.hpp>
+#include <tfpp/impl/meaning/fill/render/term_speller.hpp>
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Stores a term as the value of an argument. Lists and objects are stored as the loader stores
+/// them, so that JSON shows them as its own.
+class ArgumentWriter {
+ public:
+  ArgumentWriter(TermSpeller& speller, BlockRef block, const CommentedItem& model)
+      : speller_(speller), block_(block), model_(model), argument_(model.item.as_argument()) {}
+
+  void append(Tape& out, const TermPart& part, const Need& need) {
+    if (!part.term.is_affected) {
+      // This notes the local values that it uses.
+      speller_.spell(part.term, need);
+      return out.append(model_.items);
+    }
+    append_part(part, need);
+    finish(out);
+  }
+
+  /// Gives the argument a value that has been spelled already.
+  void append(Tape& out, const Value& value, const std::vector<TermComment>& comments) {
+    note(comments, 0);
+    value_.append(value.node());
+    finish(out);
+  }
+
+  /// Returns a term as a value for a new argument.
+  static Value value_of(TermSpeller& speller, const Term& term, const Need& need) {
+    ArgumentWriter writer(speller, {}, {});
+    writer.append_term(term, need);
+    return Stored{writer.value_.cursor<ValueRef>()};
+  }
+
+  static Value expression_of(const Code& code) {
+    const std::string text = code.as_operand();
+    return Expr(ExprView{text, text == code.text ? code.precedence : Precedence::primary});
+  }
+
+ private:
+  struct PlacedComment {
+    std::size_t offset;
+    TermComment comment;
+  };
+
+  void note(const std::vector<TermComment>& comments, std::size_t offset) {
+    for (const TermComment& comment : comments) comments_.push_back({offset, comment});
+  }
+
+  void finish(Tape& out) {
+    const auto root = value_.cursor<ValueRef>();
+    ValueComments comments;
+    for (auto& [offset, comment] : comments_) {
+      const auto item = value_.cursor<ValueRef>(offset);
+      // The item may have grown beyond one line, and its neighbors may be gone.
+      const bool may_be_tall = item.is_object() || item.depth() > 1;
+      if (may_be_tall && comment.origin.kind == CommentOrigin::native_line)
+        comment.origin.kind = CommentOrigin::native;
+      comments.add(root, item, comment.place, comment.text, {comment.origin.kind});
+    }
+    comments.finish();
+    const std::size_t at = TapeBuilder(out).argument_like(argument_);
+    // An expression was no nested block, so its value is none either.
+    if (!argument_.value().is_compound() && is_undecided(block_, argument_))
+      TapeBuilder(out).mark_known(at, /*accepts_blocks=*/true);
+    out.append(root);
+    attach_comments(out, at, comments);
+  }
+
+  void append_part(const TermPart& part, const Need& need) {
+    if (part.key) append_key(*part.key);
+    note(part.comments, value_.size());
+    append_term(part.term, need);
+  }
+
+  void append_key(const Term& key) {
+    const std::optional<std::string> name = string_of(key);
+    const bool is_marked = key.stored && !marked_name(key.stored).empty();
+    if (name && key.form == TermForm::constant && !is_marked)
+      return TapeBuilder(value_).text(*name);
+    append_term(key, {});
+  }
+
+  void append_term(const Term& term, const Need& need) {
+    const bool is_bare_constant =
+        term.form == TermForm::constant && !(term.value.is_null() && need.exact);
+    if (term.stored && is_bare_constant) return value_.append(term.stored);
+    if (term.stored && !term.is_affected) {
+      speller_.spell(term, need);
+      return value_.append(term.stored);
+    }
+    if (is_bare_constant && term.value.is_known()) return append_constant(term.value, need);
+    if (term.is_compound()) return append_compound(term, need);
+    if (term.form == TermForm::text) return append_text(term, need);
+    append_expression(term, need);
+  }
+
+  void append_constant(const EvaluatedValue& value, const Need& need) {
+    if (!value.is_null() && !value.type().is_primitive())
+      return append_compound(compound_of(value), need);
+    value_.append(TypedSpelling::untyped(value).node());
+  }
+
+  void append_compound(const Term& term, const Need& need) {
+    const CompoundNeed own(term, need);
+    if (own.is_cast || term.content->repeats_key) return append_expression(term, need);
+    TapeBuilder builder(value_);
+    const std::size_t at =
+        term.form == TermForm::list ? builder.open_list() : builder.open_object();
+    note(term.content->comments, at);
+    for (const TermPart& part : term.parts()) append_part(part, own.of(part));
+    builder.close_value(at);
+  }
+
+  void append_text(const Term& term, const Need& need) {
+    const TextSpeller text = speller_.spell_text(term);
+    if (const std::optional<Code> lone = text.lone_expression(need))
+      return value_.append(expression_of(*lone).node());
+    value_.append(Value(Expr(ExprView{text.unquoted(), Precedence::primary, true})).node());
+  }
+
+  void append_expression(const Term& term, const Need& need) {
+    const Code code = speller_.spell(term, need);
+    if (term.stored && code.is_as_written && code.is_of(term, term.node()))
+      return value_.append(term.stored);
+    if (code.text == "null") return TapeBuilder(value_).null();
+    value_.append(expression_of(code).node());
+  }
+
+  TermSpeller& speller_;
+  BlockRef block_;
+  CommentedItem model_;
+  ArgumentRef argument_;
+  Tape value_{};
+  std::vector<PlacedComment> comments_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,269 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/meaning/fill/render/argument_renderer.hpp>
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Renders one top-level block and the blocks in it.
+class BlockRenderer {
+ public:
+  /// @param repetition what decides the block's instances, or null
+  BlockRenderer(const Rendering& rendering, BlockRef block, const Definition* repetition)
+      : rendering_(rendering),
+        top_level_(block),
+        repetition_(repetition),
+        instances_(repetition == nullptr ? Instances::some : repetition->instances),
+        errors_(rendering.model, block),
+        arguments_(rendering, block, instances_, errors_) {}
+
+  /// Appends nothing if the block is dropped.
+  void append_to(Tape& out) {
+    errors_.locate(BlockAddress::of(top_level_).text(), [&] {
+      if (instances_ == Instances::none && !matters_without_instances()) return;
+      TemplateScope::Iterators iterators(rendering_.scope);
+      if (has_one_counted_instance())
+        iterators.keep("count", EvaluatedValue::object({{"index", EvaluatedValue::count(0)}}),
+                       nullptr);
+      if (repetition_ == nullptr || repetition_->item.item.name() != "for_each")
+        return render_block(out, top_level_);
+      render_with_iterator(out, top_level_, repetition_->item, repetition_->reduced);
+    });
+  }
+
+ private:
+  static CommentedItem argument_in(BlockRef block, std::string_view name) {
+    for (Items rest = block.items(); !rest.empty();) {
+      const CommentedItem next = take_item(rest);
+      if (next.item.as_argument() && next.item.name() == name) return next;
+    }
+    return {};
+  }
+
+  /// The values then decide `var.names[count.index]` too.
+  [[nodiscard]] bool has_one_counted_instance() const {
+    if (repetition_ == nullptr || repetition_->role() != grammar::Role::count) return false;
+    const Term& count = repetition_->reduced.term;
+    return count.is_affected && string_of(count) == "1";
+  }
+
+  static bool runs_at_destruction(BlockRef block) {
+    if (block.row().name != grammar::provisioner_block.name) return false;
+    const ValueRef when = block.items().value("when");
+    return when && without_outer_space(when.text()) == "destroy";
+  }
+
+  /// Returns whether the block has a say in how the instances in a state are destroyed.
+  bool matters_without_instances() {
+    for (const BlockRef nested : top_level_.items().blocks()) {
+      if (runs_at_destruction(nested)) return true;
+      if (nested.row() != grammar::resource_lifecycle_block) continue;
+      if (may_be(nested, "prevent_destroy", true) || may_be(nested, "destroy", false)) return true;
+      for (const BlockRef trigger : nested.items().blocks())
+        if (trigger.row() == grammar::action_trigger_block && trigger.may_hold_text("_destroy"))
+          return true;
+    }
+    // A trigger needs its action.
+    return top_level_.row() == grammar::action_block;
+  }
+
+  bool may_be(BlockRef block, std::string_view name, bool value) {
+    const CommentedItem item = argument_in(block, name);
+    return item.item && truth_of(arguments_.reduce(block, item).term) != !value;
+  }
+
+  // ---- Bodies
+
+  void render_block(Tape& out, BlockRef block) {
+    if (block.row() == grammar::dynamic_block) return render_dynamic(out, block);
+    if (has_passed(block)) return;
+    // It also runs for instances that the values no longer have, whose `count.index` is another.
+    if (runs_at_destruction(block) && !block.may_hold_text("var.") &&
+        !block.may_hold_text("local."))
+      return out.append(block);
+    const std::size_t at = TapeBuilder(out).open_like(block);
+    render_items(out, block, block.items());
+    const BlockRef rendered = TapeBuilder(out).close_block(at);
+    const bool is_only_a_frame =
+        block.row().name == "lifecycle" || block.row() == grammar::check_block;
+    if (is_only_a_frame && has_content(block) && !has_content(rendered)) out.truncate(at);
+  }
+
+  static bool has_content(BlockRef block) {
+    return !block.items().arguments().empty() || !block.items().blocks().empty();
+  }
+
+  void render_items(Tape& out, BlockRef block, Items items) {
+    AssumedBlocks assumed(block);
+    while (!items.empty()) {
+      const CommentedItem next = take_item(items);
+      const ArgumentRef argument = next.item.as_argument();
+      if (const BlockRef nested = next.item.as_block()) {
+        render_block(out, nested);
+      } else if (!argument) {
+        out.append(next.items);
+      } else if (repetition_ != nullptr && next.item == repetition_->item.item) {
+        arguments_.append(out, block, next, repetition_->reduced, {});
+      } else if (must_be_blocks(block, next, assumed)) {
+        errors_.visit(argument);
+        const BlockExpansion expansion(block, next);
+        render_items(out, block, expansion.items());
+      } else {
+        arguments_.render(out, block, next);
+      }
+    }
+  }
+
+  /// JSON spells nested blocks like values. Returns whether such a value needs rendering as blocks.
+  bool must_be_blocks(BlockRef block, const CommentedItem& item, AssumedBlocks& assumed) {
+    const ArgumentRef argument = item.item.as_argument();
+    const ValueRef value = argument.value();
+    if (!value.is_compound() || argument.is_never_blocks() || !needs_schema(block, argument))
+      return false;
+    if (likeness_of(value) == BlockLikeness::impossible) return false;
+    bool has_dynamic = false;
+    for_each_content(value, argument.name(), {},
+                     [&](const GeneratedContent&) { has_dynamic = true; });
+    if (has_dynamic || (block.generates_blocks() && assumed.is_repeated(argument))) return true;
+    if (!may_refer_to_anything(value) || !is_undecided(block, argument)) return false;
+    if (usually_names_block(argument.name())) return true;
+    if (instances_ == Instances::some || usually_names_map(argument.name())) return false;
+    return arguments_.needs_guard(block, argument, arguments_.reduce(block, item).term);
+  }
+
+  /// Returns whether `block` is a custom condition that holds.
+  /// @throws Error if it certainly stops Terraform.
+  bool has_passed(BlockRef block) {
+    if (grammar::role_of(block.row(), "error_message") != grammar::Role::error_message)
+      return false;
+    const CommentedItem item = argument_in(block, "condition");
+    if (!item.item) return false;
+    const std::optional<bool> truth = truth_of(arguments_.reduce(block, item).term);
+    // A failed assertion is only a warning, and a check with a data source needs an assertion.
+    if (block.row() == grammar::assert_block) return truth == true && !is_only_frame_of_data(block);
+    if (truth != false || !arguments_.is_certainly_evaluated()) return truth == true;
+    std::optional<std::string> message;
+    if (const CommentedItem text = argument_in(block, "error_message"); text.item) {
+      const Term term = reduce_argument(rendering_.scope, block, text).term;
+      if (!term.is_affected || !rendering_.scope.hides_values()) message = string_of(term);
+    }
+    fail({"a ", block.type(), " fails", message ? ": " + *message : ""});
+  }
+
+  /// Returns whether `assertion` is the last one of a check with a data source, and all others
+  /// hold.
+  bool is_only_frame_of_data(BlockRef assertion) {
+    if (!top_level_.items().block("data") || top_level_.items().after(assertion).block("assert"))
+      return false;
+    for (const BlockRef other : top_level_.items().before(assertion).blocks())
+      if (other.row() == grammar::assert_block && !has_passed(other)) return false;
+    return true;
+  }
+
+  // ---- Iteration
+
+  /// Renders a top-level or `dynamic` block whose `for_each` stays. That comes last, because the
+  /// uses of the iterator say how much of its type matters.
+  void render_with_iterator(Tape& out, BlockRef block, const CommentedItem& for_each,
+                            TermPart collection) {
+    const std::size_t at = TapeBuilder(out).open_like(block);
+    Tape rest;
+    const ElementUse use = with_iterator(block, collection.term, [&] {
+      const Items items = block.items();
+      render_items(out, block, items.before(for_each.items.front()));
+      render_items(rest, block,
+                   items.from(after_argument_comments(items, for_each.item.as_argument())));
+    });
+    const Need need = use.fit(collection.term);
+    arguments_.append(out, block, for_each, collection, need);
+    out.append(rest.items());
+    TapeBuilder(out).close_block(at);
+  }
+
+  ElementUse with_iterator(BlockRef block, const Term& collection, FunctionRef<void()> render) {
+    const bool is_dynamic = block != top_level_;
+    const std::string_view name = is_dynamic ? iterator_of(block) : "each";
+    EvaluatedValue key;
+    if (!is_dynamic && block.row() != grammar::import_block)
+      key = EvaluatedValue::starting_with("");
+    EvaluatedValue element;
+    if (collection.is_affected) element = any_element_of(collection.value);
+    TemplateScope::Iterators iterators(rendering_.scope);
+    iterators.keep(name, EvaluatedValue::object({{"key", key}, {"value", element}}), block.id());
+    rendering_.speller.uses().enter(name, block.id());
+    const bool was_generated = arguments_.set_generated(is_dynamic);
+    render();
+    arguments_.set_generated(was_generated);
+    return rendering_.speller.uses().leave();
+  }
+
+  void render_dynamic(Tape& out, BlockRef block) {
+    const CommentedItem for_each = argument_in(block, "for_each");
+    const BlockRef content = block.items().block("content");
+    if (!for_each.item || !content) fail({describe_block(block), " needs for_each and content"});
+    TermPart collection = arguments_.reduce(block, for_each);
+    Term& all = collection.term;
+    if (const std::optional<Finding> finding = check_dynamic_for_each(all.value)) {
+      if (arguments_.is_certainly_evaluated()) RenderErrors::reject(finding);
+      set_failure(all, *finding);
+    }
+    if (all.failure || arguments_.needs_guard(block, for_each.item.as_argument(), all))
+      return render_with_iterator(out, block, for_each, collection);
+    if (is_empty_collection(all.value)) return;
+    const Term* const holder = holder_of_elements(all);
+    const bool is_known = holder != nullptr && (all.is_affected || all.is_decided());
+    if (!is_known || !has_plain_form(block))
+      return render_with_iterator(out, block, for_each, collection);
+    for (std::size_t i = 0; i < holder->value.size(); ++i) generate(out, block, *holder, i);
+  }
+
+  /// A plain block takes no labels, and one named like `lifecycle` would be Terraform's own.
+  [[nodiscard]] bool has_plain_form(BlockRef dynamic) const {
+    if (dynamic.items().argument("labels")) return false;
+    if (grammar::find_block(top_level_.row(), dynamic.label(0)) == nullptr) return true;
+    for (const BlockRef nested : top_level_.items().blocks())
+      if (nested == dynamic) return false;
+    return true;
+  }
+
+  /// Appends the plain block for element `i`. The first gets the comments of the `dynamic` block.
+  void generate(Tape& out, BlockRef dynamic, const Term& holder, std::size_t i) {
+    const BlockRef content = dynamic.items().block("content");
+    const TermPart element = element_of(holder, i);
+    TermContent iterator;
+    iterator.parts.push_back({key_of_element(holder, i), key_term("key")});
+    iterator.parts.push_back({element.term, key_term("value")});
+    TemplateScope::Iterators iterators(rendering_.scope);
+    iterators.replace(iterator_of(dynamic), affected(object_term(std::move(iterator))));
+
+    TapeBuilder builder(out);
+    const std::size_t at =
+        builder.open_block(grammar::provider_nested_block, dynamic.label(0), {}, dynamic.where());
+    for (const CommentRef comment : dynamic.items().comments()) {
+      const bool is_on_block = comment.attachment() < Attachment::next_argument && !comment.value();
+      if (i == 0 && is_on_block) builder.comment(comment.text());
+    }
+    for (const TermComment& comment : element.comments) builder.comment(comment.text);
+    render_items(out, content, content.items());
+    builder.close_block(at);
+  }
+
+  const Rendering& rendering_;
+  BlockRef top_level_;
+  const Definition* repetition_;
+  Instances instances_;
+  RenderErrors errors_;
+  ArgumentRenderer arguments_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

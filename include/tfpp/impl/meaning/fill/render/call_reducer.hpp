@@ -1,0 +1,265 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/meaning/fill/render/term_conversion.hpp>
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Removes the arguments of a call that no longer matter, and carries out the functions that only
+/// choose or join parts. Unlike the evaluator, it keeps unknown parts, their order and comments.
+class CallReducer {
+ public:
+  /// @param call has its value
+  explicit CallReducer(const Term& call)
+      : call_(call), name_(call.content->function), arguments_(call.parts()) {}
+
+  Term reduce() {
+    if (call_.failure || !expand_last_argument() || arguments_.empty()) return settled(call_);
+    if (name_ == "try") return reduced_try();
+    const std::optional<Term> result = with_type_of_call(carried_out());
+    if (result && call_.is_affected && (result->is_decided() || !opens_local_))
+      return with_marks(affected(*result), call_.value.marks());
+    Term out = call_;
+    if (call_.is_affected && !call_.is_decided()) out = without_idle_arguments();
+    if (result && call_.value.marks() == EvaluatedMarks::none) {
+      out.value = result->value;
+      set_target(out, *result);
+    }
+    return settled(std::move(out));
+  }
+
+ private:
+  [[nodiscard]] const Term& argument(std::size_t i) const { return arguments_[i].term; }
+
+  std::optional<Term> open(const Term& term) {
+    // A local value with unknown parts stays, so those parts need no copy.
+    if (term.target && !term.is_decided()) opens_local_ = true;
+    return opened(term);
+  }
+
+  bool expand_last_argument() {
+    if (!call_.node().expands()) return true;
+    const std::optional<Term> last = open(arguments_.back().term);
+    if (!last || (name_ != "merge" && name_ != "concat")) return false;
+    arguments_.pop_back();
+    for (const TermPart& part : last->parts()) arguments_.push_back(part);
+    return true;
+  }
+
+  [[nodiscard]] bool converts_arguments() const {
+    std::vector<EvaluatedType> types;
+    for (const TermPart& part : arguments_) {
+      if (name_ == "concat" && part.term.value.kind() == EvaluatedKind::tuple) return false;
+      types.push_back(part.term.value.type());
+    }
+    return (name_ == "concat" || name_ == "coalesce") && unifying_changes_values(types);
+  }
+
+  /// The evaluator has the last word on types, and on a wholly known value.
+  [[nodiscard]] std::optional<Term> with_type_of_call(std::optional<Term> result) const {
+    if (!result) return result;
+    if (call_.value.has_known_type() && result->value.has_known_type()) {
+      result = converted_term(*result, call_.value.type());
+    } else if (converts_arguments()) {
+      return std::nullopt;
+    }
+    if (call_.is_decided() && equal(call_.value, result->value) != true) return std::nullopt;
+    return result;
+  }
+
+  // ---- Functions that are carried out
+
+  std::optional<Term> carried_out() {
+    if (name_ == "merge" || name_ == "concat") return joined_arguments(0, arguments_.size());
+    if (name_ == "coalesce" || name_ == "coalescelist") return first_present();
+    if (name_ == "lookup") return looked_up();
+    if (name_ == "can" && argument(0).is_safe) return constant_term(EvaluatedValue::boolean(true));
+    if (!grammar::has_word("element flatten one tolist tomap toset values", name_))
+      return std::nullopt;
+    const std::optional<Term> first = open(argument(0));
+    if (!first) return std::nullopt;
+    if (name_ == "element") return part_at(*first, argument(1));
+    if (name_ == "one") return part_at(*first, constant_term(EvaluatedValue::count(0)));
+    if (name_ == "tolist") return converted_term(*first, EvaluatedType::list({}));
+    if (name_ == "tomap") return converted_term(*first, EvaluatedType::map({}));
+    if (name_ == "toset") return converted_term(*first, EvaluatedType::set({}));
+    TermContent content;
+    if (name_ == "values") {
+      for (std::size_t i = 0; i < first->value.size(); ++i)
+        content.parts.push_back({element_of(*first, i).term});
+    } else if (!flatten_into(content, *first)) {
+      return std::nullopt;
+    }
+    return list_term(std::move(content));
+  }
+
+  /// Joins the arguments [first, end) of `merge` or `concat`.
+  std::optional<Term> joined_arguments(std::size_t first, std::size_t end) {
+    const TermForm form = name_ == "merge" ? TermForm::object : TermForm::list;
+    TermContent content;
+    for (std::size_t i = first; i < end; ++i) {
+      if (is_idle(argument(i))) continue;
+      const std::optional<Term> compound = open(argument(i));
+      if (!compound || compound->form != form) return std::nullopt;
+      const std::size_t start = content.parts.size();
+      for (const TermPart& part : compound->parts()) content.parts.push_back(part);
+      if (start == content.parts.size()) continue;
+      move_comments(compound->content->comments, content.parts[start], content.parts.back());
+      move_comments(arguments_[i].comments, content.parts[start], content.parts.back());
+    }
+    if (form == TermForm::object) return object_term(std::move(content));
+    return list_term(std::move(content));
+  }
+
+  /// Gives the comments of an argument to its parts. Those on several parts stand above the first.
+  static void move_comments(std::vector<TermComment> comments, TermPart& first,
+                            const TermPart& last) {
+    const bool has_room_after = &first == &last && first.comments.empty();
+    for (TermComment& comment : comments)
+      if (comment.place != CommentPlace::after || !has_room_after)
+        comment.place = CommentPlace::above;
+    for (const TermComment& own : first.comments) comments.push_back(own);
+    first.comments = std::move(comments);
+  }
+
+  [[nodiscard]] std::optional<Term> first_present() const {
+    for (const TermPart& part : arguments_) {
+      if (is_present(part.term)) return part.term;
+      if (!is_idle(part.term)) break;
+    }
+    return std::nullopt;
+  }
+
+  std::optional<Term> looked_up() {
+    const EvaluatedValue& map = argument(0).value;
+    if (std::optional<Term> member = part_at(argument(0), argument(1))) {
+      opens_local_ = argument(0).target != nullptr;
+      return member;
+    }
+    if (arguments_.size() != 3 || !map.has_content() || map.type().is_sequence())
+      return std::nullopt;
+    const std::optional<std::string> key = string_of(argument(1));
+    const bool is_missing = map.size() == 0 || (key && map.find(*key) == map.size());
+    if (!is_missing) return std::nullopt;
+    if (map.kind() == EvaluatedKind::map) return converted_term(argument(2), map.type().element());
+    return argument(2);
+  }
+
+  bool flatten_into(TermContent& out, const Term& list) {
+    for (const TermPart& part : list.parts()) {
+      const EvaluatedValue& value = part.term.value;
+      if (value.type().is_sequence()) {
+        const std::optional<Term> inner = open(part.term);
+        if (!inner || !flatten_into(out, *inner)) return false;
+        continue;
+      }
+      if (value.type().is_dynamic() && !value.is_known()) return false;
+      out.parts.push_back(part);
+    }
+    return true;
+  }
+
+  // ---- Calls that stay
+
+  /// Returns whether the function passes over an argument.
+  [[nodiscard]] bool is_idle(const Term& term) const {
+    if (term.value.marks() != EvaluatedMarks::none) return false;
+    if (name_ == "coalesce" || name_ == "compact")
+      return term.value.is_null() || string_of(term) == "";
+    if (term.value.is_null()) return name_ == "merge" || name_ == "coalescelist";
+    return is_empty_collection(term.value);
+  }
+
+  /// Returns whether `coalesce` or `coalescelist` stops at an argument.
+  [[nodiscard]] bool is_present(const Term& term) const {
+    if (!name_.starts_with("coalesce") || term.value.marks() != EvaluatedMarks::none) return false;
+    return (term.value.has_content() && !is_idle(term)) || !term.value.known_prefix().empty();
+  }
+
+  /// Returns the end of the written lists or objects that follow each other from argument `i` on.
+  [[nodiscard]] std::size_t end_of_joinable(std::size_t i) const {
+    if (name_ != "merge" && name_ != "concat") return i;
+    for (; i < arguments_.size(); ++i) {
+      const bool is_written = argument(i).is_compound() || argument(i).form == TermForm::constant;
+      if (!is_idle(argument(i)) && (!is_written || holder_of_elements(argument(i)) == nullptr))
+        break;
+    }
+    return i;
+  }
+
+  Term without_idle_arguments() {
+    if (name_ == "compact") return without_idle_elements();
+    if (!grammar::has_word("coalesce coalescelist concat merge", name_) || converts_arguments())
+      return call_;
+    std::vector<TermPart> kept;
+    for (std::size_t i = 0; i < arguments_.size(); ++i) {
+      if (is_idle(argument(i))) continue;
+      kept.push_back(arguments_[i]);
+      if (is_present(argument(i))) break;
+      const std::size_t end = end_of_joinable(i);
+      if (end <= i + 1) continue;
+      if (const std::optional<Term> all = joined_arguments(i, end)) {
+        kept.back() = {affected(*all)};
+        i = end - 1;
+      }
+    }
+    if (kept.empty() || (kept.size() == arguments_.size() && !call_.node().expands())) return call_;
+    return with_arguments(std::move(kept));
+  }
+
+  [[nodiscard]] Term without_idle_elements() const {
+    if (argument(0).form != TermForm::list || argument(0).value.kind() == EvaluatedKind::set)
+      return call_;
+    TermContent kept;
+    for (const TermPart& element : argument(0).parts())
+      if (!is_idle(element.term)) kept.parts.push_back(element);
+    if (kept.parts.size() == argument(0).parts().size()) return call_;
+    return with_arguments({{list_term(std::move(kept))}});
+  }
+
+  [[nodiscard]] Term reduced_try() const {
+    std::vector<TermPart> kept;
+    bool is_affected = call_.is_affected;
+    for (const TermPart& part : arguments_) {
+      if (part.term.failure) {
+        is_affected = true;
+        continue;
+      }
+      kept.push_back(part);
+      if (part.term.is_safe) break;
+    }
+    if (!is_affected || kept.empty()) return settled(call_);
+    if (kept.size() == 1) return affected(kept.front().term);
+    if (kept.size() == arguments_.size()) return call_;
+    return with_arguments(std::move(kept));
+  }
+
+  [[nodiscard]] Term with_arguments(std::vector<TermPart> arguments) const {
+    TermContent content{std::move(arguments), call_.content->comments};
+    content.function = name_;
+    content.whole_call = shared(call_);
+    Term out = term_of(TermForm::call, std::move(content));
+    out.value = call_.value;
+    out.depth = call_.depth + 1;
+    out.is_affected = true;
+    return out;
+  }
+
+  const Term& call_;
+  std::string_view name_;
+  std::vector<TermPart> arguments_;
+  bool opens_local_ = false;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/meaning/fill/render/common_types.hpp>
+#include <tfpp/impl/meaning/fill/render/compound_terms.hpp>
+#include <tfpp/impl/meaning/fill/render/reduction.hpp>
+
+#include <cstddef>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Reduces a `for` expression or a `%{ for }`. It is written out if the values decide its elements.
+class LoopReducer {
+ public:
+  LoopReducer(Reduction& reduction, const SyntaxNode& node)
+      : reduction_(reduction), node_(node), operands_(operands_of(node)) {
+    for (const SyntaxNode child : node)
+      if (child.kind() == SyntaxKind::name) names_.push_back(child.text());
+  }
+
+  Term reduce() {
+    collection_ = reduction_.reduce(operands_.front());
+    const std::optional<Term> written_out = write_out();
+    if (written_out && collection_.is_affected) return affected(*written_out);
+    Term loop = kept_loop();
+    if (written_out && loop.form == TermForm::loop) {
+      if (node_.has_condition() && loop.parts().back().term.is_affected)
+        return affected(*written_out);
+      loop.value = written_out->value;
+      loop.failure = written_out->failure;
+      set_target(loop, *written_out);
+    }
+    return settled(std::move(loop));
+  }
+
+ private:
+  [[nodiscard]] bool has_keys() const { return node_.kind() == SyntaxKind::for_object; }
+
+  [[nodiscard]] bool may_fail_noticeably() const {
+    return reduction_.is_catching() && !collection_.is_safe;
+  }
+
+  std::optional<Term> write_out() {
+    const Term* const holder = holder_of_elements(collection_);
+    if (holder == nullptr || may_fail_noticeably()) return std::nullopt;
+    TermContent content;
+    for (const std::size_t i : order_of(*holder))
+      if (!reduction_.budget().spend(cost::member) || !iterate(*holder, i, content))
+        return std::nullopt;
+    if (reduction_.budget().is_exhausted()) return std::nullopt;
+    if (node_.kind() == SyntaxKind::template_for) return joined_text(std::move(content));
+    if (!has_keys()) return list_term(std::move(content));
+    if (node_.groups()) return grouped(content);
+    const std::size_t count = content.parts.size();
+    Term object = object_term(std::move(content));
+    if (object.parts().size() == count) return object;
+    fail({rules::duplicate_object_key,
+          "A loop gives one key more than once. Make the keys unique."});
+    return std::nullopt;
+  }
+
+  /// Terraform goes by the keys. If the result is an object, the author's order means the same.
+  [[nodiscard]] std::vector<std::size_t> order_of(const Term& holder) const {
+    const bool keeps_order = has_keys() && !node_.groups() && holder.form == TermForm::object;
+    std::vector<std::size_t> order(holder.value.size());
+    for (std::size_t i = 0; i < order.size(); ++i) {
+      const std::size_t place = keeps_order ? holder.content->part_of_element[i] : i;
+      order[place] = i;
+    }
+    return order;
+  }
+
+  /// Appends the result for one element. Returns false if its key or its condition is open.
+  bool iterate(const Term& holder, std::size_t i, TermContent& out) {
+    TermPart result = element_of(holder, i);
+    TemplateScope::Iterators iterators(reduction_.scope());
+    if (names_.size() == 2) iterators.replace(names_.front(), affected(key_of_element(holder, i)));
+    iterators.replace(names_.back(), affected(result.term));
+    if (node_.has_condition()) {
+      const Term condition = reduction_.reduce(operands_.back());
+      if (!is_known_as(condition, EvaluatedType::boolean())) return false;
+      if (truth_of(condition) == false) return true;
+    }
+    result.key = nullptr;
+    result.is_default = false;
+    if (has_keys()) {
+      result.key = shared(reduction_.reduce(operands_[1]));
+      if (!is_known_as(*result.key, EvaluatedType::string())) return false;
+    }
+    result.term = reduction_.reduce(operands_[has_keys() ? 2 : 1]);
+    out.parts.push_back(std::move(result));
+    return true;
+  }
+
+  /// Tests a condition or a key, and notes if it makes the loop fail.
+  bool is_known_as(const Term& term, const EvaluatedType& type) {
+    const EvaluatedValue value = value_as(term, type);
+    if (value.has_content()) return value.marks() == EvaluatedMarks::none;
+    failure_ = term.failure;
+    if (!failure_ && term.value.is_wholly_known())
+      fail({rules::value_type, joined({"A loop's key or condition is not a ", type.name(), "."})});
+    return false;
+  }
+
+  void fail(const Finding& finding) {
+    Term failed;
+    set_failure(failed, finding, reduction_.source().stored());
+    failure_ = failed.failure;
+  }
+
+  Term joined_text(TermContent content) {
+    Term out = term_of(TermForm::text, std::move(content));
+    std::string text;
+    bool is_known = true;
+    for (const TermPart& part : out.parts()) {
+      if (!out.failure) out.failure = part.term.failure;
+      const std::optional<std::string> piece = string_of(part.term);
+      is_known = is_known && piece && reduction_.budget().spend(cost::of_text(*piece));
+      if (is_known) text += *piece;
+    }
+    out.value = is_known ? EvaluatedValue::string(text) : EvaluatedValue::starting_with("");
+    return out;
+  }
+
+  static Term grouped(const TermContent& content) {
+    const Term keys = object_term(content);
+    if (keys.failure || !keys.value.is_known()) return keys;
+    std::vector<TermContent> groups(keys.value.size());
+    for (const TermPart& part : content.parts)
+      groups[keys.value.find(*string_of(*part.key))].parts.push_back({part.term});
+    TermContent members;
+    for (std::size_t i = 0; i < groups.size(); ++i)
+      members.parts.push_back({list_term(std::move(groups[i])), key_term(keys.value.key(i))});
+    return object_term(std::move(members));
+  }
+
+  Term kept_loop() {
+    TemplateScope::Iterators iterators(reduction_.scope());
+    const void* const binder = reduction_.source().id_of(node_);
+    if (names_.size() == 2) iterators.keep(names_.front(), {}, binder);
+    EvaluatedValue element;
+    if (collection_.is_affected) element = any_element_of(collection_.value);
+    iterators.keep(names_.back(), element, binder);
+    TermContent content{{{collection_}}};
+    for (std::size_t i = 1; i < operands_.size(); ++i)
+      content.parts.push_back({reduction_.reduce(operands_[i])});
+    Term loop = reduction_.at(node_, term_of(TermForm::loop, std::move(content)));
+    if (collection_.value.is_null() || collection_.value.type().is_primitive())
+      return reduction_.evaluated(node_, loop);
+    loop.failure = collection_.failure ? collection_.failure : failure_;
+    loop.value = loop.value.with_marks(collection_.value.marks());
+    const bool takes_nothing = node_.has_condition() && truth_of(loop.parts().back().term) == false;
+    if (loop.failure || !takes_nothing || may_fail_noticeably()) return loop;
+    return affected(has_keys() ? object_term({}) : list_term({}));
+  }
+
+  Reduction& reduction_;
+  SyntaxNode node_;
+  /// The collection, the key if there is one, the result, and the condition if there is one.
+  std::vector<SyntaxNode> operands_;
+  std::vector<std::string_view> names_{};
+  Term collection_{};
+  std::shared_ptr<const TermFailure> failure_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

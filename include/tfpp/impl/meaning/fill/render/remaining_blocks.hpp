@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/document/model/file_comments.hpp>
+#include <tfpp/impl/document/tape/loaded_file.hpp>
+#include <tfpp/impl/document/view/block_finder.hpp>
+#include <tfpp/impl/meaning/edit/checkpoint.hpp>
+#include <tfpp/impl/meaning/edit/rewriter.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Puts the rendered blocks and the comments between them together. Such a comment heads the blocks
+/// of its file up to the next one, and goes if they all do.
+class RemainingBlocks {
+ public:
+  /// Returns the new form of a top-level block, which is empty if the block is dropped.
+  using Rendered = FunctionRef<Items(BlockRef)>;
+
+  RemainingBlocks(const Document& model, Rendered rendered) : model_(model) {
+    model.tree().for_each(
+        [&](std::size_t comment) { items_.push_back({model.tape().cursor<ItemRef>(comment)}); },
+        [&](std::uint32_t entry) {
+          const BlockRef block = block_of(model, entry);
+          items_.push_back({block, rendered(block), entry});
+        });
+  }
+
+  [[nodiscard]] Document document() const {
+    BlockSequence blocks;
+    const char* file = nullptr;
+    for (std::size_t i = 0; i < items_.size(); ++i) {
+      const Item& item = items_[i];
+      if (const CommentRef comment = item.model.as_comment()) {
+        if (!is_left_over(comment, i + 1, file)) blocks.tape.append(comment);
+        continue;
+      }
+      file = loaded_file_of(item.model.as_block());
+      if (item.rendered.empty()) continue;
+      append_noted(blocks.tape, item.rendered.front().as_block());
+      blocks.entries.push_back(model_.tree().entry(item.entry));
+    }
+    Document result = model_;
+    Checkpoint::install(result, blocks);
+    const CommentRef heading = first_heading(model_);
+    if (heading && are_dropped_from(0, /*to_end_of_file=*/false))
+      DocumentAccess::header(result).replace_items(model_.header().items().before(heading));
+    return result;
+  }
+
+ private:
+  struct Item {
+    ItemRef model;
+    Items rendered{};
+    std::uint32_t entry = 0;
+  };
+
+  /// Tells lint that the references in the block are not ambiguous, or rendering would have thrown.
+  static void append_noted(Tape& out, BlockRef block) {
+    TapeBuilder builder(out);
+    const std::size_t at = builder.open_like(block);
+    builder.note(at, rendered_note, rendered_note);
+    out.append(block.items());
+    builder.close_block(at);
+  }
+
+  /// @param next the index of the item after `comment`
+  /// @param file that of the block before it
+  [[nodiscard]] bool is_left_over(CommentRef comment, std::size_t next, const char* file) const {
+    if (!is_native_text(comment) || is_license_notice(comment) || next == items_.size())
+      return false;
+    const BlockRef block = items_[next].model.as_block();
+    const bool is_header = comment.attachment() == Attachment::block;
+    const bool ends_file =
+        block && loaded_file_of(block) != file && !is_header && !is_ruled(comment);
+    return !ends_file && are_dropped_from(next, is_header);
+  }
+
+  /// Returns whether a section that starts at item `i` has blocks, and loses them all.
+  [[nodiscard]] bool are_dropped_from(std::size_t i, bool to_end_of_file) const {
+    BlockRef first;
+    for (; i < items_.size(); ++i) {
+      const BlockRef block = items_[i].model.as_block();
+      if (!block && to_end_of_file && !is_comment_on(items_[i].model, Attachment::block)) continue;
+      if (!block || (first && loaded_file_of(block) != loaded_file_of(first))) break;
+      if (!items_[i].rendered.empty()) return false;
+      if (!first) first = block;
+    }
+    return static_cast<bool>(first);
+  }
+
+  const Document& model_;
+  std::vector<Item> items_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

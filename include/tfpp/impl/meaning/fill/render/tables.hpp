@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/meaning/fill/added_locals.hpp>
+#include <tfpp/impl/meaning/fill/render/needs.hpp>
+
+#include <cstddef>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// A large value from which Terraform selects, as in `var.rules[count.index].port`, would be
+/// repeated for each use. It becomes a local value that is named like its variable.
+class Tables {
+ public:
+  struct Table {
+    std::string name;
+    Term term;
+    Need need;
+  };
+
+  explicit Tables(AddedLocals& added) : added_(added) {}
+
+  static bool is_table(const Term& term) {
+    return !term.variable.empty() && term.is_compound() && term.size > 5;
+  }
+
+  std::string reference_to(const Term& term, const Need& need) {
+    const auto [found, is_new] = indexes_.emplace(term.content.get(), all_.size());
+    if (is_new) all_.push_back({added_.reserve(std::string(term.variable)), term, need});
+    Table& table = all_[found->second];
+    table.need.add(need);
+    table.need.elements_only &= need.elements_only;
+    return "local." + table.name;
+  }
+
+  [[nodiscard]] const std::vector<Table>& all() const noexcept { return all_; }
+
+ private:
+  AddedLocals& added_;
+  std::vector<Table> all_{};
+  std::unordered_map<const void*, std::size_t> indexes_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/language/grammar/credential_names.hpp>
+#include <tfpp/impl/meaning/edit/rewriter.hpp>
+#include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
+#include <tfpp/impl/meaning/fill/filled_variables.hpp>
+#include <tfpp/impl/meaning/fill/render/value_reducer.hpp>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <unordered_set>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Gives each variable of a template its value, as a call of a module does.
+class TemplateInputs {
+ public:
+  /// @throws Error if a value is missing, ambiguous or invalid.
+  TemplateInputs(const Document& model, const ValueReader& values)
+      : model_(model), variables_(model) {
+    add_values(values);
+    reject_ambiguous_references();
+    // A validation writes nothing, so it may use the linked libraries.
+    variables_.validate_all();
+    variables_.forget_locals();
+  }
+
+  [[nodiscard]] FilledVariables& variables() noexcept { return variables_; }
+
+  /// Returns a scope in which the variables are defined.
+  TemplateScope make_scope() {
+    std::size_t steps = EvaluationBudget::default_steps;
+    bool has_credential = false;
+    for (const FilledVariable* const variable : variables_.all()) {
+      steps += 256 * variable->value.weight();
+      has_credential |= holds_credential(variable->declaration.label(0), variable->value);
+    }
+    TemplateScope scope(steps, has_credential);
+    for (const BlockView& declaration : model_.variables()) {
+      if (variables_.find(declaration.label(0)) == nullptr)
+        scope.define(address_of(declaration),
+                     {{TermForm::reference, unknown_value_of(declaration)}});
+    }
+    for (const FilledVariable* const variable : variables_.all())
+      scope.define(address_of(variable->declaration), {term_for(*variable, scope), true});
+    return scope;
+  }
+
+ private:
+  static std::string address_of(const BlockView& variable) {
+    return joined({"var.", variable.label(0)});
+  }
+
+  static EvaluatedMarks marks_of(const BlockView& variable) {
+    EvaluatedMarks marks = EvaluatedMarks::none;
+    if (variable.get("sensitive").value_or(false)) marks = EvaluatedMarks::sensitive;
+    if (variable.get("ephemeral").value_or(false)) marks = marks | EvaluatedMarks::ephemeral;
+    return marks;
+  }
+
+  static EvaluatedValue unknown_value_of(const BlockView& variable) {
+    EvaluatedValue value;
+    if (const ValueReader type = variable.get("type"))
+      value = EvaluatedValue::unknown(TypeConstraint(type.as_type()).type().without_optional());
+    if (!variable.get("nullable").value_or(true)) value = value.never_null();
+    return value.with_marks(marks_of(variable));
+  }
+
+  static bool holds_credential(std::string_view name, const EvaluatedValue& value) {
+    if (value.has_content() && value.kind() == EvaluatedKind::string) return names_credential(name);
+    for (std::size_t i = 0; i < value.size(); ++i) {
+      if (!value.type().is_sequence() && holds_credential(value.key(i), value.elements()[i]))
+        return true;
+      if (value.type().is_sequence() && holds_credential(name, value.elements()[i])) return true;
+    }
+    return false;
+  }
+
+  void add_values(const ValueReader& values) {
+    const HiddenLibraries hidden;
+    for (const ObjectMember& member : values.members()) {
+      const std::string address = address_of(variables_.declaration(member.name));
+      if (member.value.is_expr() && to_native(member.value) == address) {
+        given_themselves_.insert(address);
+      } else {
+        variables_.add(member.name, member.value);
+      }
+    }
+    std::string missing;
+    for (const BlockView& variable : model_.variables()) {
+      const bool stays = marks_of(variable) != EvaluatedMarks::none ||
+                         given_themselves_.contains(address_of(variable));
+      if (stays || variables_.find(variable.label(0)) != nullptr) continue;
+      if (const ValueReader fallback = variable.get("default")) {
+        variables_.add(variable.label(0), fallback);
+      } else {
+        missing += joined({missing.empty() ? "" : ", ", address_of(variable)});
+      }
+    }
+    if (missing.empty()) return;
+    fail({"cannot render the template: there is no value and no default for ", missing,
+          "; pass a value, nullptr for null, or var(\"NAME\") to keep the variable"});
+  }
+
+  void reject_ambiguous_references() {
+    std::unordered_set<std::string> declared;
+    for (const FilledVariable* const variable : variables_.all()) {
+      for (const Reference& used : variable->uses) {
+        if (declared.empty()) declared = declared_names();
+        const std::string address = used.address.text();
+        const AddressKind kind = used.address.kind;
+        if (kind == AddressKind::each || kind == AddressKind::count || kind == AddressKind::self_)
+          variable->reject(
+              {"the value refers to ", address,
+               ", which exists only inside a block; render the template once for each element"});
+        if (!declared.contains(address) || given_themselves_.contains(address)) continue;
+        variable->reject({"the value refers to ", address,
+                          ", which the template declares too; pass "
+                          "scope.outer(value), and add the result through that Scope"});
+      }
+    }
+  }
+
+  [[nodiscard]] std::unordered_set<std::string> declared_names() const {
+    std::unordered_set<std::string> names;
+    for (const BlockView& block : model_.blocks())
+      for (const std::string& address : declared_by(block.node())) names.insert(address);
+    return names;
+  }
+
+  static Term term_for(const FilledVariable& variable, TemplateScope& scope) {
+    const Term given = ValueReducer(scope, variable.given).reduce().term;
+    // Only a known value shows what `any` stands for.
+    const EvaluatedType& type =
+        variable.value.is_wholly_known() ? variable.value.type() : variable.constraint.type();
+    Term term = TermConversion(variable.spelling(type)).of(given);
+    term.variable = variable.declaration.label(0);
+    if (!variable.value.is_wholly_known() && converts_objects_in_collection(term)) {
+      variable.reject(
+          {"an expression cannot be converted to a collection of objects as a module's input "
+           "is; pass the collection itself, whose members may be expressions, or call the template "
+           "as a module"});
+    }
+    return with_marks(affected(term), marks_of(variable.declaration));
+  }
+
+  static bool converts_objects_in_collection(const Term& term) {
+    if (term.form == TermForm::conversion)
+      return has_objects_in_collection(term.content->conversion->type());
+    if (!term.is_compound()) return false;
+    for (const TermPart& part : term.parts())
+      if (converts_objects_in_collection(part.term)) return true;
+    return false;
+  }
+
+  static bool has_objects_in_collection(const EvaluatedType& type) {
+    if (type.depth() == 1) return false;
+    if (type.is_collection() && type.element().is(EvaluatedKind::object)) return true;
+    std::vector<EvaluatedType> parts;
+    append_part_types(parts, type);
+    for (const EvaluatedType& part : parts)
+      if (has_objects_in_collection(part)) return true;
+    return false;
+  }
+
+  const Document& model_;
+  FilledVariables variables_;
+  /// The addresses of the variables that were given themselves.
+  std::unordered_set<std::string> given_themselves_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

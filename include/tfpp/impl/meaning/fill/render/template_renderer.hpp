@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/meaning/fill/render/block_renderer.hpp>
+#include <tfpp/impl/meaning/fill/render/remaining_blocks.hpp>
+#include <tfpp/impl/meaning/fill/render/template_inputs.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <unordered_map>
+#include <unordered_set>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Renders a document: first its other blocks, and then the local values that they still use.
+class TemplateRenderer {
+ public:
+  TemplateRenderer(const Document& model, TemplateInputs& inputs)
+      : model_(model),
+        scope_(inputs.make_scope()),
+        definitions_(model, scope_),
+        added_(model, inputs.variables()),
+        speller_(added_),
+        rendering_{model, inputs.variables(), scope_, speller_} {}
+
+  Document render() {
+    for (const BlockView& block : model_.blocks()) render_block(block.node());
+    const std::vector<const Definition*>& locals = definitions_.locals();
+    for (std::size_t i = locals.size(); i != 0; --i) render_local(*locals[i - 1]);
+    for (const BlockView& block : model_.blocks(grammar::locals_block.name))
+      gather_locals(block.node());
+    const auto rendered = [this](BlockRef block) { return rendered_[block.id()].items(); };
+    Document result = RemainingBlocks(model_, rendered).document();
+    for (const Tables::Table& table : speller_.tables().all())
+      added_.set(table.name, ArgumentWriter::value_of(speller_, table.term, table.need));
+    added_.add_to(result);
+    return result;
+  }
+
+ private:
+  void render_block(BlockRef block) {
+    note_used_locals(block);
+    const bool is_filled = block.row() == grammar::variable_block &&
+                           rendering_.variables.find(block.label(0)) != nullptr;
+    if (is_filled || block.row() == grammar::locals_block) return;
+    BlockRenderer(rendering_, block, definitions_.of(block)).append_to(rendered_[block.id()]);
+  }
+
+  void note_used_locals(BlockRef block) {
+    if (!block.may_hold_text("local")) return;
+    walk_expressions(block, [&](const ValuePosition& at) {
+      if (!at.value.node().may_hold_text("local")) return;
+      for (const Reference& used :
+           references_in(at.value.node().text(), role_at(at), at.local_names))
+        if (used.address.kind == AddressKind::local) used_by_model_.insert(used.address.name);
+    });
+  }
+
+  /// A local value that the template itself never uses is there for its caller, and stays.
+  void render_local(const Definition& local) {
+    const std::string name(local.item.item.name());
+    const Need* const need = speller_.uses().of_local(name);
+    if (need == nullptr && used_by_model_.contains(name)) return;
+    RenderErrors errors(model_, local.top_level);
+    errors.visit(local.item.item);
+    errors.locate(local.address, [&] {
+      ArgumentWriter(speller_, local.block, local.item)
+          .append(rendered_[local.item.item.id()], local.reduced,
+                  need == nullptr ? Need::data() : *need);
+    });
+  }
+
+  void gather_locals(BlockRef block) {
+    Tape& out = rendered_[block.id()];
+    TapeBuilder(out).open_like(block);
+    CommentRef heading;
+    for (Items rest = block.items(); !rest.empty();) {
+      const CommentedItem next = take_item(rest);
+      if (is_comment_on(next.item, Attachment::none) && starts_with_argument(rest)) {
+        heading = next.item.as_comment();
+      } else if (!next.item.as_argument()) {
+        out.append(next.items);
+      } else if (const Tape& local = rendered_[next.item.id()]; local.size() != 0) {
+        if (heading) out.append(std::exchange(heading, {}));
+        out.append(local.items());
+      }
+    }
+    const bool is_empty = TapeBuilder(out).close_block(0).items().arguments().empty();
+    if (is_empty && !block.items().arguments().empty()) out.truncate(0);
+  }
+
+  static bool starts_with_argument(Items items) {
+    return !items.empty() && take_item(items).item.as_argument();
+  }
+
+  const Document& model_;
+  TemplateScope scope_;
+  Definitions definitions_;
+  AddedLocals added_;
+  TermSpeller speller_;
+  Rendering rendering_;
+  /// The new form of each top-level block and local value, by its `id`. It is empty if dropped.
+  std::unordered_map<const void*, Tape> rendered_{};
+  std::unordered_set<std::string> used_by_model_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,303 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/meaning/fill/render/compound_terms.hpp>
+#include <tfpp/impl/meaning/fill/render/conversion_speller.hpp>
+#include <tfpp/impl/meaning/fill/render/tables.hpp>
+#include <tfpp/impl/meaning/fill/render/text_speller.hpp>
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Spells terms in native syntax. A term that has a source keeps that text around its operands.
+class TermSpeller {
+ public:
+  explicit TermSpeller(AddedLocals& added) : added_(added), tables_(added) {}
+
+  [[nodiscard]] NameUses& uses() noexcept { return uses_; }
+  [[nodiscard]] const Tables& tables() const noexcept { return tables_; }
+
+  Code spell(const Term& term, const Need& need) {
+    // Line breaks make a string hard to read.
+    const bool was_in_string = is_in_string_;
+    if (term.source && term.source->is_template() && term.form != TermForm::text)
+      is_in_string_ = true;
+    Code code = spell_by_form(term, need);
+    is_in_string_ = was_in_string;
+    return code;
+  }
+
+  TextSpeller spell_text(const Term& term) {
+    const bool was_in_string = std::exchange(is_in_string_, true);
+    TextSpeller text(term, uses_,
+                     [this](const Term& part, const Need& need) { return spell(part, need); });
+    is_in_string_ = was_in_string;
+    return text;
+  }
+
+ private:
+  Code spell_by_form(const Term& term, const Need& need) {
+    switch (term.form) {
+      case TermForm::constant:
+        return constant(term, need);
+      case TermForm::reference:
+        uses_.note(term, need);
+        return with_keys(term, SourceEdit(term));
+      case TermForm::steps:
+        return steps(term, table(term.part(0), need.exact ? need.of_part() : need.of_collection()));
+      case TermForm::operation:
+        return operation(term, need);
+      case TermForm::loop:
+        return loop(term, need);
+      case TermForm::call:
+        return call(term, need);
+      case TermForm::list:
+      case TermForm::object:
+        return compound(term, need);
+      case TermForm::text:
+        return template_text(term, need);
+      case TermForm::conversion:
+        break;
+    }
+    const ConversionSpeller conversion(term, need);
+    return conversion.around(spell(term.part(0), conversion.inner_need()));
+  }
+
+  static bool has_native_source(const Term& term) {
+    if (!term.source) return false;
+    const SyntaxNode node = term.node();
+    if (node.kind() != SyntaxKind::text && node.kind() != SyntaxKind::template_text) return true;
+    return term.is_quoted;
+  }
+
+  Code constant(const Term& term, const Need& need) {
+    const EvaluatedValue& value = term.value;
+    if (has_native_source(term)) return SourceEdit(term).finish();
+    if (value.is_null()) return code_of(TypedSpelling(value.type()).of(value, need.exact));
+    if (value.kind() == EvaluatedKind::string) return template_text(term, need);
+    if (term.stored) return code_of(Value(Stored{term.stored}));
+    if (value.type().is_primitive()) return code_of(TypedSpelling::untyped(value));
+    return compound(compound_of(value), need);
+  }
+
+  Code template_text(const Term& term, const Need& need) {
+    const TextSpeller text = spell_text(term);
+    if (!term.is_affected && has_native_source(term)) return SourceEdit(term).finish();
+    if (std::optional<Code> lone = text.lone_expression(need)) return *lone;
+    if (term.is_heredoc && !is_in_string_) return text.heredoc();
+    return text.quoted();
+  }
+
+  /// Replaces the keys of the steps, which are the last parts of the term.
+  Code with_keys(const Term& term, SourceEdit edit, std::size_t first = 0) {
+    const std::vector<SyntaxNode> operands = operands_of(term.node());
+    for (std::size_t i = first; i < term.parts().size(); ++i)
+      edit.replace(operands[operands.size() + i - term.parts().size()], spell(term.part(i), {}));
+    return edit.finish();
+  }
+
+  /// Spells a collection from which Terraform selects.
+  Code table(const Term& term, const Need& need) {
+    if (Tables::is_table(term)) return {tables_.reference_to(term, need)};
+    return spell(term, need);
+  }
+
+  Code steps(const Term& term, const Code& base) {
+    SourceEdit edit(term);
+    const SyntaxNode first = *term.node().begin();
+    if (base.is_of(term, first)) {
+      edit.replace(first, base);
+    } else {
+      edit.replace_start(term.steps_begin, base.as_operand(Precedence::primary));
+    }
+    return with_keys(term, edit, 1);
+  }
+
+  static Precedence minimum_for(const SyntaxNode& operation, std::size_t operand) {
+    if (operation.kind() == SyntaxKind::conditional)
+      return operand == 2 ? Precedence::conditional : Precedence::logical_or;
+    // Operators associate to the left.
+    return static_cast<Precedence>(static_cast<std::size_t>(precedence(operation.op())) + operand);
+  }
+
+  Code operation(const Term& term, const Need& need) {
+    SourceEdit edit(term);
+    std::size_t i = 0;
+    for (const SyntaxNode operand : term.node()) {
+      edit.replace(operand, spell(term.part(i), need_of_operand(term, i, need)),
+                   minimum_for(term.node(), i));
+      ++i;
+    }
+    return edit.finish();
+  }
+
+  Code loop(const Term& term, const Need& need) {
+    const SyntaxNode node = term.node();
+    const std::vector<SyntaxNode> operands = operands_of(node);
+    const bool takes_all =
+        node.has_condition() && term.is_affected && truth_of(term.parts().back().term) == true;
+    const std::size_t result = node.kind() == SyntaxKind::for_object ? 2 : 1;
+    std::vector<Code> codes(takes_all ? operands.size() - 1 : operands.size());
+    const Need collection = uses_.within(term, [&] {
+      for (std::size_t i = 1; i < codes.size(); ++i)
+        codes[i] = spell(term.part(i), i == result ? need.of_share() : Need());
+    });
+    codes[0] = spell(term.part(0), collection);
+    SourceEdit edit(term);
+    for (std::size_t i = 0; i < codes.size(); ++i) {
+      // A number must not touch the `...` that groups.
+      const bool is_grouped = i == result && node.groups();
+      edit.replace(operands[i], codes[i],
+                   is_grouped ? Precedence::primary : Precedence::conditional);
+    }
+    if (takes_all) edit.replace(term.source->clause_of(operands.back(), node), "");
+    return edit.finish();
+  }
+
+  // ---- Calls
+
+  Code call(const Term& term, const Need& need) {
+    const std::string& name = term.content->function;
+    if (term.content->whole_call) {
+      // An argument that adds no value may still add to the type.
+      if (need.exact && (name == "merge" || name == "concat"))
+        return call(*term.content->whole_call, need);
+      if (equals_its_argument(term, need)) return spell(term.part(0), need);
+    }
+    const std::vector<Code> codes = arguments(term, need);
+    if (term.source && !has_one_new_argument(term, codes)) return with_operands(term, codes);
+    std::vector<std::string> items;
+    items.reserve(codes.size());
+    for (const Code& code : codes) items.push_back(code.as_argument());
+    const BracketLayout layout(*term.content, items, '(', ')');
+    if (layout.has_comments() || (has_line_for_each_argument(term) && layout.is_long()))
+      return {name + layout.on_lines()};
+    return {name + layout.on_one_line()};
+  }
+
+  std::vector<Code> arguments(const Term& call, const Need& need) {
+    const std::string& name = call.content->function;
+    const bool was_in_try = is_in_try_;
+    is_in_try_ |= function_traits(name).catches_errors;
+    const ArgumentNeeds needs(call, need);
+    std::vector<Code> codes;
+    for (std::size_t i = 0; i < call.parts().size(); ++i) {
+      if (i == 0 && name == "templatestring") {
+        codes.push_back(pattern(call.part(i)));
+      } else if (i == 0 && (name == "element" || name == "lookup")) {
+        codes.push_back(table(call.part(i), needs.of(i)));
+      } else {
+        codes.push_back(spell(call.part(i), needs.of(i)));
+      }
+    }
+    is_in_try_ = was_in_try;
+    return codes;
+  }
+
+  Code pattern(const Term& term) {
+    if (term.form == TermForm::steps) return steps(term, pattern(term.part(0)));
+    if (term.form == TermForm::reference || !term.is_affected) return spell(term, Need::data());
+    const Code code = spell(term, Need::data());
+    if (const std::optional<std::string> text = string_of(term)) return {added_.pattern(*text)};
+    return {added_.pattern(expr(code.as_operand()))};
+  }
+
+  /// Returns whether a call that has lost all arguments but one can go too.
+  [[nodiscard]] bool equals_its_argument(const Term& call, const Need& need) const {
+    const std::string& name = call.content->function;
+    if (call.parts().size() != 1 || name == "compact") return false;
+    const Term& argument = call.part(0);
+    // These fail for null, which only `try` and `can` make use of.
+    if (name != "merge") return !is_in_try_ || (name == "concat" && is_never_null(argument));
+    // `merge` makes an empty object of null, which variables and their elements often are.
+    if (is_never_null(argument)) return true;
+    const bool is_from_block = argument.form == TermForm::reference && argument.binder == nullptr &&
+                               argument.node().text() != "var";
+    return !need.elements_only && (is_from_block || argument.form == TermForm::conversion);
+  }
+
+  /// The line breaks around the old argument would not suit the new one.
+  static bool has_one_new_argument(const Term& call, const std::vector<Code>& codes) {
+    return codes.size() == 1 && !call.node().expands() &&
+           !codes[0].is_of(call, *call.node().begin());
+  }
+
+  static bool has_line_for_each_argument(const Term& call) {
+    const Term* const whole = call.content->whole_call.get();
+    if (whole == nullptr) return false;
+    const SyntaxNode node = whole->node();
+    return has_line_break(
+        TextSpan{node.begin_offset(), (*node.begin()).begin_offset()}.in(whole->source->text()));
+  }
+
+  static Code with_operands(const Term& term, const std::vector<Code>& codes) {
+    SourceEdit edit(term);
+    std::size_t i = 0;
+    for (const SyntaxNode operand : term.node()) edit.replace(operand, codes[i++]);
+    return edit.finish();
+  }
+
+  // ---- Lists and objects
+
+  Code compound(const Term& term, const Need& need) {
+    const CompoundNeed own(term, need);
+    const TypedSpelling type(term.value.type());
+    if (own.is_cast && term.parts().empty() && need.exact && !need.elements_only)
+      return code_of(type.of(term.value, true));
+    std::vector<Code> codes;
+    for (const TermPart& part : term.parts()) {
+      if (part.key) codes.push_back(key(*part.key));
+      codes.push_back(spell(part.term, own.of(part)));
+    }
+    Code code = term.source ? with_operands(term, codes) : laid_out(term, codes);
+    if (own.is_cast) return call_code(type.function(), code);
+    return code;
+  }
+
+  Code key(const Term& term) {
+    const std::optional<std::string> name = string_of(term);
+    Code code = spell(term, {});
+    if (name && term.form == TermForm::constant) {
+      code.text = text::is_bare_key(*name) ? *name : to_native(*name);
+    } else if (term.form != TermForm::text || !code.text.starts_with('"')) {
+      code.text = joined({"(", code.as_argument(), ")"});
+    }
+    if (term.is_affected) return {code.text};
+    return {code.text, Precedence::primary, term.source.get(), term.index, true};
+  }
+
+  [[nodiscard]] Code laid_out(const Term& term, const std::vector<Code>& codes) const {
+    const bool is_list = term.form == TermForm::list;
+    std::vector<std::string> items;
+    bool has_heredoc = false;
+    for (std::size_t i = 0; i < term.parts().size(); ++i) {
+      if (is_list) {
+        items.push_back(codes[i].as_argument());
+        continue;
+      }
+      items.push_back(joined({codes[2 * i].text, " = ", codes[2 * i + 1].as_argument()}));
+      has_heredoc |= codes[2 * i + 1].is_heredoc();
+    }
+    const BracketLayout layout(*term.content, items, is_list ? '[' : '{', is_list ? ']' : '}');
+    if (has_heredoc || layout.has_comments() || (!is_in_string_ && layout.is_long()))
+      return {layout.on_lines()};
+    return {layout.on_one_line()};
+  }
+
+  AddedLocals& added_;
+  Tables tables_;
+  NameUses uses_{};
+  bool is_in_string_ = false;
+  bool is_in_try_ = false;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
