@@ -66,7 +66,7 @@ target_link_libraries(unit_tested
   PRIVATE tfpp::compiled tfpp_developer_warnings Boost::unit_test_framework)
 add_test(NAME examples/unit_tested COMMAND unit_tested)
 
-# Fills a template.
+# Renders a template.
 add_executable(filled_template template/services.test.cpp)
 target_compile_definitions(filled_template PRIVATE BOOST_TEST_DYN_LINK)
 target_link_libraries(filled_template

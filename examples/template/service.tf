@@ -13,10 +13,20 @@ variable "zones" {
   type = set(string)
 }
 
+variable "backup" {
+  type    = bool
+  default = false
+}
+
 # One server in each zone.
 resource "terraform_data" "server" {
   for_each = var.zones
   input    = "${var.name}-${each.key}"
+}
+
+resource "terraform_data" "backup" {
+  count = var.backup ? 1 : 0
+  input = [for zone in var.zones : terraform_data.server[zone].id]
 }
 
 output "servers" {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Fills the template service.tf once for each service.
+// Renders the template service.tf once for each service.
 #pragma once
 
 #include <tfpp/fill.hpp>
@@ -13,15 +13,16 @@
 struct Service {
   std::string name;
   std::vector<std::string> zones;
+  bool backup = false;
 };
 
 inline tfpp::Document services(const std::filesystem::path& file, const std::vector<Service>& all) {
   const tfpp::Document model = tfpp::load_file(file).value();
   tfpp::Document doc;
   for (const Service& service : all) {
-    tfpp::Document part = model;
-    tfpp::fill_variables(part, {{"name", service.name}, {"zones", service.zones}});
-    tfpp::Scope(doc, service.name).add(part);
+    const tfpp::Object values{
+        {"name", service.name}, {"zones", service.zones}, {"backup", service.backup}};
+    tfpp::Scope(doc, service.name).add(tfpp::render_template(model, values));
   }
   return doc;
 }

@@ -32,6 +32,13 @@ BOOST_AUTO_TEST_CASE(each_service_gets_its_own_servers) {
              R"(toset(["a", "b"]))");
 }
 
+BOOST_AUTO_TEST_CASE(only_a_service_that_asks_for_it_has_a_backup) {
+  const Document doc = services(model(), {{"shop", {"a"}, true}, {"mail", {"a"}}});
+  BOOST_TEST(to_native(doc.at("terraform_data.shop_backup").get("input")) ==
+             R"([terraform_data.shop_server["a"].id])");
+  BOOST_TEST(!doc.find("terraform_data.mail_backup"));
+}
+
 BOOST_AUTO_TEST_CASE(the_validation_of_the_template_applies) {
   BOOST_CHECK_THROW(services(model(), {{"Shop", {"a"}}}), Error);
 }
