@@ -23,6 +23,8 @@ variable "tags" { type = map(string) }
 variable "rules" { type = list(object({ port = optional(number, 80), from = string })) }
 variable "pin" { sensitive = true }
 resource "a_b" "off" { count = var.on ? 0 : 1 }
+resource "a_b" "two" { count = var.on ? 2 : 0 }
+resource "a_b" "each" { for_each = var.zones }
 )";
 
 /// Returns what remains of the value of an argument, without the block's indentation.
@@ -67,6 +69,17 @@ BOOST_AUTO_TEST_CASE(a_branch_gets_the_parentheses_that_it_needs_and_no_others) 
   BOOST_TEST(rest_of("(var.on ? u.v[*].a : [])[0]") == "(u.v[*].a)[0]");
   BOOST_TEST(rest_of("(var.on && u.v.ready) ? 1 : 2") == "u.v.ready ? 1 : 2");
   BOOST_TEST(rest_of("( /* why */ u.v.a) + length(var.name)") == "(/* why */ u.v.a) + 4");
+}
+
+BOOST_AUTO_TEST_CASE(a_test_for_instances_goes_if_the_branch_keeps_the_dependency) {
+  BOOST_TEST(rest_of("length(a_b.two) > 0 ? a_b.two[0].id : null") == "a_b.two[0].id");
+  BOOST_TEST(rest_of("var.on && length(a_b.two) == 0 ? 1 : a_b.two[1].id") == "a_b.two[1].id");
+  BOOST_TEST(rest_of(R"(length(a_b.each) == 2 ? a_b.each["a"].id : 1)") == R"(a_b.each["a"].id)");
+  for (const char* stays :
+       {"length(a_b.two) > 0 ? u.v.id : null", "length(a_b.two) > 2 ? a_b.two[2].id : null",
+        "length(a_b.two[0].ids) > 0 ? a_b.two[0].id : null", "length(u.v) > 0 ? u.v[0].id : null",
+        "length(a_b.two) > u.v.n ? a_b.two[0].id : null", "length(a_b.two)"})
+    BOOST_TEST(rest_of(stays) == stays);
 }
 
 BOOST_AUTO_TEST_CASE(a_branch_has_the_type_that_it_shares_with_the_other) {
@@ -176,8 +189,8 @@ BOOST_AUTO_TEST_CASE(linked_libraries_change_no_byte, *needs_linked_libraries())
 }
 
 BOOST_AUTO_TEST_CASE(a_certain_failure_names_its_line) {
-  BOOST_TEST(rest_of("var.empty[0]").starts_with("main.tf:14: cannot render a_b.r: Invalid index"));
-  BOOST_TEST(rest_of("[\n1,\na_b.off[0].id]").starts_with("main.tf:16: "));
+  BOOST_TEST(rest_of("var.empty[0]").starts_with("main.tf:16: cannot render a_b.r: Invalid index"));
+  BOOST_TEST(rest_of("[\n1,\na_b.off[0].id]").starts_with("main.tf:18: "));
   BOOST_TEST(rest_of("u.v.on ? var.empty[0] : \"a\"") == "u.v.on ? [][0] : \"a\"");
 }
 

@@ -148,6 +148,15 @@ class Definitions {
     if (definition.instances == Instances::none &&
         definition.top_level.row() != grammar::action_block)
       scope_.define(definition.address, {affected(constant_term(nothing)), true});
+    // With `enabled`, a reference gives the instance itself.
+    if (term.is_affected && definition.role() != grammar::Role::enabled)
+      note_instances(definition.address, size);
+  }
+
+  void note_instances(const std::string& address, const EvaluatedValue& repetition) {
+    const auto size = repetition.bounds();
+    if (!size || size->low != size->high) return;
+    scope_.set_instances(address, size->low);
   }
 
   const Document& model_;

@@ -5,6 +5,7 @@
 #include <tfpp/impl/language/hcl/comments.hpp>
 #include <tfpp/impl/meaning/fill/render/call_reducer.hpp>
 #include <tfpp/impl/meaning/fill/render/decided_operations.hpp>
+#include <tfpp/impl/meaning/fill/render/instance_tests.hpp>
 #include <tfpp/impl/meaning/fill/render/loop_reducer.hpp>
 #include <tfpp/impl/meaning/fill/render/step_reducer.hpp>
 
@@ -80,7 +81,9 @@ class ExpressionReducer final : public Reduction {
   }
 
   Term operation(const SyntaxNode& node) {
-    const Term whole = evaluated(node, term_of(TermForm::operation, reduce_operands(node)));
+    TermContent operands = reduce_operands(node);
+    if (node.op() == SyntaxOperator::none) decide_instance_test(*this, operands);
+    const Term whole = evaluated(node, term_of(TermForm::operation, std::move(operands)));
     if (node.op() != SyntaxOperator::none)
       return unless_failure_is_lost(whole, reduced_operator(whole), whole.parts().size());
     if (truth_of(whole.part(0))) return reduced_conditional(whole);

@@ -4,6 +4,7 @@
 #include <tfpp/impl/meaning/fill/render/term.hpp>
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -61,6 +62,15 @@ class TemplateScope {
     return found == names_.end() ? nullptr : &found->second;
   }
 
+  /// Notes how many instances the values give a block that stays.
+  void set_instances(const std::string& address, std::size_t count) { instances_[address] = count; }
+
+  [[nodiscard]] std::optional<std::size_t> instances_of(const std::string& address) const {
+    const auto found = instances_.find(address);
+    if (found == instances_.end()) return std::nullopt;
+    return found->second;
+  }
+
   [[nodiscard]] const Meaning* find_iterator(std::string_view name) const {
     for (std::size_t i = iterators_.size(); i != 0; --i)
       if (iterators_[i - 1].name == name) return &iterators_[i - 1].meaning;
@@ -79,6 +89,7 @@ class TemplateScope {
   std::size_t steps_;
   bool hides_values_;
   std::unordered_map<std::string, Meaning> names_{};
+  std::unordered_map<std::string, std::size_t> instances_{};
   std::vector<NamedMeaning> iterators_{};
 };
 
