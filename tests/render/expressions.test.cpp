@@ -147,6 +147,13 @@ BOOST_AUTO_TEST_CASE(members_keep_their_order_and_comments) {
 })");
 }
 
+BOOST_AUTO_TEST_CASE(joined_members_keep_their_lines) {
+  BOOST_TEST(rest_of("merge({\nA = 1\n}, var.on ? { B = 2 } : {}, u.v.tags)") ==
+             "merge({\n  A = 1\n  B = 2\n}, u.v.tags)");
+  BOOST_TEST(rest_of("merge({ A = 1 }, var.on ? { B = 2 } : {}, u.v.tags)") ==
+             "merge({ A = 1, B = 2 }, u.v.tags)");
+}
+
 BOOST_AUTO_TEST_CASE(jsonencode_stays_a_call_with_its_lines) {
   BOOST_TEST(rest_of(R"(var.on ? jsonencode({
     "Version" : 1, # fixed

@@ -113,11 +113,17 @@ class CallReducer {
       const std::size_t start = content.parts.size();
       for (const TermPart& part : compound->parts()) content.parts.push_back(part);
       if (start == content.parts.size()) continue;
+      content.was_on_lines |= is_on_lines(*compound);
       move_comments(compound->content->comments, content.parts[start], content.parts.back());
       move_comments(arguments_[i].comments, content.parts[start], content.parts.back());
     }
     if (form == TermForm::object) return object_term(std::move(content));
     return list_term(std::move(content));
+  }
+
+  static bool is_on_lines(const Term& compound) {
+    if (!compound.source) return compound.content->was_on_lines;
+    return has_line_break(compound.source->inner(compound.node()).in(compound.source->text()));
   }
 
   /// Gives the comments of an argument to its parts. Those on several parts stand above the first.

@@ -130,6 +130,8 @@ struct TermContent {
   /// For an object with a known value, the part of each element of that value.
   std::vector<std::size_t> part_of_element{};
   bool repeats_key = false;
+  /// Whether the parts come from brackets that their author wrote on several lines.
+  bool was_on_lines = false;
   std::string function{};
   /// For a call that has lost arguments, the call with all of them.
   std::shared_ptr<const Term> whole_call{};

@@ -286,7 +286,8 @@ class TermSpeller {
       has_heredoc |= codes[2 * i + 1].is_heredoc();
     }
     const BracketLayout layout(*term.content, items, is_list ? '[' : '{', is_list ? ']' : '}');
-    if (has_heredoc || layout.has_comments() || (!is_in_string_ && layout.is_long()))
+    const bool reads_better_on_lines = layout.is_long() || term.content->was_on_lines;
+    if (has_heredoc || layout.has_comments() || (!is_in_string_ && reads_better_on_lines))
       return {layout.on_lines()};
     return {layout.on_one_line()};
   }
