@@ -42,6 +42,28 @@ std::string random_outputs(RandomTemplate& random) {
                               2);
 }
 
+/// Some of their arguments may be unset in each instance.
+constexpr const char* blocks_with_instances = R"(
+  resource "aws_security_group" "each" {
+    for_each    = { for i, x in var.o : i => x }
+    description = each.value.port > @N ? @Q : null
+    name        = try(each.value.tls.hosts[0], null)
+    dynamic "ingress" {
+      for_each = [for host in try(each.value.tls.hosts, []) : host if @B]
+      content {
+        from_port = each.value.port
+        to_port   = ingress.key
+        protocol  = ingress.value
+        self      = ingress.key > @N ? true : null
+      }
+    }
+  }
+  resource "aws_security_group" "counted" {
+    count       = length(var.l)
+    description = count.index > @N ? var.l[count.index] : null
+  }
+)";
+
 Document rendered_with(const Document& model, const std::string& inputs) {
   Object values;
   for (const auto& [name, value] :
@@ -54,7 +76,7 @@ void check_nothing_is_decided(const Document& result) {
   const std::string text = to_hcl(result);
   for (const char* trace :
        {"var.", "false ?", "%{if true", "%{if false", "if true]", "(true &&", "(false ||"})
-    BOOST_TEST(text.find(trace) == std::string::npos, "the result has " << trace);
+    BOOST_TEST(text.find(trace) == std::string::npos, "the result has " << trace << " in " << text);
   for (const BlockView& block : result.blocks()) {
     for (const auto& [name, value] : block.arguments()) {
       const std::string code = to_native(value);
@@ -128,6 +150,7 @@ BOOST_AUTO_TEST_CASE(blocks_plan_alike, *needs_recorded_schemas()) {
       )",
                                2);
     }
+    text += generator.expand(blocks_with_instances, 1);
     const Document result = rendered_with(template_of(text), inputs);
     check_nothing_is_decided(result);
     // The template gets its values from a variable file, so that all addresses are equal.

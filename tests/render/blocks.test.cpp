@@ -163,6 +163,111 @@ BOOST_AUTO_TEST_CASE(for_each_stays_without_the_attributes_that_no_element_has) 
 )");
 }
 
+BOOST_AUTO_TEST_CASE(what_every_instance_leaves_unset_is_gone) {
+  const std::string model = R"(
+variable "sites" {}
+variable "notes" {}
+resource "a_b" "each" {
+  for_each = var.sites
+  note     = try(each.value.note, null)
+  port     = try(each.value.port, null)
+  dynamic "tls" {
+    for_each = try([each.value.tls], [])
+    content { key = tls.value }
+  }
+  dynamic "log" {
+    for_each = u.v.logs
+    iterator = each
+    content { note = try(each.value.note, null) }
+  }
+  dynamic "rule" {
+    for_each = [each.value]
+    content {
+      note = try(rule.value.note, null)
+      size = try(rule.value.size, null)
+      dynamic "match" {
+        for_each = try(rule.value.matches, [])
+        content { path = match.value }
+      }
+    }
+  }
+}
+resource "a_b" "counted" {
+  count = length(var.notes)
+  note  = var.notes[count.index] == "" ? null : var.notes[count.index]
+}
+)";
+  const Object sites{{"a", {{"port", 80}}}, {"b", {{"size", 1}}}};
+  BOOST_TEST(rendered_hcl(model, {{"sites", sites}, {"notes", List{"", ""}}}) ==
+             R"(resource "a_b" "each" {
+  for_each = {
+    a = {
+      port = 80
+    }
+    b = {
+      size = 1
+    }
+  }
+  port = try(each.value.port, null)
+
+  dynamic "log" {
+    for_each = u.v.logs
+    iterator = each
+
+    content {
+      note = try(each.value.note, null)
+    }
+  }
+
+  dynamic "rule" {
+    for_each = [each.value]
+
+    content {
+      size = try(rule.value.size, null)
+    }
+  }
+}
+
+resource "a_b" "counted" {
+  count = 2
+}
+)");
+  const Object secure{{"a", {{"port", 80}}}, {"b", {{"tls", "k"}}}};
+  const std::string text = rendered_hcl(model, {{"sites", secure}, {"notes", List{"", "x"}}});
+  BOOST_TEST(has(text, "for_each = try([each.value.tls], [])"), text);
+  BOOST_TEST(has(text, R"(note  = ["", "x"][count.index] == "")"), text);
+}
+
+BOOST_AUTO_TEST_CASE(a_validation_that_reads_a_secret_moves_to_it, *needs_terraform()) {
+  const std::string model = R"(
+variable "user" {
+  default = null
+  validation {
+    condition     = var.user != "root" && (var.user == null) == (var.password == null)
+    error_message = "Give a user and a password, or neither."
+  }
+}
+variable "password" {
+  sensitive = true
+  default   = null
+}
+)";
+  const std::string text = rendered_hcl(model, {{"user", "app"}});
+  BOOST_TEST(text == R"(variable "password" {
+  sensitive = true
+  default   = null
+
+  validation {
+    condition     = false == (var.password == null)
+    error_message = "Give a user and a password, or neither."
+  }
+}
+)");
+  BOOST_TEST(TerraformJudge::validate({{"main.tf", text}}).valid);
+  BOOST_TEST(has(rendered_hcl(model, {{"user", "root"}}), "cannot fill var.user: the validation"));
+  BOOST_TEST(has(rendered_hcl(model, {{"user", expr("u.v.name")}}), "cannot decide"));
+}
+
 BOOST_AUTO_TEST_CASE(a_value_that_count_selects_from_is_written_once) {
   const std::string model = R"(
     variable "rules" {}

@@ -91,7 +91,31 @@ class FilledVariables final : public EvaluationScope {
   void validate_all() {
     for (const FilledVariable* const variable : in_order_)
       for (const BlockView& validation : variable->declaration.blocks("validation"))
-        validate(*variable, validation);
+        if (!passes(*variable, validation)) reject_undecided(*variable, validation);
+  }
+
+  /// Returns false if the validation cannot be decided.
+  /// @throws Error if it fails.
+  bool passes(const FilledVariable& variable, const BlockView& validation) {
+    EvaluationBudget budget = conversion_budget(variable.value);
+    const EvaluatedArgument result = evaluate_value(validation.at("condition"), *this, budget);
+    if (!result.ok())
+      variable.reject({subject_of(validation), " fails: ", result.problems.front().detail});
+    const EvaluatedValue verdict = convert(result.value, EvaluatedType::boolean()).value;
+    if (!verdict.is_known()) return false;
+    if (verdict.has_content() && verdict.as_bool()) return true;
+    const EvaluatedValue message = evaluate_value(validation.get("error_message"), *this).value;
+    const bool is_shown = message.has_content() && message.kind() == EvaluatedKind::string &&
+                          message.marks() == EvaluatedMarks::none;
+    variable.reject({subject_of(validation), " fails", is_shown ? ": " + message.as_string() : ""});
+  }
+
+  [[noreturn]] void reject_undecided(const FilledVariable& variable,
+                                     const BlockView& validation) const {
+    variable.reject(
+        {"cannot decide ", subject_of(validation), "; ",
+         lacks_library_ ? "link tfpp::functions" : "pass literals for all that it reads",
+         ", or first remove it from the variable with erase_blocks(\"validation\")"});
   }
 
   /// Has the local values evaluated anew when they are next read.
@@ -205,25 +229,9 @@ class FilledVariables final : public EvaluationScope {
     variable.value = *variable.fallback;
   }
 
-  void validate(const FilledVariable& variable, const BlockView& validation) {
-    const ValueReader condition = validation.at("condition");
-    EvaluationBudget budget = conversion_budget(variable.value);
-    const EvaluatedArgument result = evaluate_value(condition, *this, budget);
-    const EvaluatedValue verdict = convert(result.value, EvaluatedType::boolean()).value;
-    if (result.ok() && verdict.has_content() && verdict.as_bool()) return;
-    const std::string subject =
-        joined({"the validation `", to_native(to_expr(syntax(condition.as_expr()), false)), "`"});
-    if (!result.ok()) variable.reject({subject, " fails: ", result.problems.front().detail});
-    if (!verdict.is_known()) {
-      variable.reject(
-          {"cannot decide ", subject, "; ",
-           lacks_library_ ? "link tfpp::functions" : "pass literals for all that it reads",
-           ", or first remove it from the variable with erase_blocks(\"validation\")"});
-    }
-    const EvaluatedValue message = evaluate_value(validation.get("error_message"), *this).value;
-    const bool is_shown = message.has_content() && message.kind() == EvaluatedKind::string &&
-                          message.marks() == EvaluatedMarks::none;
-    variable.reject({subject, " fails", is_shown ? ": " + message.as_string() : ""});
+  static std::string subject_of(const BlockView& validation) {
+    const Expr condition = to_expr(syntax(validation.at("condition").as_expr()), false);
+    return joined({"the validation `", to_native(condition), "`"});
   }
 
   const Document& document_;

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/meaning/fill/render/argument_writer.hpp>
 #include <tfpp/impl/meaning/fill/render/definitions.hpp>
+#include <tfpp/impl/meaning/fill/render/known_instances.hpp>
 
 #include <string>
 #include <unordered_set>
@@ -25,10 +26,11 @@ struct Rendering {
 class ArgumentRenderer {
  public:
   ArgumentRenderer(const Rendering& rendering, BlockRef top_level, Instances instances,
-                   RenderErrors& errors)
+                   KnownInstances& known, RenderErrors& errors)
       : rendering_(rendering),
         top_level_(top_level),
         instances_(instances),
+        known_(known),
         guard_(rendering.variables, top_level, instances),
         errors_(errors) {}
 
@@ -68,6 +70,7 @@ class ArgumentRenderer {
     if (!has_expression(argument.value(), place.reading)) return out.append(item.items);
     const TermPart part = reduce(block, item);
     if (block.row() == grammar::import_block && place.name == "to") check_import_target(part.term);
+    if (takes_null_for_unset(place) && known_.are_all_null(block, item, part.term)) return;
     append(out, block, item, part, need_of_argument(place, part.term));
   }
 
@@ -170,6 +173,7 @@ class ArgumentRenderer {
   const Rendering& rendering_;
   BlockRef top_level_;
   Instances instances_;
+  KnownInstances& known_;
   InstanceGuard guard_;
   RenderErrors& errors_;
   bool is_generated_ = false;

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -23,7 +24,11 @@ class BlockRenderer {
         repetition_(repetition),
         instances_(repetition == nullptr ? Instances::some : repetition->instances),
         errors_(rendering.model, block),
-        arguments_(rendering, block, instances_, errors_) {}
+        known_(rendering.scope, block, repetition),
+        arguments_(rendering, block, instances_, known_, errors_) {}
+
+  /// Gives the block further nested blocks, after its own. `blocks` must outlive this object.
+  void take_over(std::span<const BlockRef> blocks) { taken_over_ = blocks; }
 
   /// Appends nothing if the block is dropped.
   void append_to(Tape& out) {
@@ -91,6 +96,8 @@ class BlockRenderer {
       return out.append(block);
     const std::size_t at = TapeBuilder(out).open_like(block);
     render_items(out, block, block.items());
+    if (block == top_level_)
+      for (const BlockRef nested : taken_over_) render_block(out, nested);
     const BlockRef rendered = TapeBuilder(out).close_block(at);
     const bool is_only_a_frame =
         block.row().name == "lifecycle" || block.row() == grammar::check_block;
@@ -176,12 +183,15 @@ class BlockRenderer {
                             TermPart collection) {
     const std::size_t at = TapeBuilder(out).open_like(block);
     Tape rest;
+    const bool is_dynamic = block != top_level_;
+    if (is_dynamic) known_.enter(block, for_each);
     const ElementUse use = with_iterator(block, collection.term, [&] {
       const Items items = block.items();
       render_items(out, block, items.before(for_each.items.front()));
       render_items(rest, block,
                    items.from(after_argument_comments(items, for_each.item.as_argument())));
     });
+    if (is_dynamic) known_.leave();
     const Need need = use.fit(collection.term);
     arguments_.append(out, block, for_each, collection, need);
     out.append(rest.items());
@@ -217,7 +227,7 @@ class BlockRenderer {
     }
     if (all.failure || arguments_.needs_guard(block, for_each.item.as_argument(), all))
       return render_with_iterator(out, block, for_each, collection);
-    if (is_empty_collection(all.value)) return;
+    if (is_empty_collection(all.value) || known_.are_all_empty(block, for_each, all)) return;
     const Term* const holder = holder_of_elements(all);
     const bool is_known = holder != nullptr && (all.is_affected || all.is_decided());
     if (!is_known || !has_plain_form(block))
@@ -238,11 +248,8 @@ class BlockRenderer {
   void generate(Tape& out, BlockRef dynamic, const Term& holder, std::size_t i) {
     const BlockRef content = dynamic.items().block("content");
     const TermPart element = element_of(holder, i);
-    TermContent iterator;
-    iterator.parts.push_back({key_of_element(holder, i), key_term("key")});
-    iterator.parts.push_back({element.term, key_term("value")});
     TemplateScope::Iterators iterators(rendering_.scope);
-    iterators.replace(iterator_of(dynamic), affected(object_term(std::move(iterator))));
+    iterators.replace(iterator_of(dynamic), iterator_for(holder, i));
 
     TapeBuilder builder(out);
     const std::size_t at =
@@ -261,7 +268,9 @@ class BlockRenderer {
   const Definition* repetition_;
   Instances instances_;
   RenderErrors errors_;
+  KnownInstances known_;
   ArgumentRenderer arguments_;
+  std::span<const BlockRef> taken_over_{};
 };
 
 }  // namespace detail

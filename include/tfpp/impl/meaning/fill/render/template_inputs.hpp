@@ -8,8 +8,11 @@
 #include <tfpp/impl/meaning/fill/render/value_reducer.hpp>
 
 #include <cstddef>
+#include <optional>
+#include <span>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <unordered_set>
 #include <vector>
 
@@ -26,11 +29,20 @@ class TemplateInputs {
     add_values(values);
     reject_ambiguous_references();
     // A validation writes nothing, so it may use the linked libraries.
-    variables_.validate_all();
+    for (const FilledVariable* const variable : variables_.all())
+      for (const BlockView& validation : variable->declaration.blocks("validation"))
+        validate(*variable, validation);
     variables_.forget_locals();
   }
 
   [[nodiscard]] FilledVariables& variables() noexcept { return variables_; }
+
+  /// Returns the validations that a variable which stays takes over from those that go.
+  [[nodiscard]] std::span<const BlockRef> validations_left_to(std::string_view name) const {
+    const auto found = left_validations_.find(std::string(name));
+    if (found == left_validations_.end()) return {};
+    return found->second;
+  }
 
   /// Returns a scope in which the variables are defined.
   TemplateScope make_scope() {
@@ -107,6 +119,37 @@ class TemplateInputs {
           "; pass a value, nullptr for null, or var(\"NAME\") to keep the variable"});
   }
 
+  void validate(const FilledVariable& variable, const BlockView& validation) {
+    const bool has_passed = variables_.passes(variable, validation);
+    // The renderer drops one that has passed, so that the linked libraries change no byte.
+    if (const std::optional<std::string> heir = only_open_variable_in(validation)) {
+      left_validations_[*heir].push_back(validation.node());
+    } else if (!has_passed) {
+      variables_.reject_undecided(variable, validation);
+    }
+  }
+
+  /// Returns the variable that stays, if a validation reads nothing else but known values. With any
+  /// other reference, moving the validation could close a cycle.
+  [[nodiscard]] std::optional<std::string> only_open_variable_in(
+      const BlockView& validation) const {
+    std::optional<std::string> open;
+    for (const auto& [name, value] : validation.arguments()) {
+      if (!may_refer_to_anything(value.node())) continue;
+      for (const Reference& used : references(value.as_expr())) {
+        if (used.address.kind != AddressKind::variable) return std::nullopt;
+        if (const FilledVariable* const filled = variables_.find(used.address)) {
+          if (!filled->uses.empty()) return std::nullopt;
+          continue;
+        }
+        if (!model_.find(used.address.text())) return std::nullopt;
+        if (open && *open != used.address.name) return std::nullopt;
+        open = used.address.name;
+      }
+    }
+    return open;
+  }
+
   void reject_ambiguous_references() {
     std::unordered_set<std::string> declared;
     for (const FilledVariable* const variable : variables_.all()) {
@@ -172,6 +215,7 @@ class TemplateInputs {
   FilledVariables variables_;
   /// The addresses of the variables that were given themselves.
   std::unordered_set<std::string> given_themselves_{};
+  std::unordered_map<std::string, std::vector<BlockRef>> left_validations_{};
 };
 
 }  // namespace detail

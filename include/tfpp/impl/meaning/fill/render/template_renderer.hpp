@@ -22,6 +22,7 @@ class TemplateRenderer {
  public:
   TemplateRenderer(const Document& model, TemplateInputs& inputs)
       : model_(model),
+        inputs_(inputs),
         scope_(inputs.make_scope()),
         definitions_(model, scope_),
         added_(model, inputs.variables()),
@@ -48,7 +49,10 @@ class TemplateRenderer {
     const bool is_filled = block.row() == grammar::variable_block &&
                            rendering_.variables.find(block.label(0)) != nullptr;
     if (is_filled || block.row() == grammar::locals_block) return;
-    BlockRenderer(rendering_, block, definitions_.of(block)).append_to(rendered_[block.id()]);
+    BlockRenderer renderer(rendering_, block, definitions_.of(block));
+    if (block.row() == grammar::variable_block)
+      renderer.take_over(inputs_.validations_left_to(block.label(0)));
+    renderer.append_to(rendered_[block.id()]);
   }
 
   void note_used_locals(BlockRef block) {
@@ -99,6 +103,7 @@ class TemplateRenderer {
   }
 
   const Document& model_;
+  const TemplateInputs& inputs_;
   TemplateScope scope_;
   Definitions definitions_;
   AddedLocals added_;

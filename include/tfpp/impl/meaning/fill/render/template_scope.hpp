@@ -77,6 +77,16 @@ class TemplateScope {
     return nullptr;
   }
 
+  /// Returns whether two iterators share a name, or one has the name of that of the top-level
+  /// block.
+  [[nodiscard]] bool hides_iterator(std::string_view top_level_name, const void* top_level) const {
+    for (const NamedMeaning& iterator : iterators_) {
+      if (find_iterator(iterator.name) != &iterator.meaning) return true;
+      if (iterator.name == top_level_name && iterator.meaning.binder != top_level) return true;
+    }
+    return false;
+  }
+
   [[nodiscard]] std::size_t steps() const noexcept { return steps_; }
   [[nodiscard]] bool hides_values() const noexcept { return hides_values_; }
 
