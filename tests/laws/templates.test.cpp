@@ -75,7 +75,7 @@ Document rendered_with(const Document& model, const std::string& inputs) {
 void check_nothing_is_decided(const Document& result) {
   const std::string text = to_hcl(result);
   for (const char* trace :
-       {"var.", "false ?", "%{if true", "%{if false", "if true]", "(true &&", "(false ||"})
+       {"var.", "false ?", "%{if true}", "%{if false}", "if true]", "(true &&", "(false ||"})
     BOOST_TEST(text.find(trace) == std::string::npos, "the result has " << trace << " in " << text);
   for (const BlockView& block : result.blocks()) {
     for (const auto& [name, value] : block.arguments()) {

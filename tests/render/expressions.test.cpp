@@ -103,6 +103,9 @@ BOOST_AUTO_TEST_CASE(a_type_is_written_only_where_it_matters) {
 
 BOOST_AUTO_TEST_CASE(a_call_loses_the_arguments_that_do_nothing) {
   BOOST_TEST(rest_of("merge(u.v.tags, var.on ? {} : var.tags)") == "u.v.tags");
+  // Terraform crashes if the only argument is a null object.
+  BOOST_TEST(rest_of("merge(u.v.on ? { a = 1 } : null, var.on ? {} : var.tags)") ==
+             "merge({}, u.v.on ? { a = 1 } : null)");
   BOOST_TEST(rest_of("concat(var.empty, u.v[*].id, a_b.off[*].id)") == "u.v[*].id");
   BOOST_TEST(rest_of("concat([u.v.id], [var.name])") == R"([u.v.id, "jobs"])");
   BOOST_TEST(rest_of("coalesce(var.none, u.v.id, var.name, u.w.id)") ==

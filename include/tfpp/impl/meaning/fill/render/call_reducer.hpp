@@ -202,6 +202,26 @@ class CallReducer {
     return i;
   }
 
+  /// Terraform's `merge` crashes if all its arguments are null objects of one type.
+  static bool may_all_be_null_objects(const std::vector<TermPart>& arguments) {
+    for (const TermPart& argument : arguments)
+      if (!may_be_null_object(argument.term)) return false;
+    return !arguments.empty();
+  }
+
+  static bool may_be_null_object(const Term& term) {
+    if (is_never_null(term)) return false;
+    if (term.value.kind() == EvaluatedKind::object) return true;
+    if (term.target) return may_be_null_object(*term.target);
+    if (term.form != TermForm::operation && term.form != TermForm::call) return false;
+    // A null branch takes the type of the other, which may be written as an object.
+    for (const TermPart& part : term.parts()) {
+      if (term.form == TermForm::operation && part.term.value.is_null()) return true;
+      if (may_be_null_object(part.term)) return true;
+    }
+    return false;
+  }
+
   Term without_idle_arguments() {
     if (name_ == "compact") return without_idle_elements();
     if (!grammar::has_word("coalesce coalescelist concat merge", name_) || converts_arguments())
@@ -217,6 +237,10 @@ class CallReducer {
         kept.back() = {affected(*all)};
         i = end - 1;
       }
+    }
+    if (name_ == "merge" && may_all_be_null_objects(kept)) {
+      kept.insert(kept.begin(), {affected(object_term({}))});
+      return with_arguments(std::move(kept));
     }
     if (kept.empty() || (kept.size() == arguments_.size() && !call_.node().expands())) return call_;
     return with_arguments(std::move(kept));
