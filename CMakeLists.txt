@@ -59,6 +59,7 @@ if(NOT TFPP_CORE_ONLY)
   target_link_libraries(tfpp INTERFACE tfpp::core Boost::json)
   add_library(tfpp::tfpp ALIAS tfpp)
 
+  tfpp_define_library(compiled_library)
   tfpp_define_library(compiled)
 
   include(cmake/tfppFunctions.cmake)

@@ -44,21 +44,13 @@ if(TFPP_BUILD_TESTS AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
 endif()
 
 # These targets were created before the settings above.
-foreach(target IN ITEMS tfpp_compiled_core tfpp_compiled tfpp_functions_archive)
+foreach(target IN ITEMS tfpp_compiled_core tfpp_compiled_library tfpp_compiled tfpp_functions_archive)
   if(NOT TARGET ${target})
     continue()
   endif()
   set_target_properties(${target} PROPERTIES
     EXPORT_COMPILE_COMMANDS ON CXX_COMPILER_LAUNCHER "${CMAKE_CXX_COMPILER_LAUNCHER}")
   target_link_libraries(${target} PRIVATE tfpp_developer_warnings)
-  # The sources share most of their headers, so one translation unit compiles in half the time. That
-  # object would be too large for the Windows format.
-  if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND NOT DEFINED CMAKE_UNITY_BUILD AND NOT WIN32)
-    get_target_property(sources ${target} SOURCES)
-    list(FILTER sources INCLUDE REGEX "\\.cpp$")
-    set_property(SOURCE ${sources} PROPERTY COMPILE_OPTIONS)
-    set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
-  endif()
 endforeach()
 
 # tfpp's own programs link this. It is empty if the libraries of `tfpp::functions` are missing.

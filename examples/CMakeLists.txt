@@ -37,21 +37,10 @@ target_link_libraries(aws_web_stack PRIVATE infra tfpp::compiled)
 if(TARGET tfpp_functions)
   tfpp_add_example(emitter apply SOURCE emitter/emitter.cpp
     ARGUMENTS ${CMAKE_CURRENT_SOURCE_DIR}/emitter/teams.yaml)
-  target_link_libraries(emitter PRIVATE tfpp::compiled tfpp::functions)
+  target_link_libraries(emitter PRIVATE tfpp::compiled_library tfpp::functions)
 endif()
 tfpp_add_example(tour schemas ARGUMENTS ${CMAKE_CURRENT_SOURCE_DIR}/typed/aws.json)
-target_link_libraries(tour PRIVATE tfpp::compiled)
-
-# The tour for `./dev demo`, with only the definitions that it calls, in two units for two cores.
-set(loading ../src/files/places.cpp ../src/load.cpp ../src/rewrite.cpp ../src/schema.cpp)
-set(checking ../src/check.cpp)
-add_executable(demo EXCLUDE_FROM_ALL tour.cpp ${loading} ${checking})
-target_compile_definitions(demo PRIVATE TFPP_SUBFOLDERS_ARE_COMPILED)
-# Warnings would slow the build, and other targets compile the same files with them.
-target_link_libraries(demo PRIVATE tfpp::compiled_core tfpp::tfpp)
-set_target_properties(demo PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP EXPORT_COMPILE_COMMANDS OFF)
-set_source_files_properties(${loading} PROPERTIES UNITY_GROUP loading)
-set_source_files_properties(${checking} PROPERTIES UNITY_GROUP checking)
+target_link_libraries(tour PRIVATE tfpp::compiled_library)
 
 # These examples run Terraform themselves.
 tfpp_add_example(validated apply)

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
-// Projects, their checks, and source maps.
+// Projects and their checks.
 #include <tfpp/impl/base/separate.hpp>
 // The definitions:
-#include <tfpp/impl/check/known_findings.ipp>
-#include <tfpp/impl/files/places/source_map.ipp>
 #include <tfpp/impl/project/folders.ipp>
 #include <tfpp/impl/project/project.ipp>
 #include <tfpp/impl/project/report.ipp>

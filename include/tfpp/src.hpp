@@ -7,7 +7,8 @@
 ///     #include <tfpp/src.hpp>
 ///
 /// Compile every other file with `-DTFPP_SEPARATE_COMPILATION`, and link Boost.JSON. If
-/// `TFPP_CORE_ONLY` is defined, this file provides only the core, which needs no Boost. Running
+/// `TFPP_LIBRARY_ONLY` is defined, this file leaves out the tools: projects, plans, moves and
+/// `to_cpp`. With `TFPP_CORE_ONLY`, it provides only the core, which needs no Boost. Running
 /// Terraform also needs `src/terraform/run_program.cpp`.
 
 #ifndef TFPP_SEPARATE_COMPILATION
@@ -168,7 +169,6 @@
 #include <tfpp/impl/check/testing/subject.ipp>
 #include <tfpp/impl/check/testing/tested_value.ipp>
 #include <tfpp/impl/check/testing/verdict.ipp>
-#include <tfpp/impl/files/convert/convert.ipp>
 #include <tfpp/impl/files/json/layout.ipp>
 #include <tfpp/impl/files/json/scanner.ipp>
 #include <tfpp/impl/files/json/source_text.ipp>
@@ -194,6 +194,10 @@
 #include <tfpp/impl/files/schema/schema_diff.ipp>
 #include <tfpp/impl/files/schema/schemas.ipp>
 #include <tfpp/impl/language/syntax/version_matching.ipp>
+#endif
+
+#if !defined(TFPP_CORE_ONLY) && !defined(TFPP_LIBRARY_ONLY)
+#include <tfpp/impl/files/convert/convert.ipp>
 #include <tfpp/impl/project/folders.ipp>
 #include <tfpp/impl/project/offline/project.ipp>
 #include <tfpp/impl/project/plan/aws_iam.ipp>

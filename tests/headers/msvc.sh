@@ -33,7 +33,7 @@ target_link_libraries(app PRIVATE tfpp::core)
 END
 cmake -S "$work" -B "$work/build" -DCMAKE_EXPORT_COMPILE_COMMANDS=ON >/dev/null
 commands=$(grep '"command"' "$work/build/compile_commands.json")
-[[ $commands == *main.cpp* && $commands == *core/build.cpp* ]]
+[[ $commands == *main.cpp* && $commands == *tfpp_compiled_core.dir* ]]
 if grep -v /bigobj <<<"$commands"; then echo 'These commands lack /bigobj.' && exit 1; fi
 
 # A Debug program cannot link a Release archive there, so an installation must offer none.

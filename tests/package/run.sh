@@ -103,6 +103,7 @@ try_consumers() {
   try 'header-only, <tfpp/src.hpp> and both mixed' modes/run.sh "$work/whole"
   try "the manual's CMake and pkg-config lines" ../readme/consumers.test.sh "$source_dir/README.md" g++
   try 'add_subdirectory' add_subdirectory/run.sh
+  try 'the sources of each compiled target' units/run.sh
   try 'the single header' works_as_a_single_header
   try '-fno-exceptions fails with the reason' rejects_disabled_exceptions
   try 'install of the core alone, no Boost' \
@@ -115,7 +116,7 @@ try_consumers() {
 try_vendored() {
   try 'tfpp::compiled' compiled/run.sh "$work/whole"
   try 'tfpp::terraform' terraform/run.sh "$work/whole"
-  try 'all of <tfpp/src.hpp>' compiled/src_hpp.sh "$work/whole"
+  try '<tfpp/src.hpp> with and without the tools' compiled/src_hpp.sh "$work/whole"
   try 'FetchContent' ./fetch_content.sh
   try 'CPM' ./fetch_content.sh cpm
   try 'Conan' ./package_managers.sh conan

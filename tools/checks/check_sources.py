@@ -27,7 +27,7 @@ def commands_in(build: Path) -> dict[Path, list[str]]:
     commands = {}
     for entry in json.loads((build / "compile_commands.json").read_text("utf-8")):
         words, file = shlex.split(entry["command"]), Path(entry["file"])
-        is_joined = file.parent.name == "Unity" and not CONFORMANCE.search(str(file))
+        is_joined = file.parent.name in ("Unity", "tfpp_units") and not CONFORMANCE.search(str(file))
         for source in map(Path, JOINED.findall(file.read_text("utf-8"))) if is_joined else [file]:
             commands[source.resolve()] = words[:words.index("-o")]
     return commands

@@ -8,7 +8,7 @@ trap 'rm -rf "$work"' EXIT
 prefix=$1
 
 configure() { cmake -S . -B "$work/build" -G Ninja --fresh -DCMAKE_PREFIX_PATH="$prefix" "$@" | tee "$work/log"; }
-builds_tfpp() { [[ $(ninja -C "$work/build" -t commands core whole) == *share/tfpp/src/* ]]; }
+builds_tfpp() { [[ $(ninja -C "$work/build" -t commands core library whole) == *share/tfpp/src/* ]]; }
 builds_runner() { [[ $(ninja -C "$work/build" -t commands "$1") == *run_program.cpp* ]]; }
 fail() { echo "$1" && exit 1; }
 
@@ -19,7 +19,7 @@ builds_runner running_header_only || fail 'a header-only program got code that w
 builds_runner running_library || fail 'a static library depends on what its users find installed'
 ! grep 'from source' "$work/log" || fail 'a build from source was announced'
 cmake --build "$work/build"
-for program in core whole small running; do "$work/build/$program" | diff ../expected.tf.json -; done
+for program in core library whole small running; do "$work/build/$program" | diff ../expected.tf.json -; done
 [[ $(nm -C "$work/build/whole") == *JsonLoader* ]] || fail 'the loader has another name'
 [[ $(nm -C "$work/build/small") != *JsonLoader* ]] || fail 'a program that only writes links the loader'
 # A version script for `tfpp::*` would hide the variables but not their guards.
