@@ -34,6 +34,13 @@ build/generate main.tf
 [[ $(<main.tf) == "$shown" ]] || { echo 'main.tf is not what docs/first-project.md shows'; exit 1; }
 rm main.tf
 
+echo '== a new source file compiles nothing else'
+cmake --build build
+touch extra.cpp
+sed -i 's/STATIC configuration.cpp/& extra.cpp/' CMakeLists.txt
+compiled=$(cmake --build build | grep 'Building CXX')
+[[ $compiled == *extra.cpp* && $compiled != *$'\n'* ]] || { echo "a new file compiles: $compiled"; exit 1; }
+
 echo '== an edit by hand fails the tests, and stops the save'
 sed -i 's/8080/8081/' main.tf.json
 for command in build/tests build/generate 'build/generate main.tf.json'; do

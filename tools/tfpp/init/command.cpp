@@ -214,8 +214,9 @@ void complete(ProjectContents& contents, const InitArguments& arguments,
 
 /// @param result What `build/generate` writes.
 std::string building_steps(std::string_view result) {
-  return joined({"  cmake -S . -B build && cmake --build build\n  build/generate    # writes ",
-                 result, "\n  ctest --test-dir build --output-on-failure\n"});
+  return joined(
+      {"  cmake -S . -B build -G Ninja && cmake --build build\n  build/generate    # writes ",
+       result, "\n  ctest --test-dir build --output-on-failure\n"});
 }
 
 }  // namespace
