@@ -52,14 +52,19 @@ target_link_libraries(module_with_tests PRIVATE tfpp::compiled tfpp_run_program)
 add_executable(unit_tested unit_tested/network.test.cpp)
 target_compile_definitions(unit_tested PRIVATE BOOST_TEST_DYN_LINK)
 target_link_libraries(unit_tested
-  PRIVATE tfpp::compiled tfpp_developer_warnings Boost::unit_test_framework)
+  PRIVATE tfpp::compiled_library tfpp_developer_warnings Boost::unit_test_framework)
 add_test(NAME examples/unit_tested COMMAND unit_tested)
+add_executable(unit_tested_plan unit_tested/plan.test.cpp)
+target_compile_definitions(unit_tested_plan PRIVATE BOOST_TEST_DYN_LINK)
+target_link_libraries(unit_tested_plan
+  PRIVATE tfpp::compiled tfpp_developer_warnings Boost::unit_test_framework)
+add_test(NAME examples/unit_tested/plan COMMAND unit_tested_plan)
 
 # Renders a template.
 add_executable(filled_template template/services.test.cpp)
 target_compile_definitions(filled_template PRIVATE BOOST_TEST_DYN_LINK)
 target_link_libraries(filled_template
-  PRIVATE tfpp::compiled tfpp_developer_warnings Boost::unit_test_framework)
+  PRIVATE tfpp::compiled_library tfpp_developer_warnings Boost::unit_test_framework)
 add_test(NAME examples/template COMMAND filled_template)
 
 # Ten guards on offline plans.

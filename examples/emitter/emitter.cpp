@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: BSL-1.0
 // Emits a configuration from a settings file: one module call for each service of each team. It
 // uses only Terraform's built-in provider, so `terraform init && terraform apply` works offline.
-// Link `tfpp::compiled`, and `tfpp::functions` for YAML.
+// Link `tfpp::compiled_library`, and `tfpp::functions` for YAML.
 //
 //     emitter [OUTDIR [SETTINGS]]     writes OUTDIR/main.tf.json and OUTDIR/modules/service
+#include <tfpp/check.hpp>
 #include <tfpp/load.hpp>
-#include <tfpp/project.hpp>
 #include <tfpp/structs.hpp>
 #include <tfpp/tfpp.hpp>
 
+#include <exception>
+#include <filesystem>
 #include <iostream>
 #include <map>
 #include <string>
@@ -43,7 +45,7 @@ struct Settings {
 
 namespace {
 
-LocalModule service_module() {
+Document service_module() {
   // The struct also gives the variable its type and its defaults.
   const auto service = Variable("service").type(types::of<Service>());
   const auto host = Variable("host").type(types::string);
@@ -52,29 +54,29 @@ LocalModule service_module() {
                            .count(service.attr("replicas"))
                            .set("input", service.attr("command"));
   const Expr scheme = cond(service.attr("tls"), "https", "http");
-  LocalModule module("modules/service");
+  Document module;
   module.add(service, host, replica);
   module.add(Output("url").value(tmpl("{}://{}:{}", scheme, host, service.attr("port"))),
              Output("commands").value(replica.splat().attr("output")));
   return module;
 }
 
-Project configuration(const Settings& settings) {
-  const LocalModule module = service_module();
-  Root root(".");
+Document root_module(const Settings& settings) {
+  Document root;
   for (const auto& [team_name, team] : settings.teams) {
     for (const Service& service : team.services) {
       const std::string name = team_name + "-" + service.name;
       const std::string domain = service.tier == Tier::frontend ? settings.domain : "internal";
       // A struct is a value. Its strings stay literal, so a `${` in the data is not evaluated.
-      const Module call = root.call(name, module)
+      const Module call = Module(name)
+                              .source("./modules/service")
                               .comment("Owned by " + team.owner + ".")
                               .set("service", service)
                               .set("host", tmpl("{}.{}", service.name, domain));
       root.add(call, Output(name).value(call));
     }
   }
-  return Project().add(module, root);
+  return root;
 }
 
 }  // namespace
@@ -83,15 +85,17 @@ int main(int argc, char** argv) {
   try {
     // The error lists every misspelled key, missing member and wrong type, each with its line.
     const auto settings = load_value(argc > 2 ? argv[2] : "teams.yaml").as<Settings>();
-    const Project project = configuration(settings);
+    const Document root = root_module(settings);
+    const std::filesystem::path out = argc > 1 ? argv[1] : ".";
+    std::filesystem::create_directories(out / "modules/service");
+    service_module().save(out / "modules/service/main.tf.json");
 
-    const Diagnostics found = check(project);
+    // With the directory, this also compares each call with the module's variables.
+    const Diagnostics found = check(root, {.directory = out});
     std::cerr << found;
     if (found.has_errors()) return 1;
-
-    // If you rename a team in the settings, this adds `moved` blocks, so that nothing is replaced.
-    std::cout << project.save(argc > 1 ? argv[1] : ".", {.moves = MoveHistory{}});
-  } catch (const Error& error) {
+    root.save(out / "main.tf.json");
+  } catch (const std::exception& error) {
     std::cerr << error.what() << '\n';
     return 1;
   }

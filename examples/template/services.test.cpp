@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Unit tests of the function in services.hpp. Link `tfpp::compiled` and
+// Unit tests of the function in services.hpp. Link `tfpp::compiled_library` and
 // `Boost::unit_test_framework`.
 #define BOOST_TEST_MODULE services
 #include "services.hpp"

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
-// Unit tests of the function in network.hpp: predicates on its blocks, an offline plan, and a
-// golden file. None of them runs Terraform. Link `tfpp::compiled` and `Boost::unit_test_framework`.
+// Unit tests of the function in network.hpp: predicates on its blocks, and a golden file. None of
+// them runs Terraform. Link `tfpp::compiled_library` and `Boost::unit_test_framework`.
 #define BOOST_TEST_MODULE network
 #include "network.hpp"
 
 #include <tfpp/check.hpp>
-#include <tfpp/plan.hpp>
 #include <tfpp/schema.hpp>
 #include <tfpp/testing.hpp>
 
@@ -61,15 +60,6 @@ BOOST_AUTO_TEST_CASE(only_the_service_can_assume_the_role) {
       superset({{"Principal", exactly({{"Service", "vpc-flow-logs.amazonaws.com"}})}});
   const Matcher policy = json_text(superset({{"Statement", elements(statement)}}));
   BOOST_TEST(has_resource(everything(), "aws_iam_role", with("assume_role_policy", policy)));
-}
-
-// An offline plan follows references and runs functions, so it tests the resulting values.
-BOOST_AUTO_TEST_CASE(the_subnets_divide_the_address_range) {
-  const Plan plan =
-      plan_offline(network({.name = "lab", .zones = {"a", "b"}, .cidr = "172.16.0.0/16"}));
-  BOOST_TEST(count_is(plan, creates("aws_subnet"), 2));
-  BOOST_TEST(creates(plan, "aws_subnet.a", with("cidr_block", "172.16.0.0/24")));
-  BOOST_TEST(creates(plan, "aws_subnet.b", with("cidr_block", "172.16.1.0/24")));
 }
 
 // A golden file shows reviewers every change of the output. TFPP_UPDATE_GOLDEN=1 rewrites it.
