@@ -17,7 +17,8 @@
 ///
 /// After `using namespace tfpp;`, write `::` before GoogleTest's namespace `testing`.
 ///
-/// This header is expensive to compile: include it only in tests, and link `tfpp::compiled`.
+/// This header is expensive to compile: include it only in tests, and link
+/// `tfpp::compiled_library`.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json#nested-block-mapping
 

@@ -3,7 +3,7 @@
 # Follows the README: builds its program and its tests with its own commands, and compares their output
 # with what it shows. Terraform validates the file, with a stub provider and a registry on 127.0.0.1.
 #   front_page.test.sh LIBRARY
-# The tests link LIBRARY, which is tfpp::compiled. TFPP_TEST_EXHAUSTIVE=1 builds the library too.
+# The tests link LIBRARY, which is tfpp::compiled_library. TFPP_TEST_EXHAUSTIVE=1 builds the library too.
 set -euo pipefail
 library=$(realpath "$1")
 root=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../..")
@@ -23,7 +23,7 @@ else
   cat >CMakeLists.txt <<END
 find_package(Boost CONFIG REQUIRED json)
 add_library(prebuilt INTERFACE)
-add_library(tfpp::compiled ALIAS prebuilt)
+add_library(tfpp::compiled_library ALIAS prebuilt)
 target_include_directories(prebuilt INTERFACE include)
 target_compile_features(prebuilt INTERFACE cxx_std_20)
 target_compile_definitions(prebuilt INTERFACE TFPP_SEPARATE_COMPILATION)
