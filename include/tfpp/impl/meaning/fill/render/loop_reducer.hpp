@@ -131,7 +131,7 @@ class LoopReducer {
   }
 
   static Term grouped(const TermContent& content) {
-    const Term keys = object_term(content);
+    Term keys = object_term(content);
     if (keys.failure || !keys.value.is_known()) return keys;
     std::vector<TermContent> groups(keys.value.size());
     for (const TermPart& part : content.parts)

@@ -89,7 +89,7 @@ class TemplateRenderer {
         heading = next.item.as_comment();
       } else if (!next.item.as_argument()) {
         out.append(next.items);
-      } else if (const Tape& local = rendered_[next.item.id()]; local.size() != 0) {
+      } else if (const Tape& local = rendered_[next.item.id()]; !local.empty()) {
         if (heading) out.append(std::exchange(heading, {}));
         out.append(local.items());
       }
