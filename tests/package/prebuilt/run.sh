@@ -8,7 +8,7 @@ trap 'rm -rf "$work"' EXIT
 prefix=$1
 
 configure() { cmake -S . -B "$work/build" -G Ninja --fresh -DCMAKE_PREFIX_PATH="$prefix" "$@" | tee "$work/log"; }
-builds_tfpp() { [[ $(ninja -C "$work/build" -t commands core library whole) == *share/tfpp/src/* ]]; }
+builds_tfpp() { [[ $(ninja -C "$work/build" -t commands core library whole) =~ share/tfpp/src/|/tfpp_units/ ]]; }
 builds_runner() { [[ $(ninja -C "$work/build" -t commands "$1") == *run_program.cpp* ]]; }
 fail() { echo "$1" && exit 1; }
 
