@@ -9,7 +9,8 @@ compile=("${CXX:-g++}" -std=c++20 -DTFPP_SEPARATE_COMPILATION -I"$1/include")
 echo '#include <tfpp/src.hpp>' >"$work/tfpp.cpp"
 "${compile[@]}" -c "$work/tfpp.cpp" -o "$work/all.o"
 "${compile[@]}" -c "$work/tfpp.cpp" -o "$work/library.o" -DTFPP_LIBRARY_ONLY
-for name in main other tools; do "${compile[@]}" -c $name.cpp -o "$work/$name.o"; done
+for name in main other; do "${compile[@]}" -c $name.cpp -o "$work/$name.o"; done
+"${compile[@]}" -c ../units/tools.cpp -o "$work/tools.o"
 
 for object in all library; do
   "${compile[@]}" "$work"/{main,other,"$object"}.o -lboost_json -o "$work/consumer"
