@@ -74,7 +74,7 @@ class ArgumentWriter {
     }
     comments.finish();
     const std::size_t at = TapeBuilder(out).argument_like(argument_);
-    // An expression was no nested block, so its value is none either.
+    // An expression cannot be a nested block, so its value stays an argument.
     if (!argument_.value().is_compound() && is_undecided(block_, argument_))
       TapeBuilder(out).mark_known(at, /*accepts_blocks=*/true);
     out.append(root);
