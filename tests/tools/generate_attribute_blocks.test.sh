@@ -14,8 +14,8 @@ schema() {
 
 # gives ROW...: compares the table of the schemas so far, and removes them.
 gives() {
-  "$tool" "$scratch"/*.json >"$scratch/table"
-  diff -u <(for row in "$@"; do echo "{$row},"; done) <(grep -v '^//' "$scratch/table")
+  "$tool" "$scratch/table.def" "$scratch"/*.json
+  diff -u <(for row in "$@"; do echo "{$row},"; done) <(grep -v '^//' "$scratch/table.def")
   rm "$scratch"/*.json
 }
 
@@ -51,4 +51,10 @@ schema 1.9 '"attributes": {'"$rule"'}'
 schema 1.8 '"attributes": {'"$rule"'}'
 schema 1.7 '"attributes": {"rule": {"optional": true, "type": ["list", ["object", {"a": "number"}]]}}'
 gives '"p_x", "rule", "*|a b|a"'
-grep -q 'p 1.10, 1.9, 1.8, 1.7$' "$scratch/table"
+grep -q 'p 1.10, 1.9, 1.8, 1.7$' "$scratch/table.def"
+
+# The rows of a provider without a schema stay.
+printf '%s\n' '//   a 2' '{"data.a_x", "rule", "c"},' >>"$scratch/table.def"
+schema 2 '"attributes": {'"$rule"'}'
+gives '"data.a_x", "rule", "c"' '"p_x", "rule", "a b"'
+grep -q '^//   a 2$' "$scratch/table.def"

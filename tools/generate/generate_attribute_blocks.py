@@ -1,8 +1,10 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: BSL-1.0
-"""Writes the table of the attributes for which Terraform accepts block syntax.
+"""Updates the table of the attributes for which Terraform accepts block syntax.
 
-    tools/generate/generate_attribute_blocks.py SCHEMA... > include/tfpp/impl/language/grammar/attribute_blocks.def
+    tools/generate/generate_attribute_blocks.py include/tfpp/impl/language/grammar/attribute_blocks.def SCHEMA...
+
+It replaces all rows of the providers that have a SCHEMA, and keeps those of the others.
 
 Each SCHEMA holds the output of `terraform providers schema -json`. That output has no version, so name the file
 PROVIDER-VERSION.json, as in aws-6.46.0.json. The order of the files does not matter.
@@ -19,6 +21,7 @@ HEADER = """// SPDX-License-Identifier: BSL-1.0
 //
 // A row has a type, the path of an attribute that accepts block syntax, and its members. Where
 // versions differ, "|" separates their members, newest first, and "*" stands for a real block."""
+VERSIONS_START = "//   "
 PREFIXES = {"resource_schemas": "", "data_source_schemas": "data.", "ephemeral_resource_schemas": "ephemeral."}
 REAL_BLOCK = "*"
 COLLECTIONS = ("list", "set", "map")
@@ -88,17 +91,19 @@ def bodies_of(release: Release) -> Iterator[tuple[str, Body]]:
             yield prefix + name, schema["block"]
 
 
-def header_for(releases: list[Release]) -> str:
+def provider_of(row: str) -> str:
+    """Returns "aws" for the row of data.aws_vpc."""
+    return row.split('"')[1].split(".")[-1].split("_")[0]
+
+
+def version_lines(releases: list[Release]) -> list[str]:
     versions: dict[str, list[str]] = {}
     for release in releases:
         versions.setdefault(release.provider, []).append(".".join(map(str, release.version)))
-    return HEADER.format(versions="\n".join(f"//   {name} {', '.join(versions[name])}" for name in sorted(versions)))
+    return [f"{VERSIONS_START}{name} {', '.join(numbers)}" for name, numbers in versions.items()]
 
 
-def main(files: list[str]) -> None:
-    if not files:
-        sys.exit(__doc__)
-    releases = sorted((release_of(pathlib.Path(file)) for file in files), reverse=True)
+def rows_of(releases: list[Release]) -> Iterator[str]:
     rows: dict[tuple[str, str], list[str]] = {}
     for release in releases:
         for name, body in bodies_of(release):
@@ -106,10 +111,26 @@ def main(files: list[str]) -> None:
                 alternatives = rows.setdefault((name, path), [])
                 if members not in alternatives:
                     alternatives.append(members)
-    print(header_for(releases))
-    for (name, path), alternatives in sorted(rows.items()):
+    for (name, path), alternatives in rows.items():
         if alternatives != [REAL_BLOCK]:
-            print(f'{{"{name}", "{path}", "{"|".join(alternatives)}"}},')
+            yield f'{{"{name}", "{path}", "{"|".join(alternatives)}"}},'
+
+
+def main(arguments: list[str]) -> None:
+    if len(arguments) < 2 or not arguments[0].endswith(".def"):
+        sys.exit(__doc__)
+    table = pathlib.Path(arguments[0])
+    releases = sorted((release_of(pathlib.Path(file)) for file in arguments[1:]), reverse=True)
+    replaced = {release.provider for release in releases}
+    versions = version_lines(releases)
+    rows = list(rows_of(releases))
+    for line in table.read_text("utf-8").splitlines() if table.exists() else []:
+        if line.startswith(VERSIONS_START) and line.split()[1] not in replaced:
+            versions.append(line)
+        elif line.startswith("{") and provider_of(line) not in replaced:
+            rows.append(line)
+    lines = [HEADER.format(versions="\n".join(sorted(versions))), *sorted(rows, key=lambda row: row.split('"')[1:4:2])]
+    table.write_text("".join(f"{line}\n" for line in lines), "utf-8")
 
 
 if __name__ == "__main__":
