@@ -178,6 +178,16 @@ BOOST_AUTO_TEST_CASE(builds_types_from_vectors) {
   BOOST_TEST(types::object_from(attributes).text() == "object({ a = tuple([string, string]) })");
 }
 
+BOOST_AUTO_TEST_CASE(an_attribute_outlives_the_string_of_its_name) {
+  std::vector<types::NamedAttribute> attributes;
+  for (const int i : {1, 2, 3}) attributes.push_back({"zone_" + std::to_string(i), types::string});
+  auto& [name, type] = attributes.back();
+  name = "last";
+  type = types::number;
+  BOOST_TEST(types::object_from(attributes).text() ==
+             "object({ zone_1 = string, zone_2 = string, last = number })");
+}
+
 BOOST_AUTO_TEST_CASE(takes_a_json_type_with_a_greedy_conversion) {
   const boost::json::value plain = parse(R"({"name": "x"})");
   const auto uses = [](const auto& json) {

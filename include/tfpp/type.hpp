@@ -8,12 +8,14 @@
 #include <tfpp/expr/operators.hpp>
 #include <tfpp/expr/value_view.hpp>
 #include <tfpp/grammar/type_keywords.hpp>
+#include <tfpp/impl/base/kept_text.hpp>
 
 #include <concepts>
 #include <cstddef>
 #include <initializer_list>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -191,10 +193,24 @@ class Attribute {
   std::string text_;
 };
 
-/// An attribute of an object type: `{"port", types::number}`.
+/// An attribute of an object type: `{"port", types::number}`. The name may be a temporary string,
+/// because the type is made from a copy.
 struct NamedAttribute {
   std::string_view name;
   Attribute attribute;
+  /// Internal. Holds that copy.
+  detail::KeptText kept_name{name};
+
+  /// Internal. Lets `auto [name, attribute]` bind the first two members.
+  template <std::size_t Index, class Self>
+  requires std::same_as<std::remove_cvref_t<Self>, NamedAttribute>
+  friend auto& get(Self&& self) noexcept {
+    if constexpr (Index == 0) {
+      return self.name;
+    } else {
+      return self.attribute;
+    }
+  }
 };
 
 /// Marks an attribute as optional. It is null if omitted. Compiles only as an attribute type.
@@ -218,7 +234,7 @@ struct NamedAttribute {
 /// @throws Error if a name is repeated or is not an identifier, if a default does not convert to
 /// its attribute's type, or if brackets would be nested more than 255 levels deep.
 [[nodiscard]] Type object(std::initializer_list<NamedAttribute> attributes);
-/// Like `object`, for attributes that are collected at run time. They do not own their names.
+/// Like `object`, for attributes that are collected at run time.
 ///
 ///     types::object_from(std::vector<types::NamedAttribute>{{"port", types::number}})
 [[nodiscard]] Type object_from(detail::ArrayView<NamedAttribute> attributes);
@@ -226,6 +242,14 @@ struct NamedAttribute {
 }  // namespace types
 }  // namespace v1
 }  // namespace tfpp
+
+/// @cond
+template <>
+struct std::tuple_size<tfpp::types::NamedAttribute> : std::integral_constant<std::size_t, 2> {};
+template <std::size_t Index>
+struct std::tuple_element<Index, tfpp::types::NamedAttribute>
+    : std::conditional<Index == 0, std::string_view, tfpp::types::Attribute> {};
+/// @endcond
 
 /// Lets a `Type` be the key of an unordered container.
 ///

@@ -141,15 +141,16 @@ TFPP_INLINE Type object(std::initializer_list<NamedAttribute> attributes) {
 TFPP_INLINE Type object_from(detail::ArrayView<NamedAttribute> attributes) {
   std::string out;
   for (auto at = attributes.begin(); at != attributes.end(); ++at) {
-    if (!detail::text::is_identifier(at->name)) {
+    const std::string_view name = at->kept_name.text_of(at->name);
+    if (!detail::text::is_identifier(name)) {
       detail::fail(
-          {"\"", at->name, "\" cannot be an attribute of an object type: it is not an identifier"});
+          {"\"", name, "\" cannot be an attribute of an object type: it is not an identifier"});
     }
     for (auto before = attributes.begin(); before != at; ++before) {
-      if (before->name == at->name)
-        detail::fail({"the object type has two attributes named \"", at->name, "\""});
+      if (before->kept_name.text_of(before->name) == name)
+        detail::fail({"the object type has two attributes named \"", name, "\""});
     }
-    const std::string member = detail::joined({at->name, " = ", at->attribute.text()});
+    const std::string member = detail::joined({name, " = ", at->attribute.text()});
     // A leading `for` would start a for expression, and a name in a type cannot be quoted.
     if (out.starts_with("for =")) {
       out = detail::joined({member, ", ", out});
