@@ -3,13 +3,10 @@
 
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/module/used_providers.hpp>
-#include <tfpp/impl/language/grammar/registry.hpp>
 
-#include <algorithm>
 #include <set>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 #include <unordered_set>
 
 namespace tfpp {
@@ -22,7 +19,7 @@ class ModuleProviders {
   explicit ModuleProviders(const CheckedModule& module) : module_(module) {
     for (const BlockView& settings : module.merged().blocks(grammar::terraform_block.name)) {
       for (const BlockView& required : settings.blocks(grammar::required_providers_block.name)) {
-        for (const ArgumentView& entry : required.arguments()) add_requirement(entry);
+        for (const ArgumentView& entry : required.arguments()) add_aliases(entry);
       }
     }
     std::unordered_set<std::string> own;
@@ -46,12 +43,15 @@ class ModuleProviders {
 
   /// Returns whether `name` has an entry in `required_providers`.
   [[nodiscard]] bool requires_name(const std::string& name) const {
-    return sources_.contains(name);
+    return module_.provider_sources().contains(name);
   }
-  /// Returns the full source address required for a local name, or "" if there is no entry.
+  /// Returns the `ProviderSource::text` required for a local name. It is empty if there is no
+  /// entry, or if the source is computed.
   [[nodiscard]] std::string source(const std::string& name) const {
-    const auto found = sources_.find(name);
-    return found == sources_.end() ? std::string() : found->second;
+    const auto found = module_.provider_sources().find(name);
+    if (found == module_.provider_sources().end() || text::has_template_markers(found->second))
+      return {};
+    return found->second;
   }
   /// Returns the `configuration_aliases`, which callers must pass in.
   [[nodiscard]] const std::set<std::string>& expected() const noexcept { return expected_; }
@@ -69,23 +69,12 @@ class ModuleProviders {
   [[nodiscard]] bool has_empty(const std::string& name) const { return empty_.contains(name); }
 
  private:
-  void add_requirement(const ArgumentView& entry) {
-    const ValueReader source = entry.value["source"];
-    const bool is_reported = source.exists() && source.is_string();
-    const std::string text = is_reported ? source.as_string() : std::string(entry.name);
-    // A computed source is unknown.
-    sources_[std::string(entry.name)] =
-        text::has_template_markers(text) ? std::string() : full_source(text);
+  void add_aliases(const ArgumentView& entry) {
     for (const ValueReader alias : entry.value["configuration_aliases"]) {
       if (!holds_text(alias)) continue;
       const ProviderName provider = provider_name(text_in(alias));
       expected_.insert(joined_name(provider.name, provider.alias));
     }
-  }
-  static std::string full_source(const std::string& source) {
-    const auto slashes = std::count(source.begin(), source.end(), '/');
-    if (slashes == 0) return joined({default_namespace_prefix, source});
-    return slashes == 1 ? joined({default_host_prefix, source}) : source;
   }
   static bool is_empty(const BlockView& block) {
     for (const ArgumentView& argument : block.arguments())
@@ -94,7 +83,6 @@ class ModuleProviders {
   }
 
   const CheckedModule& module_;
-  std::unordered_map<std::string, std::string> sources_{};
   std::set<std::string> expected_{};
   std::set<std::string> passed_on_{};
   std::unordered_set<std::string> configured_{};

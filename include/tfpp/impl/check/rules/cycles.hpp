@@ -9,7 +9,7 @@
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>
-#include <tfpp/impl/language/grammar/registry.hpp>
+#include <tfpp/impl/files/schema/provider_source.hpp>
 #include <tfpp/impl/language/grammar/self_references.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 #include <tfpp/impl/meaning/evaluate/certain_references.hpp>
@@ -143,13 +143,9 @@ class CycleCheck : public RuleCheck {
     return configuration_node(module_.provider_key(provider));
   }
   [[nodiscard]] std::string source_of_provider(std::string_view name) const {
-    for (const BlockView& settings : module_.merged().blocks(grammar::terraform_block.name)) {
-      for (const BlockView& required : settings.blocks(grammar::required_providers_block.name)) {
-        const ValueReader source = required.get(name)["source"];
-        if (source.exists() && source.is_string()) return source.as_string();
-      }
-    }
-    return joined({default_namespace_prefix, name});
+    const auto found = module_.provider_sources().find(std::string(name));
+    if (found != module_.provider_sources().end()) return with_default_host(found->second);
+    return with_default_host(ProviderSource::implied(name).text());
   }
 
   static bool is_of(const BlockView& block, const grammar::BlockType& row) noexcept {

@@ -5,7 +5,7 @@
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/check/module/overrides.hpp>
 #include <tfpp/impl/check/module/report.hpp>
-#include <tfpp/impl/language/grammar/registry.hpp>
+#include <tfpp/impl/files/schema/provider_source.hpp>
 
 #include <string>
 #include <string_view>
@@ -82,8 +82,7 @@ class PassedProviderCheck {
   void report_undeclared(const BlockView& call, const ObjectMember& member,
                          const ProviderName& name, const std::string& full) {
     const std::string source = providers_.source(std::string(name.name));
-    const bool is_default =
-        source.empty() || source == joined({default_namespace_prefix, name.name});
+    const bool is_default = source.empty() || source == ProviderSource::implied(name.name).text();
     problems_.add(
         {rules::undeclared_provider,
          joined({"The module \"", call.label(0), "\" does not declare the provider ", full,
@@ -101,18 +100,19 @@ class PassedProviderCheck {
     const std::string expected = source_of(providers_, std::string(name.name), is_whole_);
     const std::string source = source_of(parent_providers_, given, is_parent_whole_);
     if (expected.empty() || source.empty() || expected == source) return;
-    problems_.add({rules::mismatching_provider,
-                   joined({"The provider ", given, " is ", source, " here, but ", name.name,
-                           " in the module \"", call.label(0), "\" is ", expected,
-                           ". Pass a configuration of that provider."})},
-                  part_of(member.value));
+    problems_.add(
+        {rules::mismatching_provider,
+         joined({"The provider ", given, " is ", with_default_host(source), " here, but ",
+                 name.name, " in the module \"", call.label(0), "\" is ",
+                 with_default_host(expected), ". Pass a configuration of that provider."})},
+        part_of(member.value));
   }
 
   /// Returns a provider's source, or an empty string if a file that was not loaded may declare it.
   static std::string source_of(const ModuleProviders& providers, const std::string& name,
                                bool is_whole) {
     std::string source = providers.source(name);
-    if (source.empty() && is_whole) source = joined({default_namespace_prefix, name});
+    if (source.empty() && is_whole) source = ProviderSource::implied(name).text();
     return source;
   }
 

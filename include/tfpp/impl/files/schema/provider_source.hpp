@@ -3,6 +3,7 @@
 
 #include <tfpp/diagnostic/finding.hpp>
 #include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/impl/language/grammar/registry.hpp>
 
 #include <optional>
 #include <string>
@@ -48,6 +49,11 @@ struct ProviderSource {
     return host.empty() || host == "registry.terraform.io" || host == "registry.opentofu.org";
   }
 };
+
+/// Returns a `ProviderSource::text` for a message, with Terraform's registry if it has no host.
+inline std::string with_default_host(const std::string& source) {
+  return source.starts_with('/') ? std::string(default_host_prefix) + source.substr(1) : source;
+}
 
 }  // namespace detail
 }  // namespace v1

@@ -11,8 +11,6 @@ namespace detail {
 
 /// What Terraform puts before a provider source that has no host.
 inline constexpr std::string_view default_host_prefix = "registry.terraform.io/";
-/// What Terraform puts before a provider source that has neither a host nor a namespace.
-inline constexpr std::string_view default_namespace_prefix = "registry.terraform.io/hashicorp/";
 
 /// Returns whether a provider needs no configuration, and so is often used without being declared.
 constexpr bool is_utility_provider(std::string_view name) noexcept {
