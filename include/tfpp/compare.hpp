@@ -49,6 +49,8 @@ auto with_conformed(const Document& a, const Document& b, const CompareOptions& 
 
 bool equal_documents(const Document& a, const Document& b, bool with_comments);
 bool equal_bodies(const BodyStore& a, const BodyStore& b, bool with_comments);
+/// Like `equal_bodies`, but ignores the type and the labels.
+bool equal_items(const BodyStore& a, const BodyStore& b, bool with_comments);
 bool equal_values(const StoredValue& a, const StoredValue& b);
 }  // namespace detail
 
@@ -107,6 +109,11 @@ struct Equality {
     return equal_bodies(a, b, CompareOptions().comments);
   }
   static bool of_values(const StoredValue& a, const StoredValue& b) { return equal_values(a, b); }
+  static bool of_views(const T& a, const T& b) {
+    if (!a || !b) return !a && !b;
+    return a.type() == b.type() && a.labels() == b.labels() &&
+           equal_items(a.store(), b.store(), CompareOptions().comments);
+  }
 };
 
 }  // namespace detail

@@ -90,6 +90,11 @@ template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const Address& address) {
   return detail::write_text(stream, address.text());
 }
+/// Prints a block as JSON, or `no block` if the view is absent.
+template <detail::TextStream Stream, std::same_as<BlockView> T>
+Stream& operator<<(Stream& stream, const T& view) {
+  return detail::write_text(stream, view ? detail::body_text(view.store()) : "no block");
+}
 /// Prints the source and target of a reference, such as `aws_instance.web, tags.Name: var.env`.
 template <detail::TextStream Stream, std::same_as<BlockReference> T>
 Stream& operator<<(Stream& stream, const T& reference) {

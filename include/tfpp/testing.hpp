@@ -25,6 +25,7 @@
 #include <tfpp/check.hpp>
 #include <tfpp/diff.hpp>
 #include <tfpp/load_directory.hpp>
+#include <tfpp/ostream.hpp>
 #include <tfpp/testing/blocks.hpp>
 #include <tfpp/testing/diagnostics.hpp>
 #include <tfpp/testing/golden.hpp>

@@ -7,6 +7,7 @@
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/view/value_reader.hpp>
 
+#include <concepts>
 #include <cstddef>
 #include <source_location>
 #include <string>
@@ -135,6 +136,13 @@ class BlockView {
   [[nodiscard]] B copy() const {
     if (!exists()) throw Error("cannot copy a block that does not exist");
     return detail::typed_block<B>(store().with_moving_comments());
+  }
+
+  /// Returns whether two blocks are equivalent to Terraform, or both absent. Requires
+  /// <tfpp/compare.hpp>; see `equal` there.
+  template <std::same_as<BlockView> A, std::same_as<BlockView> B>
+  friend bool operator==(const A& a, const B& b) {
+    return detail::RequiredEquality<A>::type::of_views(a, b);
   }
 
   /// Internal. Returns an untyped copy of the block.

@@ -37,7 +37,10 @@ TFPP_INLINE bool equal_documents(const Document& a, const Document& b, bool with
 
 TFPP_INLINE bool equal_bodies(const BodyStore& a, const BodyStore& b, bool with_comments) {
   if (a.is_block() != b.is_block()) return false;
-  if (a.is_block() && !same_labels(a.node(), b.node())) return false;
+  return (!a.is_block() || same_labels(a.node(), b.node())) && equal_items(a, b, with_comments);
+}
+
+TFPP_INLINE bool equal_items(const BodyStore& a, const BodyStore& b, bool with_comments) {
   BodyParts x(with_comments);
   BodyParts y(with_comments);
   x.add_items(a.items(), a.row());
