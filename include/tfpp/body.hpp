@@ -148,7 +148,7 @@ class FluentBody : public detail::BodyStore {
   }
 
   /// Sets each of the `members` of a map, a struct or a JSON object as an ordinary argument. Unlike
-  /// `set`, it takes names from untrusted data.
+  /// `set`, it takes names from untrusted data. Objects replace loaded blocks of their name.
   ///
   ///     .set_arguments(std::map<std::string, int>{{"size", 8}})  // "size": 8
   ///
@@ -382,6 +382,7 @@ class FluentBody : public detail::BodyStore {
   using BodyStore::add_block_to_list;
   using BodyStore::add_blocks;
   using BodyStore::add_items;
+  using BodyStore::add_meta_block;
   using BodyStore::add_to_list;
   using BodyStore::append_items;
   using BodyStore::change_or_restore;
@@ -398,6 +399,7 @@ class FluentBody : public detail::BodyStore {
   using BodyStore::referred_label;
   using BodyStore::replace_items;
   using BodyStore::row;
+  using BodyStore::set_data;
   using BodyStore::set_once;
   using BodyStore::set_ordinary;
   using BodyStore::take_comments;

@@ -25,7 +25,7 @@ UNWANTED = {"tfpp": ["algorithm", "filesystem", "functional", "map", "memory", "
             "project": ["algorithm", "filesystem", "memory", "ranges"]}
 # The kilobytes of code in the unoptimized object of a program in benchmarks/compile.
 COMPILED_CODE = {"quickstart": 15, "verify": 8, "unit_test": 32}
-HEADER_ONLY_CODE = {"quickstart": 361, "verify": 1130}
+HEADER_ONLY_CODE = {"quickstart": 368, "verify": 1130}
 # The functions in such an object. Names that share their code, as constructors do, count once.
 HEADER_ONLY_FUNCTIONS = {"no_calls": 150, "predicate": 11700}
 # What a header-only program must not compile, because it does not call it.

@@ -150,8 +150,8 @@ BOOST_AUTO_TEST_CASE(a_rule_added_to_a_list_gets_its_nulls) {
   BOOST_TEST(written(Resource(listed).block(
                  "ingress", {{"from_port", 1}, {"to_port", 1}, {"protocol", "tcp"}})) ==
              written(Resource(listed).block_in_list("ingress", complete_rule(1))));
-  BOOST_TEST(
-      says(written(Resource(listed).block("ingress", {{"form_port", 1}})), {R"({"form_port":1})"}));
+  BOOST_TEST(says(written(Resource(listed).block("ingress", {{"form_port", 1}})),
+                  {once(R"({"form_port":1})")}));
   BOOST_TEST(written(group().set("ingress", List{}).block("ingress", {{"from_port", 1}})) ==
              written(group().block("ingress", {{"from_port", 1}})));
 }
@@ -223,9 +223,9 @@ BOOST_AUTO_TEST_CASE(the_option_follows_the_schemas_of_other_providers) {
 BOOST_AUTO_TEST_CASE(a_comment_on_a_rule_never_becomes_a_member) {
   const Schemas schemas = schemas_with(
       "aws_security_group", std::string(R"({"attributes":{)") + ingress_attribute + "}}");
-  const auto rule = Body{{"from_port", 22}}.comment("Admins only.");
+  const auto rule = complete_rule(22).comment("Admins only.");
   const Document plain = Document().add(group().block("ingress", rule));
-  auto edited = group().block_in_list("ingress", {{"from_port", 22}});
+  auto edited = group().block_in_list("ingress", complete_rule(22));
   edited.edit_blocks("ingress", [](Body& body) { body.comment("Admins only."); });
   for (const Document& doc :
        {Document().add(group().block_in_list("ingress", rule)), Document().add(edited),

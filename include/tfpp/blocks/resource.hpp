@@ -73,7 +73,8 @@ class ProviderObject : public FluentBody<Derived>,
   /// @throws Error if there is already a `lifecycle` block, or if a setting is not allowed for this
   ///   kind of object.
   Derived& lifecycle(const Lifecycle& lifecycle) TFPP_LIFETIMEBOUND {
-    return this->block(lifecycle);
+    detail::store_of(*this).add_meta_block(lifecycle);
+    return static_cast<Derived&>(*this);
   }
   /// @cond
   TFPP_MISTAKE("write lifecycle(Lifecycle().prevent_destroy(true))",

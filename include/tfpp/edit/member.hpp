@@ -26,7 +26,8 @@ std::optional<std::string> set_inside(BodyStore& body, std::string_view path,
 /// in the size of the block.
 ///
 /// The path may lead through nested blocks, and may be any that `for_each_value` reports. A block
-/// needs no index if it is the only one of its type.
+/// needs no index if it is the only one of its type, whether it was built or loaded. If the path
+/// ends with the index of a block, an object replaces that block and an empty optional removes it.
 ///
 ///     r.set_in("tags.Name", "web");      // "tags": {"Name": "web"}
 ///     r.set_in("tags[\"a.b\"]", 1);      // "tags": {"Name": "web", "a.b": 1}

@@ -28,7 +28,63 @@ inline std::string_view provided_type(BlockRef block) noexcept {
 /// Returns the position of `nested`, which is in a block at the position `outer`.
 inline AttributeBlocks attributes_of(BlockRef nested, const AttributeBlocks& outer) {
   if (nested.label_count() == 2) return attributes_of(nested);
-  return nested.row() == grammar::dynamic_content_block ? outer : outer[provided_type(nested)];
+  if (nested.row() == grammar::dynamic_content_block) return outer;
+  return outer.block(provided_type(nested));
+}
+
+/// Does what `attributes_of` does for a writer, which mostly meets one type several times in a row.
+class AttributeLookup {
+ public:
+  /// A position directly in the resource.
+  struct Inner {
+    AttributeBlocks at;
+    /// The least number of members that a version has.
+    std::size_t fewest_members;
+  };
+
+  const AttributeBlocks& operator()(BlockRef block) {
+    const std::string_view type = block.row() == grammar::resource_block ? block.label(0) : "";
+    if (type.empty() || !text::same_name(type, resource_type_)) look_up(block, type);
+    return attributes_;
+  }
+
+  /// Returns the position of `name` in the last resource, or null if that is empty.
+  [[nodiscard]] const Inner* find(std::string_view name) const noexcept {
+    for (const Inner& inner : inner_)
+      if (text::same_name(inner.at.name(), name)) return &inner;
+    return nullptr;
+  }
+
+ private:
+  TFPP_NOINLINE void look_up(BlockRef block, std::string_view type) {
+    resource_type_.clear();
+    resource_type_ += type;
+    attributes_ = attributes_of(block);
+    inner_.clear();
+    for (AttributeBlocks at = attributes_.first_inside(); !at.empty(); at = attributes_.after(at))
+      inner_.push_back({at, at.fewest_members()});
+  }
+
+  std::string resource_type_{};
+  AttributeBlocks attributes_{};
+  PlainArray<Inner> inner_{};
+};
+
+/// Returns whether `object` has all members of the attribute at `at`, so that a list accepts it.
+/// Where versions differ, it may have those of an older one by chance. Only a null shows that the
+/// program has completed it on purpose.
+inline bool has_all_members(ValueRef object, const AttributeBlocks& at) noexcept {
+  bool has_null = false;
+  for (const ValueRef part : object.parts()) has_null = has_null || part.is_null();
+  if (at.is_implied()) return has_null;
+  for (std::string_view versions = at.members(); !versions.empty();) {
+    std::string_view members = take_version(versions);
+    if (members == "*") continue;
+    while (object.member(grammar::take_word(members)))
+      if (members.empty()) return true;
+    if (!has_null) break;
+  }
+  return false;
 }
 
 }  // namespace detail

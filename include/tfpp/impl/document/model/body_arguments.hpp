@@ -5,6 +5,7 @@
 #include <tfpp/impl/document/model/argument_encoder.hpp>
 #include <tfpp/impl/document/model/body_errors.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
+#include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/document/tape/value_comments.hpp>
 #include <tfpp/model/name.hpp>
 
@@ -57,8 +58,10 @@ inline void replace_argument(BodyStorage& body, ArgumentRef existing, const Name
   if (name.is_listed()) body.require_validation();
   // Editing part of a value that was loaded from JSON does not decide that it is an argument.
   const bool stays_undecided = where.line() == 0 && !existing.is_decided();
+  const bool stays_data = where.line() == 0 && existing.is_from_data();
   body.note_depth(append_checked_argument(tape, body.row(), name.key(), name.is_listed(), value,
                                           body.items_offset(), stays_undecided ? nullptr : &where));
+  if (stays_data) TapeBuilder(tape).mark_may_be_blocks(last);
   if (const CommentCode* const code = body.comment_code()) return code->replace(body, place, last);
   body.move_last_to(place, last);
 }
@@ -146,6 +149,15 @@ TFPP_NOINLINE inline void set_argument(BodyStorage& body, const Name& name, cons
   if (!append_simple_argument(body.open_tape(), key, value, where))
     return add_new_argument(body, name, value, where);
   body.commit_new_argument(key);
+}
+
+/// Sets an argument to a member of data. See `ArgumentRef::is_from_data`.
+inline void set_from_data(BodyStorage& body, const Name& name, ValueRef value,
+                          std::source_location where) {
+  set_argument(body, name, Stored{value}, where);
+  if (!value.is_compound()) return;
+  TapeBuilder(body.open_tape())
+      .mark_may_be_blocks(body.tape().offset_of(body.argument(name.key())));
 }
 
 /// Sets the arguments of a braced list. Throws `Error` if one is already set.

@@ -33,12 +33,13 @@ inline const grammar::BlockType& place_nested(const grammar::BlockType& parent, 
 inline void nest_body(BodyStorage& parent, const Name& type, Labels labels, const BodyStorage& body,
                       const std::source_location& where);
 
-/// Returns the first object of `list` if it has a member for each of `items`, or else a null
-/// cursor. Terraform would ignore a misspelled member of an object that is otherwise complete.
-inline ValueRef model_for(Items items, ValueRef list) noexcept {
+/// Returns the first object of `list` if it is complete and has a member for each of `items`, or
+/// else a null cursor. Terraform would ignore a misspelled member of an otherwise complete object.
+inline ValueRef model_for(Items items, ValueRef list, const AttributeBlocks& at) noexcept {
   const ValueRef first = list.elements().front();
+  if (!first || !has_all_members(first, at)) return {};
   for (const ItemRef item : items)
-    if (first && !item.as_comment() && !first.member(item.name())) return {};
+    if (!item.as_comment() && !first.member(item.name())) return {};
   return first;
 }
 
@@ -61,7 +62,8 @@ inline bool extend_argument(BodyStorage& parent, const Name& type, Labels labels
   }
   const ValueRef value = existing.value();
   if (!value.is_null() && !may_be_blocks(value)) fail_argument_exists(type.view());
-  const bool is_attribute = !is_list && attributes_of(parent.block())[type.view()].is_attribute();
+  const AttributeBlocks position = attributes_of(parent.block())[type.view()];
+  const bool is_attribute = !is_list && position.is_attribute();
   if (is_attribute && value.empty()) {
     // A block that throws must do so before the argument is gone.
     BodyStorage trial(parent.row());
@@ -82,7 +84,7 @@ inline bool extend_argument(BodyStorage& parent, const Name& type, Labels labels
   parent.note_comments(body.comment_code());
   const CommentCode* const code =
       parent.generates_blocks() && !is_data ? nullptr : parent.comment_code();
-  const ValueRef model = is_attribute ? model_for(items, value) : ValueRef();
+  const ValueRef model = is_attribute ? model_for(items, value, position) : ValueRef();
   const auto meaning = is_data ? BodyObject::Meaning::data : BodyObject::Meaning::unknown;
   const Value extended(ExtendedBlocks{value, is_list, labels, {items, code, meaning, model}});
   replace_argument(parent, existing, type, extended);
@@ -189,10 +191,11 @@ inline void nest_arguments(BodyStorage& parent, const Name& type, Labels labels,
   nest_indirectly(parent, type, labels, arguments, where);
 }
 
-/// Adds one nested block for `value`, an object, or for each object in a list.
+/// Adds one nested block for `part` of `value`, an object, or for each object in a list.
 inline void nest_objects(BodyStorage& parent, const Name& type, Labels labels,
-                         const StoredValue& value, const std::source_location& where) {
-  const NodeRange<ValueRef> objects = value.node().elements_or_self();
+                         const StoredValue& value, ValueRef part,
+                         const std::source_location& where) {
+  const NodeRange<ValueRef> objects = part.elements_or_self();
   change_or_undo(parent, type.view(), [&] {
     for (const ValueRef object : objects) {
       if (!object.is_object())
@@ -204,7 +207,7 @@ inline void nest_objects(BodyStorage& parent, const Name& type, Labels labels,
   for (const ValueRef object : objects) {
     BodyStorage body;
     for (const MemberRef member : object.members())
-      set_argument(body, Name(member.key.text()), Stored{member.value}, no_location);
+      set_from_data(body, Name(member.key.text()), member.value, no_location);
     if (const CommentCode* const code = code_of(comments_of(value)))
       code->place_on_body(body, value, object);
     nest_body(parent, type, labels, body, where);
@@ -212,7 +215,9 @@ inline void nest_objects(BodyStorage& parent, const Name& type, Labels labels,
 }
 
 /// Adds a copy of a separately built block.
-inline void nest_block(BodyStorage& parent, const BodyStorage& nested) {
+/// @param extend `extend_argument`, or null if no argument can have the block's name
+inline void nest_block(BodyStorage& parent, const BodyStorage& nested,
+                       decltype(&extend_argument) extend) {
   const BlockRef block = nested.block();
   const std::string_view type = block ? block.type() : "";
   change_or_undo(parent, type, [&] {
@@ -227,8 +232,8 @@ inline void nest_block(BodyStorage& parent, const BodyStorage& nested) {
     // A built-in block type is allowed only where the grammar lists it.
     if (!keeps_row && grammar::unlisted_block(outer) == row) fail_unknown(outer, "block", type);
     if (!keeps_row) check_labels(row, type, labels);
-    if (parent.index().may_hold(name.key()) && extend_argument(parent, name, labels, nested))
-        [[unlikely]]
+    if (extend != nullptr && parent.index().may_hold(name.key()) &&
+        extend(parent, name, labels, nested, /*is_list=*/false)) [[unlikely]]
       return;
     const std::size_t at = parent.tape().size();
     parent.open_tape().append(nested.tape().items());

@@ -91,6 +91,9 @@ class BodyStore : public ExpressionOperators {
   /// Sets the arguments of a braced list. Throws `Error` if one is already set.
   void set_once(std::initializer_list<MemberView> arguments);
 
+  /// Like `set`, for a value that may stand for nested blocks. It must not be a part of this body.
+  void set_data(const Name& name, ValueRef value);
+
   /// See `FluentBody::set_arguments`.
   void set_ordinary(const ValueView& members, std::source_location where);
 
@@ -140,6 +143,8 @@ class BodyStore : public ExpressionOperators {
 
   /// Adds a copy of a separately built block.
   void add_block(const BodyStore& block);
+  /// Does so for a block such as `lifecycle`, whose name no argument can have. It compiles less.
+  void add_meta_block(const BodyStore& block);
 
   /// Appends `body` to the list argument that represents the nested blocks of `type`. Creates the
   /// argument if necessary.

@@ -11,7 +11,6 @@
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/language/hcl/text.hpp>
 
-#include <charconv>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -49,6 +48,12 @@ inline void append_to_path(std::string& path, std::string_view key, bool is_expr
 inline void append_to_path(std::string& path, ValueRef key) {
   const std::string_view name = marked_name(key);
   name.empty() ? append_to_path(path, key.text(), key.is_expression()) : append_to_path(path, name);
+}
+
+/// Appends the value of a `"//"` member as a comment of its block, for `JsonComments`.
+inline void append_json_comment(Tape& out, ValueRef value) {
+  if (!value.is_text()) return append_comment(out, value, CommentOrigin::json);
+  append_comment(out, value.text(), Attachment::block, {CommentOrigin::json});
 }
 
 /// Returns what would be the path in a line `path: text`. It is empty for any other line.
@@ -145,58 +150,6 @@ class CommentSlots {
   std::size_t position_ = 0;
   std::string path_{};
 };
-
-/// Returns the part of `compound` that the next step of `path` names, or a null cursor.
-/// @param done the part of `path` that leads to `compound`; the step is appended
-/// @param position advances over the earlier parts
-inline ValueRef take_step(ValueRef compound, std::string_view path, std::string& done,
-                          std::size_t& position) {
-  const std::size_t size = done.size();
-  const std::string_view rest = path.substr(size + 1);
-  const auto is_reached = [&] {
-    if (path.starts_with(done) && first_name_of(path.substr(done.size())).empty()) return true;
-    done.resize(size);
-    return false;
-  };
-  std::size_t index = 0;
-  std::from_chars(rest.data(), rest.data() + rest.size(), index);
-  std::size_t skipped = 0;
-  for (const ValueRef element : compound.elements()) {
-    if (skipped++ == index) {
-      done.append("[").append(std::to_string(index)) += ']';
-      return is_reached() ? element : ValueRef();
-    }
-    position += 1 + positions_in(element);
-  }
-  // Spelling each key would take most of the time.
-  const std::string_view plain = rest.substr(rest.starts_with('"') ? 1 : 0);
-  const bool has_escapes = plain.find_first_of("\\{") != std::string_view::npos;
-  for (const auto [key, value] : compound.members()) {
-    const std::string_view name = key.text();
-    const bool may_match =
-        name.empty() || (name.size() <= plain.size() && plain[name.size() - 1] == name.back() &&
-                         plain.starts_with(name));
-    if (may_match || has_escapes || key.is_expression()) {
-      append_to_path(done, key);
-      if (is_reached()) return value;
-    }
-    position += value.is_compound() ? 1 + positions_in(value) : 1;
-  }
-  return {};
-}
-
-/// Returns the slot above or after the item at `path`, which starts with the name of `argument`.
-/// Its item is null if there is none.
-inline CommentSlot slot_at(ArgumentRef argument, std::string_view path, CommentPlace place) {
-  CommentSlot slot{argument.value(), place, 0, path, /*is_outside=*/true};
-  for (std::string done(argument.name()); slot.item && done.size() < path.size(); ++slot.position) {
-    slot.item = take_step(slot.item, path, done, slot.position);
-    slot.is_outside = false;
-  }
-  if (slot.is_outside || !slot.item) return slot;
-  slot.position = slot.ends_line() ? slot.position + positions_in(slot.item) : slot.position - 1;
-  return slot;
-}
 
 }  // namespace detail
 }  // namespace v1

@@ -6,6 +6,8 @@
 #include <tfpp/impl/document/model/body_errors.hpp>
 #include <tfpp/impl/document/model/body_store.hpp>
 #include <tfpp/impl/document/model/comment_functions.hpp>
+#include <tfpp/impl/document/model/item_paths.hpp>
+#include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/model/commented.hpp>
 
 #include <cstddef>
@@ -57,9 +59,12 @@ inline void comment_on_brace(BodyStorage& body, bool is_opening, std::string_vie
 /// Adds a comment to an argument of `body`, or to a part of one. Returns whether `path` names one.
 inline bool comment_on_argument(BodyStorage& body, std::string_view path, CommentPlace place,
                                 std::string_view text) {
-  const ArgumentRef argument = body.argument(text::KeyText::from_text(first_name_of(path)));
+  StepScanner steps(path);
+  const ArgumentRef argument = body.argument(text::KeyText::from_text(steps.next().text));
   if (!argument) return false;
-  const CommentSlot slot = slot_at(argument, path, place);
+  SlotFinder finder(argument,
+                    grammar::unlisted_block(body.row()) != nullptr && is_open_to_blocks(argument));
+  const CommentSlot slot = finder.find(steps, place);
   if (!slot.item) return false;
   Tape added;
   append_comment(added, slot, text);
@@ -85,23 +90,39 @@ inline bool comment_on_argument(BodyStorage& body, std::string_view path, Commen
 
 TFPP_INLINE void BodyStore::comment_on(std::string_view path, CommentPlace place,
                                        std::string_view text) {
-  const std::size_t dot = path.find('.');
-  // Both may be parts of this body.
-  const std::string type(path.substr(0, dot));
-  const BlockRef nested = storage_.first_block(type);
-  if (dot != std::string_view::npos && nested && nested.label_count() == 0 &&
-      !items().after(nested).block(type))
-    return edit_block(type, no_location,
-                      [&](BodyStore& body) { body.comment_on(path.substr(dot + 1), place, text); });
+  StepScanner steps(path);
+  if (const BlockRef nested = take_block(items(), steps).selected) {
+    // It may be a part of this body.
+    const std::string type(nested.type());
+    return change_or_undo(storage_, type, [&] {
+      BodyStore inner = copy_of(nested.row(), {}, nested.items());
+      if (!steps.at_end()) {
+        inner.comment_on(steps.rest(), place, text);
+      } else if (fitting_place(place, text) == CommentPlace::above) {
+        inner.comment(text);
+      } else {
+        inner.comment_on("}", place, text);
+      }
+      Tape changed;
+      TapeBuilder(changed).open_like(nested);
+      changed.append(inner.items());
+      TapeBuilder(changed).close_block(0);
+      storage_.splice(tape().offset_of(nested), nested.byte_size(), changed);
+      storage_.note_comments(&comment_code());
+    });
+  }
   change_or_undo(storage_, {}, [&] {
     if (place == CommentPlace::after && (path == "{" || path == "}"))
       return comment_on_brace(storage_, path == "{", text);
     if (comment_on_argument(storage_, path, fitting_place(place, text), text)) return;
-    fail({"cannot comment on \"", excerpt(path, 0), "\": ",
-          nested ? "to comment on a nested block, call comment on its Body"
-          : place == CommentPlace::above
-              ? "there is no such item; set it first, and write comment_above(text, \"name\")"
-              : "there is no such item; set it first, and write comment_after(\"name\", text)"});
+    std::string_view advice =
+        "there is no such item; set it first, and write comment_after(\"name\", text)";
+    if (storage_.first_block(first_name(path))) {
+      advice = "to comment on a nested block, call comment on its Body, or give its index";
+    } else if (place == CommentPlace::above) {
+      advice = "there is no such item; set it first, and write comment_above(text, \"name\")";
+    }
+    fail({"cannot comment on \"", excerpt(path, 0), "\": ", advice});
   });
 }
 

@@ -14,12 +14,6 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Appends the value of a `"//"` member as a comment of its block, for `JsonComments`.
-inline void append_json_comment(Tape& out, ValueRef value) {
-  if (!value.is_text()) return append_comment(out, value, CommentOrigin::json);
-  append_comment(out, value.text(), Attachment::block, {CommentOrigin::json});
-}
-
 /// Gives each line `path: text` of a `"//"` to the item that it names, as the builder would have.
 ///
 /// The writer lists the lines in the order of native syntax, so that order tells their places:

@@ -251,7 +251,15 @@ class ArgumentRef : public ItemRef {
   [[nodiscard]] bool is_never_blocks() const noexcept { return has(ArgumentFlag::never_blocks); }
   /// Returns whether a schema says that native syntax may spell the value as nested blocks.
   [[nodiscard]] bool has_block_syntax() const noexcept {
-    return has(ArgumentFlag::has_block_syntax);
+    return has(ArgumentFlag::may_be_blocks) && has(ArgumentFlag::is_known);
+  }
+  /// Returns whether a schema or native syntax says that this is an argument.
+  [[nodiscard]] bool is_known() const noexcept {
+    return has(ArgumentFlag::is_known | ArgumentFlag::never_blocks);
+  }
+  /// Returns whether the argument was a member of data, from which nothing else is known.
+  [[nodiscard]] bool is_from_data() const noexcept {
+    return has(ArgumentFlag::may_be_blocks) && !is_known();
   }
   /// Returns whether C++ code, a schema or native syntax made this an argument. If not, it came
   /// from JSON, where it may stand for nested blocks.

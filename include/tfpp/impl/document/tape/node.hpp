@@ -74,8 +74,9 @@ struct NameFlag {
   static constexpr std::uint8_t is_ascii = 128;
 };
 struct ArgumentFlag {
-  /// A schema says that native syntax may spell the value as nested blocks.
-  static constexpr std::uint8_t has_block_syntax = 4;
+  /// With `is_known`, a schema says that native syntax may spell the value as nested blocks.
+  /// Without it, the value is a member of data, which cannot say what is a block.
+  static constexpr std::uint8_t may_be_blocks = 4;
   /// The name is followed by the `std::source_location` of the call that set the argument.
   static constexpr std::uint8_t has_location = 16;
   /// A schema defines the name as an argument, even if Terraform also accepts blocks for it.

@@ -77,13 +77,15 @@ class TapeBuilder {
   }
   /// Records that a schema defines the argument at `at`, and whether it accepts blocks for it.
   void mark_known(std::size_t at, bool accepts_blocks) noexcept {
+    if (tape_.cursor<ArgumentRef>(at).is_from_data())
+      remove_flag(tape_.bytes_at(at), ArgumentFlag::may_be_blocks);
     add_flag(tape_.bytes_at(at),
              accepts_blocks ? ArgumentFlag::is_known : ArgumentFlag::never_blocks);
   }
 
-  /// See `ArgumentRef::has_block_syntax`.
-  void mark_block_syntax(std::size_t at) noexcept {
-    add_flag(tape_.bytes_at(at), ArgumentFlag::has_block_syntax);
+  /// See `ArgumentFlag::may_be_blocks`.
+  void mark_may_be_blocks(std::size_t at) noexcept {
+    add_flag(tape_.bytes_at(at), ArgumentFlag::may_be_blocks);
   }
 
   // Blocks.

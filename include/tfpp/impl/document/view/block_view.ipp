@@ -213,7 +213,7 @@ TFPP_INLINE detail::BodyStore BlockView::store() const {
     } else if (value.is_compound() && grammar::find_block(row(), name) == grammar::dynamic_block) {
       add_generators(body, value);
     } else if (!body.find_value(name)) {
-      body.set(name, Stored{value});
+      body.set_data(name, value);
     } else {
       // A repeated name stands for more blocks.
       for (const ValueRef more : value.elements_or_self())

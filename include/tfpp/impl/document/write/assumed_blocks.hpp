@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/impl/document/model/generated_order.hpp>
-#include <tfpp/impl/document/tape/value_comments.hpp>
 #include <tfpp/impl/document/write/block_likeness.hpp>
 
 #include <string_view>
@@ -20,31 +19,15 @@ inline bool is_undecided(BlockRef block, ArgumentRef argument) noexcept {
          needs_schema(block, argument);
 }
 
-/// Converts a JSON value that stands for blocks into block nodes. Their arguments are undecided in
-/// turn.
+/// Makes blocks as `BlocksOfValue` does, and gives the lines of each `"//"` to their items.
 class BlockExpansion {
  public:
-  /// @param argument an argument of `block` whose likeness is not `impossible`. Its comments stay
-  ///   with their items.
+  /// @param argument an argument of `block` whose likeness is not `impossible`
   BlockExpansion(BlockRef block, const CommentedItem& argument);
 
   [[nodiscard]] Items items() const noexcept { return tape_.items(); }
 
  private:
-  void append_blocks(const grammar::BlockType& row, std::string_view type, Labels labels,
-                     ValueRef value);
-
-  /// @param list the list that `body` starts, or a null cursor
-  void append_block(const grammar::BlockType& row, std::string_view type, Labels labels,
-                    ValueRef body, ValueRef list);
-
-  /// @param body an object, or a list of objects that form one body
-  void append_items(const grammar::BlockType& row, ValueRef body);
-
-  void append_comments_on(ValueRef part, CommentPlace place, Attachment attachment);
-
-  ValueRef root_;
-  ValueComments comments_;
   Tape tape_{};
 };
 

@@ -3,6 +3,8 @@
 
 #include <tfpp/impl/document/model/attribute_positions.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
+#include <tfpp/impl/document/write/data_blocks.hpp>
+#include <tfpp/impl/document/write/plain_json_writer.hpp>
 
 #include <cstddef>
 #include <string>
@@ -12,52 +14,85 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// For an attribute that looks like a block, JSON has a `dynamic` block with one element in place
-/// of each block. Unlike a list, that needs no nulls, and Terraform rejects a misspelled member:
-///
-///     "dynamic": {"ingress": {"for_each": [0], "iterator": "tfpp_once", "content": {...}}}
-///
-/// This iterator hides no other name, and tells the loader that a plain block was meant.
-inline constexpr std::string_view once_iterator = "tfpp_once";
-
 inline bool is_generated_once(BlockRef block) noexcept {
   const ValueRef iterator = is_dynamic_block(block) ? block.items().value("iterator") : ValueRef();
   return iterator && iterator.text() == once_iterator;
 }
 
-/// Gives nested blocks that form, unless their JSON is a valid list of complete objects anyway.
+/// Gives nested blocks the form of `once_iterator`, unless their JSON is a valid list of complete
+/// objects anyway.
 class OnceSpelling {
  public:
   /// @param lists_single_block whether the writer puts a single nested block in an array
   explicit OnceSpelling(bool lists_single_block) noexcept
       : shortest_list_(lists_single_block ? 1 : 2) {}
 
-  /// Returns whether `append` may change `block`, which is at the position `at`.
-  [[nodiscard]] bool may_change(BlockRef block, const AttributeBlocks& at) const {
-    for (AttributeBlocks inner = at.first_inside(); !inner.empty(); inner = at.after(inner))
-      if (!inner.first_inside().empty() || needs_form(block, inner)) return true;
-    return false;
+  /// Lists the types of the blocks in a resource that need the form. Returns false if that is not
+  /// all, because the resource has data that must become blocks, or may need the form further down.
+  /// One pass instead of several saves 10 % of the benchmark's instructions.
+  /// @param positions has found `at` for `resource`
+  TFPP_FLATTEN bool survey(BlockRef resource, const AttributeBlocks& at,
+                           const AttributeLookup& positions, GeneratedTypes& types) const {
+    types.clear();
+    bool needs_closer_look = false;
+    for (const ItemRef item : resource.items()) {
+      if (const ArgumentRef argument = item.as_argument()) {
+        if (!may_hold_objects(argument.value())) continue;
+        const AttributeLookup::Inner* const inner = positions.find(argument.name());
+        if (inner != nullptr && !argument.is_known() &&
+            DataBlocks(Syntax::json).is_rejected(argument.value(), inner->at))
+          return false;
+        continue;
+      }
+      const BlockRef block = item.as_block();
+      const AttributeLookup::Inner* const inner =
+          block ? positions.find(provided_type(block)) : nullptr;
+      if (inner == nullptr) continue;
+      std::size_t count = 0;
+      for (const ItemRef member : block.items()) {
+        if (member.tag() == Tag::block) return false;
+        if (member.as_argument() && may_hold_objects(member.as_argument().value())) return false;
+        ++count;
+      }
+      if (count >= inner->fewest_members || !may_have_form(block)) {
+        needs_closer_look = true;
+      } else if (!is_one_of(types, inner->at.name())) {
+        types.push_back(inner->at.name());
+      }
+    }
+    if (needs_closer_look) list_types(resource, at, types);
+    return true;
   }
 
-  /// Appends a copy of `block` in that spelling.
+  /// Appends a copy of `block` in which all blocks that need the form have it.
   void append(Tape& out, BlockRef block, const AttributeBlocks& at) const {
     finish(out, TapeBuilder(out).open_like(block), block, at);
   }
 
  private:
+  /// Lists the types of the blocks directly in `block` that have a row and need the form.
+  TFPP_NOINLINE void list_types(BlockRef block, const AttributeBlocks& at,
+                                GeneratedTypes& types) const {
+    types.clear();
+    for (AttributeBlocks inner = at.first_inside(); !inner.empty(); inner = at.after(inner))
+      if (needs_form(block, inner)) types.push_back(inner.name());
+  }
+
   /// Appends the items of `block` to the block that is open at the offset `start`, and closes that.
   void finish(Tape& out, std::size_t start, BlockRef block, const AttributeBlocks& at) const {
-    NameNumbers types;
-    for (AttributeBlocks inner = at.first_inside(); !inner.empty(); inner = at.after(inner))
-      if (needs_form(block, inner)) types.add(inner.name());
+    GeneratedTypes types;
+    list_types(block, at, types);
     for (const ItemRef item : block.items()) {
       const BlockRef nested = item.as_block();
       if (!nested) {
         out.append(item);
-      } else if (types.contains(nested.type())) {
-        append_generator(out, nested, at[nested.type()]);
+        continue;
+      }
+      const AttributeBlocks inner = attributes_of(nested, at);
+      if (is_one_of(types, nested.type()) || (inner.is_implied() && may_have_form(nested))) {
+        append_generator(out, nested, inner);
       } else {
-        append(out, nested, attributes_of(nested, at));
+        append(out, nested, inner);
       }
     }
     TapeBuilder(out).close_block(start);
@@ -77,6 +112,11 @@ class OnceSpelling {
     builder.close_block(start);
   }
 
+  static bool may_have_form(BlockRef block) noexcept {
+    return !block.is_known() && block.label_count() == 0 &&
+           block.row() != grammar::dynamic_content_block;
+  }
+
   /// Returns whether `parent` has blocks for `attribute` that do not make a valid list.
   [[nodiscard]] bool needs_form(BlockRef parent, const AttributeBlocks& attribute) const {
     if (!attribute.is_attribute()) return false;
@@ -88,7 +128,7 @@ class OnceSpelling {
         is_list = false;
         continue;
       }
-      if (block.is_known() || block.label_count() != 0) return false;
+      if (!may_have_form(block)) return false;
       ++count;
       is_list = is_list && is_complete(block, attribute);
     }
@@ -104,7 +144,7 @@ class OnceSpelling {
       if (item.tag() != Tag::argument) {
         if (item.as_comment() || is_dynamic_block(item)) return false;
         if (block.items().find(item.name()) != item) continue;
-        if (needs_form(block, attribute[item.name()])) return false;
+        if (needs_form(block, attribute.block(item.name()))) return false;
       }
       length += item.name().size() + 1;
     }
@@ -118,10 +158,8 @@ class OnceSpelling {
     bool has_null = false;
     for (const ArgumentRef argument : items.arguments())
       has_null = has_null || argument.value().is_null();
-    for (std::size_t end = 0; has_null && end != std::string_view::npos;
-         versions.remove_prefix(end + 1)) {
-      end = versions.find('|');
-      std::string_view members = versions.substr(0, end);
+    while (has_null && !versions.empty()) {
+      std::string_view members = take_version(versions);
       while (items.find(grammar::take_word(members)))
         if (members.empty()) return true;
     }

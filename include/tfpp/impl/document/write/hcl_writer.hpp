@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/document.hpp>
+#include <tfpp/impl/document/model/attribute_positions.hpp>
 #include <tfpp/impl/document/write/hcl_value_writer.hpp>
 
 #include <cstddef>
@@ -68,6 +69,7 @@ class HclWriter {
   PlainArray<Entry> entries_{};
   /// The parent of the current block.
   BlockRef around_{};
+  AttributeLookup attributes_{};
 };
 
 }  // namespace detail

@@ -2,8 +2,10 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/write/assumed_blocks.hpp>
 #include <tfpp/impl/document/write/block_check.hpp>
+#include <tfpp/impl/document/write/data_blocks.hpp>
 #include <tfpp/impl/document/write/hcl_writer.hpp>
 #include <tfpp/impl/document/write/item_order.hpp>
 #include <tfpp/impl/document/write/json_writer.hpp>
@@ -52,6 +54,10 @@ TFPP_INLINE void HclWriter::write_document(const Document& document, Output& out
 
 TFPP_INLINE void HclWriter::write_block(BlockRef block) {
   const BlockRef outer = hcl_.block();
+  Tape with_blocks;
+  if (block.label_count() == 2)
+    block = DataBlocks(Syntax::native, JsonComments::attach)
+                .apply(block, attributes_(block), with_blocks);
   Tape respelled;
   if (options_.attributes_as_blocks && !outer)
     block = ListBlocks(respelled).append(block, attributes_of(block));

@@ -5,6 +5,7 @@
 #include <tfpp/impl/document/model/block_tree.hpp>
 #include <tfpp/impl/document/tape/sorted_members.hpp>
 #include <tfpp/impl/document/write/generated_once.hpp>
+#include <tfpp/impl/language/syntax/address/step_scanner.hpp>
 #include <tfpp/write_options.hpp>
 
 #include <cstddef>
@@ -49,11 +50,15 @@ inline void append_name_key(std::string& key, ItemRef item, const NameNumbers& g
 /// Appends a key that puts the lines `path: text` in the order of their sorted items.
 inline void append_path_key(std::string& key, CommentRef comment) {
   const std::string_view path = comment.path();
-  for (std::size_t i = 0; i < path.size(); ++i) {
-    if (path[i] == '"' || path[i] == ']') continue;
-    key += path[i] == '.' || path[i] == '[' ? '\0' : path[i];
+  for (StepScanner steps(path); !steps.at_end();) {
+    const TextStep step = steps.next();
+    std::string_view text = step.text;
+    if (step.kind == TextStep::Kind::quoted_key) text = text.substr(1, text.size() - 2);
+    key += '\0';
     // A longer index is a greater one.
-    if (path[i] == '[' && path[i + 1] != '"') key += static_cast<char>(path.find(']', i) - i);
+    if (step.kind == TextStep::Kind::index) key += static_cast<char>(text.size());
+    key += text;
+    if (!step.is_well_formed()) break;
   }
   const Attachment side = comment.attachment();
   // A comment after an item follows those inside it.

@@ -69,7 +69,9 @@ class JsonValueWriter {
   // Arguments and values.
 
   /// Tries the fast path for a whole body. Writes nothing if it returns false.
-  bool write_plain_body(Items items) { return plain().write_body(out_, items, line_); }
+  bool write_plain_body(Items items, const GeneratedTypes* generated = nullptr) {
+    return plain().write_body(out_, items, line_, generated);
+  }
 
   /// Writes a separator and `argument`.
   void write_argument(ArgumentRef argument, bool first);

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/model/attribute_positions.hpp>
 #include <tfpp/impl/document/model/block_tree.hpp>
 #include <tfpp/impl/document/model/generated_order.hpp>
 #include <tfpp/impl/document/write/json_value_writer.hpp>
-#include <tfpp/impl/language/grammar/attribute_blocks.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -61,8 +61,14 @@ class JsonWriter {
   /// Writes `block`, or a copy of it if JSON needs other items or another order.
   void write_spelled(BlockRef block, bool is_alone);
   void write_as_stored(BlockRef block, bool is_alone);
-  /// Like `attributes_of`, but remembers the result, because resources are grouped by type.
-  const AttributeBlocks& attributes_for(BlockRef block);
+  /// Like `write_spelled`, for a block that has rows in the table of attributes.
+  void write_with_attributes(BlockRef block, const AttributeBlocks& at, bool is_alone);
+  /// Writes a block that needs no other spelling, in the order of the options.
+  /// @param is_copy whether the order that its parent has given to its items may be lost
+  void write_in_order(BlockRef block, bool is_alone, bool is_copy);
+  [[nodiscard]] bool may_write_plainly() const noexcept {
+    return order_ == Order::insertion && !is_general_ && !json_.is_from_native();
+  }
 
   /// Returns whether a reader without schemas could take the block's object for an argument.
   static bool needs_array(BlockRef block) noexcept;
@@ -127,9 +133,9 @@ class JsonWriter {
 
   /// The parent of the current block.
   BlockRef around_{};
-  /// The type of the previous resource, and its position in the table.
-  std::string resource_type_{};
-  AttributeBlocks attributes_{};
+  AttributeLookup attributes_{};
+  /// A member, so that its memory is reused.
+  GeneratedTypes generated_{};
 };
 
 }  // namespace detail

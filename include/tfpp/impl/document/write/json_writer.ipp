@@ -7,6 +7,7 @@
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/comment_lines.hpp>
 #include <tfpp/impl/document/write/block_check.hpp>
+#include <tfpp/impl/document/write/data_blocks.hpp>
 #include <tfpp/impl/document/write/generated_once.hpp>
 #include <tfpp/impl/document/write/item_order.hpp>
 #include <tfpp/impl/document/write/json_writer.hpp>
@@ -76,31 +77,39 @@ TFPP_INLINE void JsonWriter::write_block(BlockRef block) {
 }
 
 TFPP_INLINE void JsonWriter::write_spelled(BlockRef block, bool is_alone) {
-  Tape spelled;
   if (block.label_count() == 2 && !json_.is_for_display()) {
-    const AttributeBlocks& attributes = attributes_for(block);
-    const OnceSpelling once(is_general_ || json_.is_from_native());
-    if (!attributes.empty() && once.may_change(block, attributes)) {
-      once.append(spelled, block, attributes);
-      block = spelled.cursor<BlockRef>();
-    }
+    if (const AttributeBlocks& at = attributes_(block); !at.empty())
+      return write_with_attributes(block, at, is_alone);
   }
-  if (order_ != Order::insertion && (!json_.block() || !spelled.empty())) {
-    Tape ordered;
-    append_in_order(ordered, block, order_);
-    return write_as_stored(ordered.cursor<BlockRef>(), is_alone);
-  }
-  write_as_stored(block, is_alone);
+  write_in_order(block, is_alone, /*is_copy=*/false);
 }
 
-TFPP_INLINE const AttributeBlocks& JsonWriter::attributes_for(BlockRef block) {
-  const std::string_view type = block.row() == grammar::resource_block ? block.label(0) : "";
-  if (type.empty() || !text::same_name(type, resource_type_)) {
-    resource_type_.clear();
-    resource_type_ += type;
-    attributes_ = attributes_of(block);
+TFPP_INLINE void JsonWriter::write_with_attributes(BlockRef block, const AttributeBlocks& at,
+                                                   bool is_alone) {
+  const OnceSpelling once(is_general_ || json_.is_from_native());
+  Tape with_blocks;
+  bool is_surveyed = once.survey(block, at, attributes_, generated_);
+  if (!is_surveyed) {
+    block = DataBlocks(Syntax::json).apply(block, at, with_blocks);
+    is_surveyed = !with_blocks.empty() && once.survey(block, at, attributes_, generated_);
   }
-  return attributes_;
+  if (is_surveyed && generated_.empty())
+    return write_in_order(block, is_alone, !with_blocks.empty());
+  if (is_surveyed && may_write_plainly() && !block.is_in_array()) {
+    if (checks_required_) check_finished(block, json_.block(), around_);
+    if (json_.write_plain_body(block.items(), &generated_)) return;
+  }
+  Tape spelled;
+  once.append(spelled, block, at);
+  write_in_order(spelled.cursor<BlockRef>(), is_alone, /*is_copy=*/true);
+}
+
+TFPP_INLINE void JsonWriter::write_in_order(BlockRef block, bool is_alone, bool is_copy) {
+  if (order_ == Order::insertion || (json_.block() && !is_copy))
+    return write_as_stored(block, is_alone);
+  Tape ordered;
+  append_in_order(ordered, block, order_);
+  write_as_stored(ordered.cursor<BlockRef>(), is_alone);
 }
 
 TFPP_INLINE void JsonWriter::write_as_stored(BlockRef block, bool is_alone) {
@@ -168,9 +177,7 @@ TFPP_INLINE Items JsonWriter::write_plain_items(Items items, bool& first) {
 }
 
 TFPP_INLINE void JsonWriter::write_body(Items items) {
-  if (order_ != Order::insertion || is_general_ || json_.is_from_native() ||
-      !json_.write_plain_body(items))
-    write_any_body(items);
+  if (!may_write_plainly() || !json_.write_plain_body(items)) write_any_body(items);
 }
 
 TFPP_NOINLINE TFPP_INLINE void JsonWriter::write_any_body(Items items) {

@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
+#include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 
@@ -31,6 +32,23 @@ enum class TextForm : std::uint8_t {
 /// The form for each `grammar::Reading`.
 using TextForms = TextForm[32];
 
+/// For an attribute that looks like a block, JSON has a `dynamic` block with one element in place
+/// of each block. Unlike a list, that needs no nulls, and Terraform rejects a misspelled member:
+///
+///     "dynamic": {"ingress": {"for_each": [0], "iterator": "tfpp_once", "content": {...}}}
+///
+/// This iterator hides no other name, and tells the loader that a plain block was meant.
+inline constexpr std::string_view once_iterator = "tfpp_once";
+
+/// The types of the nested blocks that get that form.
+using GeneratedTypes = PlainArray<std::string_view>;
+
+inline bool is_one_of(const GeneratedTypes& types, std::string_view type) noexcept {
+  for (const std::string_view own : types)
+    if (text::same_name(own, type)) return true;
+  return false;
+}
+
 /// The fast path of the JSON writer. It writes small bodies and values whose JSON has the same
 /// order as the tape, which is true of nearly all.
 ///
@@ -50,11 +68,13 @@ class PlainJsonWriter {
       : forms_(forms), ahead_(ahead), indent_(is_pretty ? 2 : 0), colon_(is_pretty ? 3 : 2) {}
 
   /// Writes `items` as an object.
-  bool write_body(Output& out, Items items, std::size_t line) const {
+  /// @param generated may be null
+  bool write_body(Output& out, Items items, std::size_t line,
+                  const GeneratedTypes* generated) const {
     const std::string_view bytes = items.bytes();
     return bytes.size() <= largest &&
            commit(out, put_body(out.reserve(room(bytes.size())), bytes.data(),
-                                bytes.data() + bytes.size(), line));
+                                bytes.data() + bytes.size(), line, generated));
   }
 
   bool write_value(Output& out, ValueRef value, TextForm form, std::size_t line) const {
@@ -92,11 +112,13 @@ class PlainJsonWriter {
   }
 
   /// Writes the items in [first, end) as an object.
-  char* put_body(char* out, const char* first, const char* end, std::size_t line) const noexcept {
+  char* put_body(char* out, const char* first, const char* end, std::size_t line,
+                 const GeneratedTypes* generated = nullptr) const noexcept {
     const std::size_t inner = line + indent_;
     if (inner > longest_line) return nullptr;
     *out++ = '{';
     std::uint64_t seen_types = 0;
+    bool has_generators = false;
     for (const char* item = first; item != end; *out++ = ',') {
       // An item is about one cache line, so this loads memory as fast as it is used.
       prefetch(item, ahead_);
@@ -108,6 +130,14 @@ class PlainJsonWriter {
         item +=
             static_node_size + ((node.flags & ArgumentFlag::has_location) != 0 ? location_size : 0);
         out = put_next_value(out, item, TextForm::live, inner);
+      } else if (node.tag == Tag::block && is_generated(item, generated)) {
+        if (exchange_value(has_generators, true)) {
+          // The block is written already, so this takes back the line and its comma.
+          out -= inner + 1;
+        } else {
+          out = put_generators(out, item, *generated, inner);
+        }
+        item = after_block(item);
       } else if (node.tag == Tag::block) {
         if (is_repeated(first, item, seen_types)) return nullptr;
         const char* const run = item;
@@ -327,6 +357,61 @@ class PlainJsonWriter {
         head.row->has_required_items)
       return nullptr;
     return put_body(out, block + head.items, after_block(block), line);
+  }
+
+  // The form of `once_iterator`. All its blocks share the key `dynamic`.
+
+  static bool is_generated(const char* block, const GeneratedTypes* types) noexcept {
+    return types != nullptr && is_one_of(*types, text_of(type_of_block(block)));
+  }
+
+  /// Returns the next block of the body, or null.
+  static const char* next_block(const char* block) noexcept {
+    return BlockRef(NodeBytes{block}).next_block().first_byte();
+  }
+
+  static const char* next_of_type(const char* block) noexcept {
+    const char* next = next_block(block);
+    while (next != nullptr && !same_type(block, next)) next = next_block(next);
+    return next;
+  }
+
+  /// Writes `first`, and all later blocks that are of `types`.
+  TFPP_NOINLINE char* put_generators(char* out, const char* first, const GeneratedTypes& types,
+                                     std::size_t line) const noexcept {
+    const std::size_t inner = line + indent_;
+    if (inner + 3 * indent_ > longest_line) return nullptr;
+    out = put_word(put_key(out, "dynamic"), "{");
+    std::uint64_t seen_types = 0;
+    for (const char* block = first; block != nullptr; block = next_block(block)) {
+      if (!is_generated(block, &types) || is_repeated(first, block, seen_types)) continue;
+      out = put_key(put_line(out, inner), text_of(type_of_block(block)));
+      out = put_generators_of_type(out, block, inner);
+      if (out == nullptr) return nullptr;
+      *out++ = ',';
+    }
+    return close(out, '}', false, line);
+  }
+
+  char* put_generators_of_type(char* out, const char* first, std::size_t line) const noexcept {
+    if (next_of_type(first) == nullptr) return put_generator(out, first, line);
+    *out++ = '[';
+    for (const char* block = first; block != nullptr; block = next_of_type(block), *out++ = ',') {
+      out = put_generator(put_line(out, line + indent_), block, line + indent_);
+      if (out == nullptr) return nullptr;
+    }
+    return close(out, ']', false, line);
+  }
+
+  char* put_generator(char* out, const char* block, std::size_t line) const noexcept {
+    static_assert(once_iterator == "tfpp_once");
+    const std::size_t inner = line + indent_;
+    out = put_key(put_line(put_word(out, "{"), inner), "for_each");
+    out = put_word(put_line(put_word(out, "["), inner + indent_), "0");
+    out = put_key(put_line(put_word(put_line(out, inner), "],"), inner), "iterator");
+    out = put_key(put_line(put_word(out, "\"tfpp_once\","), inner), "content");
+    out = put_body(out, block + read_head(block).items, after_block(block), inner);
+    return out == nullptr ? nullptr : put_word(put_line(out, line), "}");
   }
 
   // Tokens.

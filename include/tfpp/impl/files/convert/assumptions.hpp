@@ -3,6 +3,7 @@
 
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/impl/document/write/assumed_blocks.hpp>
+#include <tfpp/impl/document/write/data_blocks.hpp>
 #include <tfpp/impl/files/convert/named_places.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/grammar/attribute_blocks.hpp>
@@ -26,9 +27,13 @@ class Assumptions {
   [[nodiscard]] Diagnostics find(Syntax syntax) && {
     for_each_provider_block(document_, [&](const BlockView& block) {
       top_ = block;
-      if (syntax == Syntax::native) return find_undecided(block.node(), {}, {});
-      if (!schemas_.of(block) && !has_attribute_table(block.label(0)) &&
-          DocumentAccess::source(document_).syntax == Syntax::native)
+      if (syntax == Syntax::native) {
+        Tape copy;
+        return find_undecided(
+            DataBlocks(syntax).apply(block.node(), attributes_of(block.node()), copy), {}, {});
+      }
+      if (DocumentAccess::source(document_).syntax == Syntax::native && !schemas_.of(block) &&
+          !has_attribute_table(block.label(0)))
         find_nested(block);
     });
     return std::move(found_);

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/view/block_finder.hpp>
+#include <tfpp/impl/document/write/data_blocks.hpp>
 #include <tfpp/impl/document/write/generated_once.hpp>
 #include <tfpp/impl/files/places/built_lines.hpp>
 
@@ -30,11 +31,14 @@ TFPP_INLINE BuiltLines::BuiltLines(const Document& built, const Document& loaded
     std::vector<BlockRef>& alike = blocks[describe_block(block.node())];
     built_.push_back(alike.empty() || !has_line(alike.back()) ? BlockRef() : alike.back());
     if (!alike.empty()) alike.pop_back();
-    if (BlockRef& own = built_.back(); own && !places_.native() && !attributes_of(own).empty()) {
-      OnceSpelling(/*lists_single_block=*/false)
-          .append(spelled_.emplace_back(), own, attributes_of(own));
-      own = spelled_.back().cursor<BlockRef>();
-    }
+    BlockRef& own = built_.back();
+    const AttributeBlocks at = attributes_of(own);
+    if (at.empty()) continue;
+    const Syntax syntax = places_.native() ? Syntax::native : Syntax::json;
+    own = DataBlocks(syntax).apply(own, at, spelled_.emplace_back());
+    if (syntax == Syntax::native) continue;
+    OnceSpelling(/*lists_single_block=*/false).append(spelled_.emplace_back(), own, at);
+    own = spelled_.back().cursor<BlockRef>();
   }
 }
 

@@ -3,7 +3,9 @@
 
 #include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/document/model/argument_comments.hpp>
+#include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/write/assumed_blocks.hpp>
+#include <tfpp/impl/document/write/data_blocks.hpp>
 #include <tfpp/impl/document/write/hcl_writer.hpp>
 #include <tfpp/impl/document/write/key_of_block.hpp>
 #include <tfpp/impl/document/write/list_blocks.hpp>
@@ -238,8 +240,19 @@ class HclRewriter {
     return items.empty() ? begin : (std::min)(begin, place(items.front()).whole.begin);
   }
 
+  /// A list that the text has already may be right for a version that the table does not cover.
+  BlockRef with_data_as_blocks(BlockRef before, BlockRef after) {
+    const DataBlocks data(Syntax::native, JsonComments::attach);
+    const AttributeBlocks at = attributes_of(after);
+    if (at.empty()) return after;
+    for (const ArgumentRef argument : before.items().arguments())
+      if (data.is_rejected(argument.value(), at[argument.name()])) return after;
+    return data.apply(after, at, respelled_.emplace_back());
+  }
+
   void rewrite_block(BlockRef parent, BlockRef before, BlockRef after) {
     if (spells_same_item(before, after)) return;
+    if (!parent) after = with_data_as_blocks(before, after);
     if (keeps_spelling_of_lists_ && !parent) {
       ListBlocks lists(respelled_.emplace_back());
       const BlockRef copy = lists.append(after, attributes_of(after), /*was_object=*/false, before,

@@ -5,6 +5,7 @@
 #include <tfpp/impl/document/model/comment_functions.hpp>
 #include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
+#include <tfpp/impl/document/write/blocks_of_value.hpp>
 #include <tfpp/impl/files/schema/legacy_bodies.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
@@ -132,6 +133,9 @@ class Conformer {
       } else if (property.tag == Tag::argument) {
         if (property.item)
           read_comments(property.value, comments_of({property.commented, property.item}));
+        if (generated.contains(property.name) && item.is_attribute_as_blocks() &&
+            join_generators(row, schema, property))
+          continue;
         if (!append_as_blocks(row, schema, property)) append_argument(row, item, property);
       } else if (const auto found = attributes.find(property.name); found == attributes.end()) {
         append_block(schema, property, element_of(property.item.as_block()));
@@ -164,6 +168,25 @@ class Conformer {
     dynamic.for_each(List{1}, block.where).iterator("once").content(content, block.where);
     append_block(parent, property_of(store_of(dynamic).node()),
                  element_of(store_of(dynamic).node()));
+  }
+
+  /// Does so for each object of an argument. Returns false if it is no list of objects.
+  bool join_generators(const grammar::BlockType& row, SchemaItem parent, const Property& argument) {
+    const ValueRef value = argument.value;
+    const bool is_empty = value.is_null() || (value.is_list() && value.empty());
+    if (!argument.item || (!is_empty && likeness_of(value) == BlockLikeness::impossible))
+      return false;
+    Tape blocks;
+    BlocksOfValue(blocks, argument.where, JsonComments::attach)
+        .append(row, {argument.commented, argument.item});
+    for (const ItemRef item : blocks.items()) {
+      if (item.as_block()) {
+        append_as_dynamic(parent, property_of(item));
+      } else {
+        tape_.append(item);
+      }
+    }
+    return true;
   }
 
   /// Appends the blocks that an argument represents. Returns false if it represents no blocks.
@@ -260,7 +283,7 @@ class Conformer {
     } else {
       builder_.mark_known(at, item.is_attribute_as_blocks());
       if (item.is_attribute_as_blocks() && legacy_.contains(resource_))
-        builder_.mark_block_syntax(at);
+        builder_.mark_may_be_blocks(at);
       append_value(argument.value, item.type(), item.is_nested_attribute());
     }
     attach_comments(

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar.hpp>
+
 #include <cstddef>
 #include <cstdlib>
 #include <cstring>
@@ -25,10 +27,21 @@ inline constexpr AttributeBlockRow attribute_block_rows[] = {
 };
 
 /// Returns whether the table covers the provider of a resource `type`, or the provider of that
-/// name.
+/// name. Takes time linear in the size of the table.
 inline bool has_attribute_table(std::string_view type) noexcept {
   const std::string_view provider = type.substr(0, type.find_first_of("_-"));
-  return provider == "aws" || provider == "azurerm" || provider == "google";
+  for (const AttributeBlockRow& row : attribute_block_rows) {
+    const std::string_view own = row.type;
+    if (own.substr(0, own.find('_')) == provider) return true;
+  }
+  return false;
+}
+
+/// Removes the members of the first version from `versions`, and returns them.
+inline std::string_view take_version(std::string_view& versions) noexcept {
+  const std::string_view first = versions.substr(0, versions.find('|'));
+  versions.remove_prefix(first.size() == versions.size() ? first.size() : first.size() + 1);
+  return first;
 }
 
 /// A position in a resource, with the rows of the attributes at and below it.
@@ -49,30 +62,69 @@ class AttributeBlocks {
     while (last_ != rows + count && compare_type(&type, last_) == 0) ++last_;
   }
 
-  /// Returns the position of the argument or nested block `name`.
-  [[nodiscard]] AttributeBlocks operator[](std::string_view name) const noexcept {
+  /// Returns the position of the nested blocks of `type`. An object has no blocks, so inside an
+  /// attribute they stand for another one, even if it has no row.
+  [[nodiscard]] AttributeBlocks block(std::string_view type) const noexcept {
     AttributeBlocks inner = first_inside();
-    while (!inner.empty() && inner.name_ != name) inner = after(inner);
+    while (!inner.empty() && inner.name_ != type) inner = after(inner);
+    if (inner.empty() && is_attribute_today()) {
+      inner.name_ = type;
+      inner.is_implied_ = true;
+    }
     return inner;
   }
 
-  /// These two list the positions directly inside this one. An empty position ends the list.
+  /// Returns the position of the argument `name`. A member that has no row is an ordinary one.
+  [[nodiscard]] AttributeBlocks operator[](std::string_view name) const noexcept {
+    const AttributeBlocks inner = block(name);
+    return inner.is_implied_ && has_member(name) ? AttributeBlocks() : inner;
+  }
+
+  /// These two list the rows directly inside this position. An empty position ends the list.
   [[nodiscard]] AttributeBlocks first_inside() const noexcept {
-    return starting_at(is_attribute() ? first_ + 1 : first_);
+    return starting_at(has_row() ? first_ + 1 : first_);
   }
   [[nodiscard]] AttributeBlocks after(const AttributeBlocks& inner) const noexcept {
     return starting_at(inner.last_);
   }
 
-  [[nodiscard]] bool empty() const noexcept { return first_ == last_; }
+  [[nodiscard]] bool empty() const noexcept { return first_ == last_ && !is_implied_; }
   [[nodiscard]] std::string_view name() const noexcept { return name_; }
-  [[nodiscard]] bool is_attribute() const noexcept {
-    return prefix_ != 0 && first_->path[prefix_ - 1] == '\0';
+  /// Returns whether any version of the provider has an attribute here. Any other position that is
+  /// not empty is a real block.
+  [[nodiscard]] bool is_attribute() const noexcept { return is_implied_ || has_row(); }
+  /// Returns whether the newest version has.
+  [[nodiscard]] bool is_attribute_today() const noexcept {
+    return is_implied_ || (has_row() && first_->members[0] != '*');
   }
+  /// Returns whether it is an attribute without a row, whose members are therefore unknown.
+  [[nodiscard]] bool is_implied() const noexcept { return is_implied_; }
   /// Returns the members of an attribute, in the form that attribute_blocks.def describes.
-  [[nodiscard]] std::string_view members() const noexcept { return first_->members; }
+  [[nodiscard]] std::string_view members() const noexcept {
+    return has_row() ? first_->members : "";
+  }
+  /// Returns the least number of members that a version has. It is 1 if one has a real block.
+  [[nodiscard]] std::size_t fewest_members() const noexcept {
+    std::size_t fewest = 0;
+    for (std::string_view versions = members(); !versions.empty();) {
+      std::size_t count = 1;
+      for (const char c : take_version(versions)) count += c == ' ' ? 1 : 0;
+      if (fewest == 0 || count < fewest) fewest = count;
+    }
+    return fewest;
+  }
 
  private:
+  [[nodiscard]] bool has_row() const noexcept {
+    return prefix_ != 0 && first_->path[prefix_ - 1] == '\0';
+  }
+
+  [[nodiscard]] bool has_member(std::string_view name) const noexcept {
+    for (std::string_view versions = members(); !versions.empty();)
+      if (grammar::has_word(take_version(versions), name)) return true;
+    return false;
+  }
+
   static int compare_type(const void* type, const void* row) noexcept {
     return static_cast<const std::string_view*>(type)->compare(
         std::string_view(static_cast<const AttributeBlockRow*>(row)->type));
@@ -99,6 +151,7 @@ class AttributeBlocks {
   std::string_view name_{};
   /// The length of this position's path, with the dot that follows it.
   std::size_t prefix_ = 0;
+  bool is_implied_ = false;
 };
 
 }  // namespace detail

@@ -4,7 +4,9 @@
 #include <tfpp/edit/member.hpp>
 #include <tfpp/edit/nested.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/attribute_positions.hpp>
 #include <tfpp/impl/document/model/body_object.hpp>
+#include <tfpp/impl/document/model/item_paths.hpp>
 #include <tfpp/impl/document/view/path.hpp>
 #include <tfpp/impl/meaning/edit/marked_keys.hpp>
 
@@ -124,111 +126,150 @@ class PathSetter {
   PathSetter(std::string_view path, const ValueView& value) : path_(path), value_(value) {}
 
   /// Like `set_inside`.
-  /// @param rest the part of the path that is inside `body`, with its leading dot
-  std::optional<std::string> set(BodyStore& body, std::string_view rest) const {
+  /// @param rest the part of the path that is inside `body`
+  /// @param at the position of `body`
+  std::optional<std::string> set(BodyStore& body, StepScanner rest,
+                                 const AttributeBlocks& at) const {
     for (const ArgumentRef argument : body.items().arguments()) {
-      std::string_view inner = rest;
-      if (!take_name(inner, argument.name())) continue;
+      StepScanner inner = rest;
+      if (!inner.take_name(argument.name())) continue;
       std::vector<PathStep> steps{{std::string(argument.name())}};
       if (!match({argument.value(), place_of(body.node(), argument)}, inner, steps)) continue;
       if (steps.size() == 1) return steps.front().name;
       set_in_argument(body, argument, steps);
       return std::nullopt;
     }
-    if (const BlockRef nested = take_block(body, rest)) {
-      BodyStore inner = BodyStore::copy_of(nested).with_moving_comments();
-      if (const auto name = set(inner, rest)) inner.set(*name, value_);
-      Tape tape;
-      TapeBuilder(tape).open_like(nested);
-      tape.append(inner.items());
-      TapeBuilder(tape).close_block(0);
-      splice(body, body.items().before(nested), tape.items(), body.items().after(nested));
+    StepScanner inside = rest;
+    if (const BlockRef nested = block_at(body, inside)) {
+      set_in_block(body, nested, inside, attributes_of(nested, at));
       return std::nullopt;
     }
-    const std::vector<PathStep> steps = read_path(rest.substr(rest.starts_with('.') ? 1 : 0));
+    std::vector<PathStep> steps = read_path(rest.rest());
     if (steps.empty() || steps.front().is_index) {
       fail({"\"", path_,
             "\" does not begin with the name of an argument; write a path such as tags.Name"});
     }
-    const std::string& name = steps.front().name;
+    const std::string name = steps.front().name;
     if (steps.size() == 1) return name;
     reject_nested(body, name, joined({"set ", path_}));
-    set_in_argument(body, body.items().argument(name), steps);
+    const ArgumentRef argument = body.items().argument(name);
+    if (argument && is_open_to_blocks(argument) && !body.blocks(name).empty())
+      steps = with_stored_indices(argument.value(), steps);
+    set_in_argument(body, argument, steps);
     return std::nullopt;
   }
 
  private:
-  /// Removes `step` from the start of `rest`, if it is a whole step there.
-  static bool take(std::string_view& rest, std::string_view step) {
-    if (!rest.starts_with(step)) return false;
-    const std::string_view next = rest.substr(step.size());
-    if (!next.empty() && next[0] != '.' && next[0] != '[') return false;
-    rest = next;
-    return true;
+  /// Reads the steps that lead to a nested block, if there are such steps.
+  BlockRef block_at(const BodyStore& body, StepScanner& rest) const {
+    const NamedBlocks named = take_block(body.items(), rest);
+    if (named.has_index && (!rest.at_end() || is_whole_block())) return named.selected;
+    const BlockRef found = named.first;
+    if (!found) return {};
+    if (!named.has_index) {
+      if (body.items().argument(found.type())) return {};
+      for (const ItemRef item : body.items())
+        if (is_generator_of(item, found.type())) return {};
+      if (named.selected && text::identifier_length(rest.rest()) != 0) return named.selected;
+    }
+    fail({"cannot set ", path_, ": ", found.type(),
+          " is a nested block; follow it with an index below ",
+          std::to_string(body.blocks(found.type()).size()),
+          " in brackets and an argument, or use edit_blocks(\"", found.type(), "\", ...)"});
   }
 
-  static bool take_name(std::string_view& rest, std::string_view name) {
-    if (rest.starts_with('[')) return take(rest, joined({"[\"", name, "\"]"}));
-    return text::is_identifier(name) && take(rest, joined({".", name}));
+  /// Returns whether the new value can replace or remove a block.
+  [[nodiscard]] bool is_whole_block() const {
+    return value_.is_absent() || Value(value_).node().is_object();
   }
 
-  static bool take_index(std::string_view& rest, std::size_t index) {
-    return take(rest, joined({"[", std::to_string(index), "]"}));
+  /// @param at the position of `nested`
+  void set_in_block(BodyStore& body, BlockRef nested, const StepScanner& rest,
+                    const AttributeBlocks& at) const {
+    if (rest.at_end() && value_.is_absent()) return remove_block(body, nested, at);
+    Tape tape;
+    TapeBuilder(tape).open_like(nested);
+    if (rest.at_end()) {
+      BodyStore single(body.row());
+      single.add_blocks(nested.type(), LabelTexts(nested), Value(value_), nested.where());
+      tape.append(single.items().blocks().front().items());
+    } else {
+      BodyStore inner = BodyStore::copy_of(nested).with_moving_comments();
+      if (const auto name = set(inner, rest, at)) inner.set(*name, value_);
+      tape.append(inner.items());
+    }
+    TapeBuilder(tape).close_block(0);
+    splice(body, body.items().before(nested), tape.items(), body.items().after(nested));
   }
 
-  /// Removes the steps that lead into a nested block. A block without siblings needs no index.
-  BlockRef take_block(const BodyStore& body, std::string_view& rest) const {
-    BlockRef found;
-    std::string_view inside;
-    std::size_t count = 0;
-    for (const BlockRef block : body.items().blocks()) {
-      std::string_view inner = rest;
-      bool is_named = take_name(inner, block.type());
-      for (const ValueRef label : block.labels())
-        is_named = is_named && take_name(inner, label.text());
-      if (!is_named || inner.empty()) continue;
-      if (take_index(inner, count++) && !inner.empty()) {
-        rest = inner;
-        return block;
+  /// Leaves what removing an element leaves of a list: a list, which may be empty.
+  static void remove_block(BodyStore& body, BlockRef removed, const AttributeBlocks& at) {
+    const std::string_view type = removed.type();
+    bool has_others = false;
+    for (const BlockRef block : body.items().blocks())
+      has_others = has_others || (block != removed && provided_type(block) == type);
+    Tape kept;
+    for (const ItemRef item : body.items()) {
+      const std::size_t start = kept.size();
+      if (item != removed) {
+        kept.append(item);
+        if (is_block_of(item, type) && removed.row() == grammar::provider_nested_block &&
+            at.empty())
+          TapeBuilder(kept).set_in_array(start, true);
+      } else if (!has_others && at.is_attribute_today() && !removed.is_known()) {
+        // Without the empty list, the provider would keep the last rule.
+        BodyStore empty(body.row());
+        empty.set(type, List<>());
+        kept.append(empty.items());
       }
-      found = block;
-      inside = inner;
     }
-    if (!found || body.items().argument(found.type())) return {};
-    for (const ItemRef item : body.items())
-      if (is_generator_of(item, found.type())) return {};
-    if (count > 1 || !inside.starts_with('.') || text::identifier_length(inside.substr(1)) == 0) {
-      fail({"cannot set ", path_, ": ", found.type(),
-            " is a nested block; follow it with an index below ", std::to_string(count),
-            " in brackets and an argument, or use edit_blocks(\"", found.type(), "\", ...)"});
-    }
-    rest = inside;
-    return found;
+    body.replace_items(kept.items());
   }
 
   /// Returns whether `rest` names a part of `value`, and then appends its steps.
-  static bool match(const ValueReader& value, std::string_view rest, std::vector<PathStep>& steps) {
-    if (rest.empty()) return true;
+  static bool match(const ValueReader& value, StepScanner rest, std::vector<PathStep>& steps) {
+    if (rest.at_end()) return true;
     std::size_t index = 0;
-    for (const ValueReader element : value) {
-      if (take_index(rest, index)) {
-        steps.push_back({.index = index, .is_index = true});
-        return match(element, rest, steps);
-      }
-      ++index;
+    if (rest.take_index(index)) {
+      if (!value.is_list() || index >= value.size()) return false;
+      steps.push_back({.index = index, .is_index = true});
+      return match(value[index], rest, steps);
     }
     const std::size_t depth = steps.size();
+    std::size_t position = 0;
     for (const ObjectMember& member : value.members()) {
-      if (std::string_view inner = rest; take_name(inner, member.name)) {
+      if (StepScanner inner = rest; inner.take_name(member.name)) {
         steps.push_back({std::string(member.name)});
         if (find_member(value, member.name).key.node() != member.key.node())
-          steps.back() = {.index = index, .is_position = true};
+          steps.back() = {.index = position, .is_position = true};
         if (match(member.value, inner, steps)) return true;
         steps.resize(depth);
       }
-      ++index;
+      ++position;
     }
     return false;
+  }
+
+  /// Returns `steps` with `[0]` where a single block in `value` is a list, and without where not.
+  [[nodiscard]] std::vector<PathStep> with_stored_indices(
+      ValueRef value, const std::vector<PathStep>& steps) const {
+    std::vector<PathStep> out{steps.front()};
+    for (std::size_t i = 1; i < steps.size(); ++i) {
+      const PathStep& step = steps[i];
+      const bool is_one_block = value && !steps[i - 1].is_index && has_shape_of_one_block(value) &&
+                                likeness_of(value) != BlockLikeness::impossible;
+      if (is_one_block && value.is_object() && step.is_index && step.index == 0 &&
+          !usually_names_map(steps[i - 1].name) && (i + 1 != steps.size() || is_whole_block()))
+        continue;
+      if (is_one_block && value.is_list() && !step.is_index && !step.may_be_index) {
+        out.push_back({.is_index = true});
+        value = value.elements().front();
+      }
+      out.push_back(step);
+      const ValueReader reader(value, {});
+      value = (step.is_index ? reader[step.index] : reader[step.name]).node();
+    }
+    return out;
   }
 
   /// Returns whether the steps lead through an object that is a nested block with a comment.
@@ -293,7 +334,9 @@ class PathSetter {
 TFPP_INLINE std::optional<std::string> set_inside(BodyStore& body, std::string_view path,
                                                   const ValueView& value) {
   if (text::is_identifier(path)) return std::string(path);
-  return PathSetter(path, value).set(body, joined({path.starts_with('[') ? "" : ".", path}));
+  // The path may be a part of the body.
+  const std::string own(path);
+  return PathSetter(own, value).set(body, StepScanner(own), attributes_of(body.node()));
 }
 
 }  // namespace detail

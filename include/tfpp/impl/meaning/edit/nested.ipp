@@ -7,7 +7,10 @@
 #include <tfpp/impl/document/model/body_object.hpp>
 #include <tfpp/impl/document/model/comment_functions.hpp>
 #include <tfpp/impl/document/model/generated_content.hpp>
+#include <tfpp/impl/document/model/item_paths.hpp>
+#include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
+#include <tfpp/impl/document/write/blocks_of_value.hpp>
 #include <tfpp/view/walk.hpp>
 
 #include <cstddef>
@@ -106,45 +109,108 @@ class BodyReplacer {
     builder_.close_block(at);
   }
 
-  void copy_argument(const BodyStore& parent, const CommentedItem& commented,
-                     const std::vector<BlockView>& bodies) {
-    const AttributeBlocks at = attributes_of(parent.node())[commented.item.name()];
-    std::vector<const Body*> replacements;
-    bool needs_blocks = false;
-    for (const BlockView& view : bodies) {
-      const BodyStore* const body = replacements.emplace_back(replace_(view.copy<Body>(), ""));
-      for (const BlockRef nested : (body == nullptr ? Items() : body->items()).blocks())
-        needs_blocks = needs_blocks || !at[nested.type()].empty();
+  using Meaning = BodyObject::Meaning;
+
+  /// The comments of an argument that stands for blocks.
+  struct SplitComments {
+    /// Those that belong to the bodies, and the others.
+    ValueComments inner{};
+    ValueComments outer{};
+  };
+
+  static SplitComments split_comments(const CommentedItem& commented, bool is_attribute) {
+    const ValueRef root = commented.item.as_argument().value();
+    SplitComments out;
+    if (commented.items.comments().empty()) return out;
+    auto object = root.elements_or_self().begin();
+    for_each_comment(commented, [&](CommentRef comment, const CommentSlot& slot) {
+      while (slot.item != root && !(*object).contains(slot.item)) ++object;
+      const bool is_inner =
+          slot.item != root &&
+          (slot.item != *object || (is_attribute && slot.place == CommentPlace::above));
+      ValueComments& comments = is_inner ? out.inner : out.outer;
+      comments.add(root, slot.item, slot.place, comment.own_text(), comment.origin());
+      comments.finish_last();
+    });
+    return out;
+  }
+
+  /// Returns copies of `views`, or if they have comments, bodies that have these too.
+  static std::vector<Body> bodies_of(ArgumentRef argument, const std::vector<BlockView>& views,
+                                     const ValueComments& comments, const grammar::BlockType& row) {
+    std::vector<Body> bodies;
+    if (comments.empty()) {
+      for (const BlockView& view : views) bodies.push_back(view.copy<Body>());
+      return bodies;
     }
-    if (!needs_blocks) return copy_value(commented, replacements, at.is_attribute());
-    // In a value, the writer would not find the new block of an attribute that looks like one.
+    Tape items;
+    append_commented(items, argument, comments);
+    Tape blocks;
+    BlocksOfValue(blocks, no_location, JsonComments::attach)
+        .append(row, {items.items(), items.items().arguments().front()});
+    for (const BlockRef block : blocks.items().blocks())
+      bodies.push_back(BlockView(block).copy<Body>());
+    return bodies;
+  }
+
+  /// The caller says that the objects are blocks, which hold the comments of their items. That
+  /// loses only to a call of `set`, and to comments that stand outside the objects already.
+  static Meaning meaning_of(ArgumentRef argument, const SplitComments& comments) {
+    for (const ValueRef object : argument.value().elements_or_self()) {
+      const ValueRef comment = object.member(comment_property);
+      if (comment && (comment.is_verbatim() || comment.is_list())) return Meaning::block;
+    }
+    if (is_open_to_blocks(argument) && comments.inner.empty()) return Meaning::block;
+    return Meaning::unknown;
+  }
+
+  void copy_argument(const BodyStore& parent, const CommentedItem& commented,
+                     const std::vector<BlockView>& views) {
+    const ArgumentRef argument = commented.item.as_argument();
+    const AttributeBlocks at = attributes_of(parent.node())[argument.name()];
+    const SplitComments comments = split_comments(commented, at.is_attribute());
+    const std::vector<Body> bodies = bodies_of(argument, views, comments.inner, parent.row());
+    std::vector<const Body*> replacements;
+    bool has_changed = false;
+    bool needs_blocks = false;
+    for (const Body& original : bodies) {
+      const Body* const body = replace_(original, "");
+      // An unchanged object stays as it is, unless it has to get its comments back.
+      replacements.push_back(body == nullptr && !comments.inner.empty() ? &original : body);
+      if (body == nullptr) continue;
+      has_changed = true;
+      for (const BlockRef nested : store_of(*body).items().blocks())
+        needs_blocks = needs_blocks || !at.block(nested.type()).empty();
+    }
+    if (!has_changed) return tape_.append(commented.items);
+    if (!needs_blocks) {
+      const Meaning meaning = at.is_attribute() ? Meaning::data : meaning_of(argument, comments);
+      return copy_value(argument, comments.outer, replacements, meaning);
+    }
+    // In a value, the writer would not give the new block the form that a built one gets.
     BodyStore blocks(parent.row());
-    for (const CommentRef comment : commented.items.comments())
-      blocks.comment_at_end(comment.text());
+    Tape outer;
+    append_commented(outer, argument, comments.outer);
+    for (const CommentRef comment : outer.items().comments()) blocks.comment_at_end(comment.text());
     for (std::size_t i = 0; i < bodies.size(); ++i)
-      blocks.add_block(at.name(), {},
-                       replacements[i] != nullptr ? *replacements[i] : bodies[i].copy<Body>(),
+      blocks.add_block(at.name(), {}, replacements[i] != nullptr ? *replacements[i] : bodies[i],
                        no_location);
     tape_.append(blocks.items());
   }
 
-  void copy_value(const CommentedItem& commented, const std::vector<const Body*>& replacements,
-                  bool is_data) {
-    const ArgumentRef argument = commented.item.as_argument();
+  /// @param kept the comments of `argument` that no body has
+  void copy_value(ArgumentRef argument, const ValueComments& kept,
+                  const std::vector<const Body*>& replacements, Meaning meaning) {
     const std::size_t start = builder_.argument_like(argument);
     const std::size_t root = tape_.size();
     ValueComments comments;
     const bool is_list = argument.value().is_list();
     const std::size_t at = is_list ? builder_.open_list() : 0;
+    const CommentCode* const code = meaning == Meaning::block ? nullptr : &comment_code();
     auto replacement = replacements.begin();
     for (const ValueRef object : argument.value().elements_or_self()) {
       if (const BodyStore* const body = *replacement++) {
-        // A loaded `"//"` shows that the object is a block, which holds the comments of its items.
-        using enum BodyObject::Meaning;
-        const ValueRef comment = object.member(comment_property);
-        const auto meaning = is_data ? data : comment && comment.is_verbatim() ? block : unknown;
-        const Value value(BodyValue{
-            {body->items(), meaning == block ? nullptr : &comment_code(), meaning}, is_list});
+        const Value value(BodyValue{{body->items(), code, meaning}, is_list});
         comments.append_part(comments_in(comments_of(value)), tape_.size() - root, 0);
         tape_.append(value.node());
       } else {
@@ -152,8 +218,8 @@ class BodyReplacer {
       }
     }
     if (is_list) builder_.close_value(at);
-    comments.add_missing(comments_of(commented).moved_to(argument.value(), argument.value(),
-                                                         tape_.cursor<ValueRef>(root)));
+    comments.add_missing(
+        kept.moved_to(argument.value(), argument.value(), tape_.cursor<ValueRef>(root)));
     attach_comments(tape_, start, comments);
   }
 

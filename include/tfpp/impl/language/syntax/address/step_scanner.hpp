@@ -47,7 +47,52 @@ class StepScanner {
   /// Reads the next step. Callers must stop at a step that is not well-formed.
   constexpr TextStep next() noexcept { return take('[') ? key() : name(); }
 
+  /// Returns the remaining steps, without the dot before the first.
+  [[nodiscard]] constexpr std::string_view rest() const noexcept {
+    return text_.substr(at_ != 0 && !at_end() && text_[at_] == '.' ? at_ + 1 : at_);
+  }
+
+  // These read the next step only if it is the expected one, and return whether it was. Unlike
+  // `next`, they also find a key that `for_each_value` reports without escapes.
+
+  /// Reads `.name` or `["name"]`.
+  constexpr bool take_name(std::string_view name) noexcept {
+    StepScanner ahead = *this;
+    if (ahead.take("[\"")) return ahead.take(name) && ahead.take("\"]") && move_to(ahead);
+    return (at_ == 0 || ahead.take('.')) && ahead.take(name) && text::is_identifier(name) &&
+           move_to(ahead);
+  }
+  /// Reads a step that is spelled exactly like `step`.
+  constexpr bool take_spelled(std::string_view step) noexcept {
+    StepScanner ahead = *this;
+    return ahead.take(step) && move_to(ahead);
+  }
+  /// Reads any index, and stores it in `index`.
+  constexpr bool take_index(std::size_t& index) noexcept {
+    constexpr std::size_t most_digits = 9;
+    StepScanner ahead = *this;
+    const TextStep step = ahead.next();
+    if (step.kind != TextStep::Kind::index || !step.is_delimited || step.text.size() > most_digits)
+      return false;
+    index = 0;
+    for (const char digit : step.text) index = 10 * index + static_cast<std::size_t>(digit - '0');
+    return move_to(ahead);
+  }
+
  private:
+  /// Continues where `ahead` is, if a step ends there.
+  constexpr bool move_to(const StepScanner& ahead) noexcept {
+    if (!ahead.at_end() && text_[ahead.at_] != '.' && text_[ahead.at_] != '[') return false;
+    at_ = ahead.at_;
+    return true;
+  }
+
+  constexpr bool take(std::string_view part) noexcept {
+    if (!text_.substr(at_).starts_with(part)) return false;
+    at_ += part.size();
+    return true;
+  }
+
   constexpr bool take(char c) noexcept {
     if (at_end() || text_[at_] != c) return false;
     ++at_;

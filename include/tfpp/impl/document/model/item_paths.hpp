@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/document/model/comment_slots.hpp>
+#include <tfpp/impl/language/syntax/address/step_scanner.hpp>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+
+/// Follows a path such as `rule[0].ports[1]` through a body. A single nested block is reached with
+/// or without `[0]`, whether it is stored as a block, as an object or as a list of one object.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Returns whether nothing but its shape says what `argument` is, because it is from JSON or data.
+inline bool is_open_to_blocks(ArgumentRef argument) noexcept {
+  return !argument.is_decided() || argument.is_from_data();
+}
+
+/// Returns whether `value` has one of the two shapes that JSON gives to a single block.
+inline bool has_shape_of_one_block(ValueRef value) noexcept {
+  const NodeRange<ValueRef> bodies = value.elements_or_self();
+  return !bodies.empty() && bodies.front().is_object() && ++bodies.begin() == bodies.end();
+}
+
+/// The nested blocks that the next steps of a path name by their type and labels.
+struct NamedBlocks {
+  /// The one that the path selects, or null.
+  BlockRef selected{};
+  bool has_index = false;
+  /// The first of them.
+  BlockRef first{};
+};
+
+/// Reads the steps that lead to one of the blocks among `items`, if there are such steps.
+inline NamedBlocks take_block(Items items, StepScanner& steps) {
+  NamedBlocks named;
+  std::size_t count = 0;
+  StepScanner inside = steps;
+  for (const BlockRef block : items.blocks()) {
+    StepScanner ahead = steps;
+    bool is_named = ahead.take_name(block.type());
+    for (const ValueRef label : block.labels())
+      is_named = is_named && ahead.take_name(label.text());
+    if (!is_named || ahead.at_end()) continue;
+    if (count == 0) named.first = block;
+    inside = ahead;
+    if (std::size_t index = 0; ahead.take_index(index) && index == count) {
+      steps = ahead;
+      return {block, /*has_index=*/true, named.first};
+    }
+    ++count;
+  }
+  if (count != 1 || inside.rest().starts_with('[')) return named;
+  steps = inside;
+  return {named.first, /*has_index=*/false, named.first};
+}
+
+/// Finds the slot above or after an item, by the rest of a path that has named its argument.
+class SlotFinder {
+ public:
+  /// @param may_be_blocks whether the argument's objects may stand for nested blocks
+  SlotFinder(ArgumentRef argument, bool may_be_blocks)
+      : argument_(argument), may_be_blocks_(may_be_blocks) {
+    append_to_path(path_, argument.name());
+  }
+
+  /// The slot's item is null if there is none. Its path belongs to this object.
+  CommentSlot find(StepScanner steps, CommentPlace place) {
+    ValueRef item = argument_.value();
+    while (item && !steps.at_end()) item = enter(item, steps);
+    CommentSlot slot{item, place, position_, path_, item == argument_.value()};
+    if (!item || slot.is_outside) return slot;
+    slot.position = slot.ends_line() ? position_ + positions_in(item) : position_ - 1;
+    return slot;
+  }
+
+ private:
+  ValueRef enter(ValueRef compound, StepScanner& steps) {
+    std::size_t index = 0;
+    const bool has_index = steps.take_index(index);
+    if (may_be_blocks_ && has_shape_of_one_block(compound)) {
+      if (compound.is_object() && has_index && index == 0) return compound;
+      if (compound.is_list() && !has_index) return element_of(compound, 0);
+    }
+    return has_index ? element_of(compound, index) : member_of(compound, steps);
+  }
+
+  ValueRef element_of(ValueRef list, std::size_t index) {
+    path_.append("[").append(std::to_string(index)) += ']';
+    for (const ValueRef element : list.elements()) {
+      ++position_;
+      if (index-- == 0) return element;
+      position_ += positions_in(element);
+    }
+    return {};
+  }
+
+  ValueRef member_of(ValueRef object, StepScanner& steps) {
+    // Spelling each key would take most of the time.
+    const bool has_escapes = steps.rest().find_first_of("\\{") != std::string_view::npos;
+    const std::size_t size = path_.size();
+    for (const auto [key, value] : object.members()) {
+      ++position_;
+      const bool needs_spelling = has_escapes || key.is_expression();
+      if (needs_spelling || steps.take_name(key.text())) {
+        append_to_path(path_, key);
+        if (!needs_spelling || steps.take_spelled(std::string_view(path_).substr(size)))
+          return value;
+        path_.resize(size);
+      }
+      position_ += positions_in(value);
+    }
+    return {};
+  }
+
+  ArgumentRef argument_;
+  bool may_be_blocks_;
+  std::string path_{};
+  std::size_t position_ = 0;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

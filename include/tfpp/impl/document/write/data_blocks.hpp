@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/file_kind.hpp>
+#include <tfpp/impl/document/model/attribute_positions.hpp>
+#include <tfpp/impl/document/write/blocks_of_value.hpp>
+
+#include <cstddef>
+#include <source_location>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Returns false if `value` is neither an object nor a list that has one. Takes constant time.
+inline bool may_hold_objects(ValueRef value) noexcept {
+  return value.is_object() || value.depth() > 1;
+}
+
+/// Data cannot say what is a block, so the table of attributes that look like blocks decides. This
+/// turns an argument into blocks where Terraform would reject it, and leaves any other as it is.
+class DataBlocks {
+ public:
+  /// @param finish see `BlocksOfValue`
+  explicit DataBlocks(Syntax syntax, BlocksOfValue::Finish finish = nullptr) noexcept
+      : is_native_(syntax == Syntax::native), finish_(finish) {}
+
+  /// Returns `block`, which is at the position `at`, or a changed copy in the empty tape `copy`.
+  BlockRef apply(BlockRef block, const AttributeBlocks& at, Tape& copy) const {
+    if (at.empty() || !changes(block, at)) return block;
+    append(copy, block, at);
+    return copy.cursor<BlockRef>();
+  }
+
+  /// Returns whether `argument` of `block`, which is at the position `at`, becomes blocks.
+  [[nodiscard]] bool converts(BlockRef block, ArgumentRef argument,
+                              const AttributeBlocks& at) const {
+    const ValueRef value = argument.value();
+    const bool has_generators = block.generates_blocks();
+    if (!has_generators && !may_hold_objects(value)) return false;
+    const AttributeBlocks inner = at[argument.name()];
+    if (inner.empty()) return false;
+    // An attribute cannot be both set and generated. An empty list becomes no blocks.
+    if (has_generators && (is_native_ || inner.is_attribute_today()) &&
+        is_generated(block, argument.name()))
+      return value.is_null() || (value.is_list() && value.empty()) ||
+             likeness_of(value) != BlockLikeness::impossible;
+    return !argument.is_known() && is_rejected(value, inner);
+  }
+
+  /// Returns whether `value` is blocks that Terraform does not accept as an argument at `at`.
+  [[nodiscard]] TFPP_NOINLINE bool is_rejected(ValueRef value, const AttributeBlocks& at) const {
+    // Without a row, an object of strings may be a map.
+    const BlockLikeness least = at.is_implied() ? BlockLikeness::likely : BlockLikeness::unlikely;
+    if (at.empty() || likeness_of(value) < least) return false;
+    // JSON spells a real block like data.
+    const bool needs_list = is_native_ || at.is_attribute_today();
+    if (needs_list && !value.is_list()) return true;
+    for (const ValueRef object : value.elements_or_self()) {
+      if (needs_list && (!has_all_members(object, at) || object.member("dynamic"))) return true;
+      for (const auto [key, member] : object.members()) {
+        if (!may_hold_objects(member)) continue;
+        const AttributeBlocks inner = at[key.text()];
+        if (!inner.is_implied() && is_rejected(member, inner)) return true;
+      }
+    }
+    return false;
+  }
+
+ private:
+  static bool is_generated(BlockRef block, std::string_view type) noexcept {
+    for (const BlockRef nested : block.items().blocks())
+      if (is_generator_of(nested, type)) return true;
+    return false;
+  }
+
+  [[nodiscard]] bool changes(BlockRef block, const AttributeBlocks& at) const {
+    for (const ItemRef item : block.items()) {
+      if (item.tag() == Tag::argument) {
+        if (converts(block, item.as_argument(), at)) return true;
+      } else if (const BlockRef nested = item.as_block()) {
+        const AttributeBlocks inner = attributes_of(nested, at);
+        if (!inner.empty() && changes(nested, inner)) return true;
+      }
+    }
+    return false;
+  }
+
+  void append(Tape& out, BlockRef block, const AttributeBlocks& at) const {
+    const std::size_t start = TapeBuilder(out).open_like(block);
+    append_items(out, block, block.items(), at);
+    TapeBuilder(out).close_block(start);
+  }
+
+  void append_items(Tape& out, BlockRef block, Items items, const AttributeBlocks& at) const {
+    while (!items.empty()) {
+      const CommentedItem next = take_item(items);
+      const ArgumentRef argument = next.item.as_argument();
+      if (const BlockRef nested = next.item.as_block()) {
+        append(out, nested, attributes_of(nested, at));
+      } else if (argument && converts(block, argument, at)) {
+        // In a block without a location, native syntax guesses which other arguments are blocks.
+        std::source_location where;
+        if (at[argument.name()].is_attribute())
+          where = argument.where().line() != 0 ? argument.where() : block.where();
+        Tape blocks;
+        BlocksOfValue(blocks, where, finish_).append(block.row(), next);
+        append_items(out, block, blocks.items(), at);
+      } else {
+        out.append(next.items);
+      }
+    }
+  }
+
+  bool is_native_;
+  BlocksOfValue::Finish finish_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
