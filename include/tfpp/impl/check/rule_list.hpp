@@ -4,6 +4,7 @@
 #include <tfpp/impl/check/rule_set.hpp>
 #include <tfpp/impl/check/rules/action_triggers.hpp>
 #include <tfpp/impl/check/rules/addresses.hpp>
+#include <tfpp/impl/check/rules/attribute_blocks.hpp>
 #include <tfpp/impl/check/rules/attribute_paths.hpp>
 #include <tfpp/impl/check/rules/backend_settings.hpp>
 #include <tfpp/impl/check/rules/child_modules.hpp>
@@ -52,6 +53,7 @@ inline RuleSet built_in_rules(const RuleContext& context, bool lint) {
   set.add<ReferenceCheck>();
   set.add<MetaArgumentCheck>();
   set.add<AttributePathCheck>();
+  set.add<AttributeBlockCheck>();
   set.add<ActionTriggerCheck>();
   set.add<ProviderCheck>();
   set.add<ModuleSourceCheck>();

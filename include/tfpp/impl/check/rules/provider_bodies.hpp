@@ -5,6 +5,7 @@
 #include <tfpp/impl/check/instances/instances.hpp>
 #include <tfpp/impl/check/module/unknown_value.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
+#include <tfpp/impl/check/rules/attribute_blocks.hpp>
 #include <tfpp/impl/check/rules/attributes.hpp>
 #include <tfpp/impl/files/load/summaries.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
@@ -179,6 +180,10 @@ class ProviderBodyCheck {
       report_.warning(
           {rules::deprecated, "Argument is deprecated", deprecation_text("block", schema)},
           part_of(nested));
+    // `AttributeBlockCheck` reports a dynamic block that overrides an argument.
+    if (top && body.is_in_override && body.is_legacy && schema.is_attribute_as_blocks() &&
+        has_argument(body.block, schema.name()) && is_written_as_dynamic(module_, nested.node()))
+      return;
     if (is_dynamic) return add_dynamic(body, nested, schema);
     if (!check_native_spelling(body, nested, schema)) return;
     body.uses[schema.name()].blocks.push_back(nested);
