@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // The law of loading: a loaded document behaves like the built one. The judge compares bytes.
+#include "block_ways.hpp"
 #include "support/random_values.hpp"
 #include "support/sample.hpp"
 #include <tfpp/compare.hpp>
@@ -14,12 +15,14 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 
 namespace law_of_loading_tests {
 
 using namespace tfpp;
 using tfpp_test::Random;
+using tfpp_test::Way;
 
 /// Makes documents and edits from few names and values, so that edits meet earlier items. For JSON,
 /// it leaves out what that syntax cannot record: the places of comments other than above an item.
@@ -33,23 +36,23 @@ class RandomEdits {
     if (chance(2)) doc.comment(text());
     doc.add(Locals().set("first", commented(2)), Resource("terraform_data", "a"),
             Module("m").source("./m"), Output("o").value(local("first")));
-    doc.add(Resource("aws_security_group", "g").block("ingress", {{"from_port", commented(0)}}));
+    Resource group("aws_security_group", "g");
+    for (const char* type : nested_types) add_blocks(group, type);
+    doc.add(group);
     for (int i = 0; i < 14; ++i) edit(doc);
     return doc;
   }
 
   void edit(Document& doc) {
-    const int kind = random_.between(0, 9);
+    const int kind = random_.between(0, 12);
     if (kind == 0) {
       doc.erase_comments("note").comment(text());
     } else if (kind == 1) {
       doc.local("first") ? doc.rename("local.first", "local.second")
                          : doc.rename("local.second", "local.first");
-    } else if (kind == 2) {
-      doc.edit<Resource>("aws_security_group.g", [&](Resource& group) {
-        group.edit_blocks("ingress", [&](Body& rule) { edit_body(rule); });
-      });
-    } else if (kind < 7) {
+    } else if (kind < 6) {
+      doc.edit<Resource>("aws_security_group.g", [&](Resource& group) { edit_nested(group); });
+    } else if (kind < 10) {
       doc.edit<Module>("module.m", [&](Module& call) { edit_body(call); });
     } else {
       doc.edit<Resource>("terraform_data.a", [&](Resource& data) { edit_body(data); });
@@ -57,6 +60,35 @@ class RandomEdits {
   }
 
  private:
+  /// An attribute of the table, and ordinary blocks: a single one, and several.
+  static constexpr std::array<const char*, 3> nested_types{"ingress", "timeouts", "disk"};
+
+  void add_blocks(Resource& group, const std::string& type) {
+    const bool is_in_table = type == "ingress";
+    boost::json::value data = boost::json::object{{"port", 0}, {"name", "first"}};
+    if (type != "timeouts") data = boost::json::array{data, {{"port", 1}, {"name", "second"}}};
+    // Without schemas, native syntax has an argument for other data.
+    const Way way = is_native_ && !is_in_table ? Way::block : tfpp_test::random_way(random_);
+    if (is_in_table && chance(2)) group.set(type, List{});
+    tfpp_test::add_by(way, group, type, data);
+    if (type != "timeouts" && chance(4))
+      group.dynamic(Dynamic(type).for_each(var("x")).content({{"port", 2}}));
+  }
+
+  void edit_nested(Resource& group) {
+    const std::string type = nested_types.at(random_.between<std::size_t>(0, 2));
+    const std::size_t count = group.blocks(type).size();
+    const int kind = random_.between(0, 9);
+    const std::string first = type == "timeouts" && chance(2) ? type : type + "[0]";
+    if (kind < 6) {
+      group.edit_blocks(type, [&](Body& body) { edit_body(body); });
+    } else if (kind < 9) {
+      group.set_in(first + (chance(2) ? ".port" : ".other"), random_.between(0, 3));
+    } else if (count > 1) {
+      group.set_in(first, std::optional<int>());
+    }
+  }
+
   bool chance(int one_in) { return random_.between(1, one_in) == 1; }
   std::string one_of(const std::array<const char*, 4>& texts) {
     return texts.at(random_.between<std::size_t>(0, 3));
@@ -142,6 +174,13 @@ void check_law(Syntax syntax) {
                                     rewrite(before, built, {.syntax = syntax})}) {
       BOOST_TEST_REQUIRE((loaded_from(kept) == built), kept << "is not\n" << text_of(built));
       BOOST_TEST_REQUIRE(rewrite(kept, built, {.syntax = syntax}) == kept);
+    }
+    // Sorting treats a block and an object differently, and JSON does not say which it has.
+    if (syntax == Syntax::json) {
+      for (Document* const doc : {&built, &loaded})
+        doc->edit<Resource>("aws_security_group.g", [](Resource& group) {
+          group.erase_blocks("timeouts").erase_blocks("disk");
+        });
     }
     BOOST_TEST_REQUIRE(text_of(loaded, sorted) == text_of(built, sorted));
   }

@@ -293,4 +293,9 @@ boost::unit_test::precondition needs_recorded_schemas() {
                 ReplayJudge::skip_message());
 }
 
+boost::unit_test::precondition needs_real_schemas() {
+  return run_if(is_program(replay_program()) && !environment_variable("TFPP_REAL_SCHEMAS").empty(),
+                false, "run `./dev judges` and set TFPP_REAL_SCHEMAS to build/judges/schemas.json");
+}
+
 }  // namespace tfpp_test

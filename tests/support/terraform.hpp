@@ -133,5 +133,7 @@ class ReplayJudge {
 
 /// Like `needs_terraform`, and also needs the mirror of real providers that TFPP_PROVIDERS names.
 [[nodiscard]] boost::unit_test::precondition needs_providers();
+/// For a `ReplayJudge` with the schemas that TFPP_REAL_SCHEMAS names.
+[[nodiscard]] boost::unit_test::precondition needs_real_schemas();
 
 }  // namespace tfpp_test
