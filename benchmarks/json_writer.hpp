@@ -62,12 +62,6 @@ class JsonWriter {
 
   void member(std::string_view name, const char* text) { member(name, std::string_view(text)); }
 
-  void member(std::string_view name, std::nullptr_t) {
-    key(name);
-    next();
-    out_.append(std::string_view("null"));
-  }
-
   void member(std::string_view name, std::same_as<bool> auto value) {
     key(name);
     boolean(value);

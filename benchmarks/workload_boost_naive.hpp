@@ -110,11 +110,13 @@ inline json::object ingress(std::size_t i, std::size_t p) {
           {"to_port", ingress_rules[p].port},
           {"protocol", "tcp"},
           {"cidr_blocks", json::array{concat("10.", (i + p) % 256, ".0.0/16"),
-                                      concat("172.16.", (i + p) % 256, ".0/24")}},
-          {"ipv6_cidr_blocks", nullptr},
-          {"prefix_list_ids", nullptr},
-          {"security_groups", nullptr},
-          {"self", nullptr}};
+                                      concat("172.16.", (i + p) % 256, ".0/24")}}};
+}
+
+inline json::object once(json::object rule) {
+  json::object block{{"for_each", json::array{0}}, {"iterator", "tfpp_once"}};
+  block["content"] = std::move(rule);
+  return block;
 }
 
 inline json::object security_group(const Place& at) {
@@ -125,17 +127,14 @@ inline json::object security_group(const Place& at) {
   block["name"] = concat("group-", i);
   block["description"] = concat("Security group ", i, " of group ", at.group);
   block["vpc_id"] = concat("vpc-", id9(i % 16));
-  block["ingress"] = json::array{ingress(i, 0), ingress(i, 1), ingress(i, 2)};
+  json::object& dynamic = block["dynamic"].emplace_object();
+  dynamic["ingress"] = json::array{once(ingress(i, 0)), once(ingress(i, 1)), once(ingress(i, 2))};
   const json::object egress{{"description", "all out"},
                             {"from_port", 0},
                             {"to_port", 0},
                             {"protocol", "-1"},
-                            {"cidr_blocks", json::array{"0.0.0.0/0"}},
-                            {"ipv6_cidr_blocks", nullptr},
-                            {"prefix_list_ids", nullptr},
-                            {"security_groups", nullptr},
-                            {"self", nullptr}};
-  block["egress"].emplace_array().emplace_back(egress);
+                            {"cidr_blocks", json::array{"0.0.0.0/0"}}};
+  dynamic["egress"] = once(egress);
   block["tags"] = {{"Name", concat("sg-${var.env}-", i)}, {"Team", concat("team-", i % 7)}};
   return block;
 }

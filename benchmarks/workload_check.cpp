@@ -114,10 +114,10 @@ void check_values() {
   check_value("/resource/aws_instance/web_74/user_data",
               "#!/bin/sh\necho \"$${HOSTNAME} 74\" >> /var/log/boot.log\n");
   check_value("/resource/aws_security_group/sg_17/provider", "aws.replica");
-  check_value("/resource/aws_security_group/sg_17/ingress/2/cidr_blocks",
+  check_value("/resource/aws_security_group/sg_17/dynamic/ingress/2/content/cidr_blocks",
               json::array{"10.19.0.0/16", "172.16.19.0/24"});
-  check_value("/resource/aws_security_group/sg_17/ingress/2/self", nullptr);
-  check_value("/resource/aws_security_group/sg_17/egress/0/self", nullptr);
+  check_value("/resource/aws_security_group/sg_17/dynamic/ingress/2/for_each/0", 0);
+  check_value("/resource/aws_security_group/sg_17/dynamic/egress/iterator", "tfpp_once");
   check_value("/resource/aws_iam_policy/pol_8/policy",
               R"({"Version":"2012-10-17","Statement":[{"Sid":"Read8","Effect":"Allow",)"
               R"("Action":["s3:GetObject","s3:ListBucket"],"Resource":)"

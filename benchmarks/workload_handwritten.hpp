@@ -202,11 +202,12 @@ class HandwrittenWorkload {
     writer_.member("name", text_("group-", i));
     writer_.member("description", text_("Security group ", i, " of group ", at.group));
     writer_.member("vpc_id", text_("vpc-", id9(i % 16)));
+    writer_.begin_object("dynamic");
     writer_.begin_array("ingress");
     for (std::size_t p = 0; p < ingress_rules.size(); ++p) ingress(i, p);
     writer_.end_array();
-    writer_.begin_array("egress");
-    writer_.begin_object();
+    writer_.key("egress");
+    begin_rule();
     writer_.member("description", "all out");
     writer_.member("from_port", 0);
     writer_.member("to_port", 0);
@@ -215,7 +216,7 @@ class HandwrittenWorkload {
     writer_.string("0.0.0.0/0");
     writer_.end_array();
     end_rule();
-    writer_.end_array();
+    writer_.end_object();
     writer_.begin_object("tags");
     writer_.member("Name", text_("sg-${var.env}-", i));
     writer_.member("Team", text_("team-", i % 7));
@@ -225,7 +226,7 @@ class HandwrittenWorkload {
 
   void ingress(std::size_t i, std::size_t p) {
     const IngressRule& rule = ingress_rules[p];
-    writer_.begin_object();
+    begin_rule();
     writer_.member("description", text_(rule.description, " ", i));
     writer_.member("from_port", rule.port);
     writer_.member("to_port", rule.port);
@@ -237,12 +238,18 @@ class HandwrittenWorkload {
     end_rule();
   }
 
-  /// Terraform wants every member of a rule.
+  /// A rule that lacks members must be a `dynamic` block.
+  void begin_rule() {
+    writer_.begin_object();
+    writer_.begin_array("for_each");
+    writer_.number(0);
+    writer_.end_array();
+    writer_.member("iterator", "tfpp_once");
+    writer_.begin_object("content");
+  }
+
   void end_rule() {
-    writer_.member("ipv6_cidr_blocks", nullptr);
-    writer_.member("prefix_list_ids", nullptr);
-    writer_.member("security_groups", nullptr);
-    writer_.member("self", nullptr);
+    writer_.end_object();
     writer_.end_object();
   }
 

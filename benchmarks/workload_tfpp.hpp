@@ -165,22 +165,14 @@ class TfppWorkload {
                    {"to_port", ingress_rules[p].port},
                    {"protocol", "tcp"},
                    {"cidr_blocks", tfpp::List{other_text_("10.", (i + p) % 256, ".0.0/16"),
-                                              third_text_("172.16.", (i + p) % 256, ".0/24")}},
-                   {"ipv6_cidr_blocks", nullptr},
-                   {"prefix_list_ids", nullptr},
-                   {"security_groups", nullptr},
-                   {"self", nullptr}});
+                                              third_text_("172.16.", (i + p) % 256, ".0/24")}}});
     }
     sink(group
-             .block_in_list("egress", {{"description", "all out"},
-                                       {"from_port", 0},
-                                       {"to_port", 0},
-                                       {"protocol", "-1"},
-                                       {"cidr_blocks", tfpp::List{"0.0.0.0/0"}},
-                                       {"ipv6_cidr_blocks", nullptr},
-                                       {"prefix_list_ids", nullptr},
-                                       {"security_groups", nullptr},
-                                       {"self", nullptr}})
+             .block("egress", {{"description", "all out"},
+                               {"from_port", 0},
+                               {"to_port", 0},
+                               {"protocol", "-1"},
+                               {"cidr_blocks", tfpp::List{"0.0.0.0/0"}}})
              .set("tags",
                   {{"Name", tfpp::tmpl("sg-{}-{}", env_, i)}, {"Team", text_("team-", i % 7)}}));
   }

@@ -214,17 +214,16 @@ class TreeBuilder {
     block.emplace("vpc_id", text_("vpc-", id9(i % 16)));
     Array rules = array(ingress_rules.size());
     for (std::size_t p = 0; p < ingress_rules.size(); ++p) rules.emplace_back(ingress(i, p));
-    block.emplace("ingress", std::move(rules));
-    Object egress = object(9);
+    Object dynamic = object(2);
+    dynamic.emplace("ingress", std::move(rules));
+    Object egress = object(5);
     egress.emplace("description", "all out");
     egress.emplace("from_port", 0);
     egress.emplace("to_port", 0);
     egress.emplace("protocol", "-1");
     egress.emplace("cidr_blocks", array({"0.0.0.0/0"}));
-    complete_rule(egress);
-    Array egress_rules = array(1);
-    egress_rules.emplace_back(std::move(egress));
-    block.emplace("egress", std::move(egress_rules));
+    dynamic.emplace("egress", once(std::move(egress)));
+    block.emplace("dynamic", std::move(dynamic));
     Object tags = object(2);
     tags.emplace("Name", text_("sg-${var.env}-", i));
     tags.emplace("Team", text_("team-", i % 7));
@@ -234,7 +233,7 @@ class TreeBuilder {
 
   Object ingress(std::size_t i, std::size_t p) {
     const IngressRule& rule = ingress_rules[p];
-    Object block = object(9);
+    Object block = object(5);
     block.emplace("description", text_(rule.description, " ", i));
     block.emplace("from_port", rule.port);
     block.emplace("to_port", rule.port);
@@ -243,16 +242,18 @@ class TreeBuilder {
     blocks.emplace_back(text_("10.", (i + p) % 256, ".0.0/16"));
     blocks.emplace_back(text_("172.16.", (i + p) % 256, ".0/24"));
     block.emplace("cidr_blocks", std::move(blocks));
-    complete_rule(block);
-    return block;
+    return once(std::move(block));
   }
 
-  /// Terraform wants every member of a rule.
-  static void complete_rule(Object& rule) {
-    rule.emplace("ipv6_cidr_blocks", nullptr);
-    rule.emplace("prefix_list_ids", nullptr);
-    rule.emplace("security_groups", nullptr);
-    rule.emplace("self", nullptr);
+  /// A rule that lacks members must be a `dynamic` block.
+  Object once(Object rule) {
+    Array elements = array(1);
+    elements.emplace_back(0);
+    Object block = object(3);
+    block.emplace("for_each", std::move(elements));
+    block.emplace("iterator", "tfpp_once");
+    block.emplace("content", std::move(rule));
+    return block;
   }
 
   Object policy(const Place& at) {
