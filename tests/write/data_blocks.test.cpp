@@ -125,6 +125,10 @@ BOOST_AUTO_TEST_CASE(a_block_inside_an_attribute_needs_no_row) {
   check_same_texts(reloaded(built), built);
   check_same_texts(network().block("subnet", parse(R"({"service_endpoint": [{"service": "a"}]})")),
                    built);
+  check_same_texts(network().set("subnet", parse(R"({"service_endpoint": {"service": "a"}})")),
+                   built);
+  BOOST_TEST(
+      says(written(network().block("subnet", {{"other", {{"a", 1}}}})), {R"("other":{"a":1})"}));
 }
 
 BOOST_AUTO_TEST_CASE(the_table_covers_vault) {

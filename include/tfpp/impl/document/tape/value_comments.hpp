@@ -202,6 +202,9 @@ class ValueComments {
 
   static std::string identity_of(ValueRef value) {
     std::string out(1, static_cast<char>(value.tag()));
+    // JSON has loaded an expression as a template.
+    if (value.is_expression() && !value.is_template())
+      return ((out += "${") += value.text()) += '}';
     if (!value.is_compound()) return out.append(value.is_true() ? "true" : value.text());
     for (const ValueRef part : value.parts()) (out += identity_of(part)) += '\xff';
     return out;

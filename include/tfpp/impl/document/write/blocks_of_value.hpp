@@ -106,7 +106,8 @@ class BlocksOfValue {
                        std::size_t steps) {
     for (const CommentRef comment : take(position_++, /*ends_line=*/false).comments())
       append_on_item(comment, steps, Attachment::next_argument, 0);
-    TapeBuilder(out_).argument(name, grammar::reading_of(row, name));
+    TapeBuilder builder(out_);
+    builder.mark_may_be_blocks(builder.argument(name, grammar::reading_of(row, name)));
     out_.append(value);
     const std::size_t first = exchange_value(position_, position_ + positions_in(value));
     for (const CommentRef comment : take(position_, /*ends_line=*/true).comments()) {

@@ -45,14 +45,15 @@ class DataBlocks {
         is_generated(block, argument.name()))
       return value.is_null() || (value.is_list() && value.empty()) ||
              likeness_of(value) != BlockLikeness::impossible;
-    return !argument.is_known() && is_rejected(value, inner);
+    // Where the table has no row, it cannot overrule a program that has set an argument.
+    if (inner.is_implied() ? !argument.is_from_data() : argument.is_known()) return false;
+    return is_rejected(value, inner);
   }
 
   /// Returns whether `value` is blocks that Terraform does not accept as an argument at `at`.
   [[nodiscard]] TFPP_NOINLINE bool is_rejected(ValueRef value, const AttributeBlocks& at) const {
-    // Without a row, an object of strings may be a map.
-    const BlockLikeness least = at.is_implied() ? BlockLikeness::likely : BlockLikeness::unlikely;
-    if (at.empty() || likeness_of(value) < least) return false;
+    if (at.empty() || likeness_of(value) == BlockLikeness::impossible) return false;
+    if (at.is_implied() && usually_names_map(at.name())) return false;
     // JSON spells a real block like data.
     const bool needs_list = is_native_ || at.is_attribute_today();
     if (needs_list && !value.is_list()) return true;

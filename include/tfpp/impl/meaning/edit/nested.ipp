@@ -164,6 +164,18 @@ class BodyReplacer {
     return Meaning::unknown;
   }
 
+  /// A value does not record what is a block. Returns false where the writer would need to know.
+  static bool fits_in_value(Items items, const AttributeBlocks& at) {
+    for (const BlockRef nested : items.blocks())
+      if (!at.block(nested.type()).empty()) return false;
+    for (const ArgumentRef argument : items.arguments()) {
+      if (at[argument.name()].is_implied() && !argument.is_from_data() &&
+          likeness_of(argument.value()) != BlockLikeness::impossible)
+        return false;
+    }
+    return true;
+  }
+
   void copy_argument(const BodyStore& parent, const CommentedItem& commented,
                      const std::vector<BlockView>& views) {
     const ArgumentRef argument = commented.item.as_argument();
@@ -179,15 +191,13 @@ class BodyReplacer {
       replacements.push_back(body == nullptr && !comments.inner.empty() ? &original : body);
       if (body == nullptr) continue;
       has_changed = true;
-      for (const BlockRef nested : store_of(*body).items().blocks())
-        needs_blocks = needs_blocks || !at.block(nested.type()).empty();
+      needs_blocks = needs_blocks || !fits_in_value(store_of(*body).items(), at);
     }
     if (!has_changed) return tape_.append(commented.items);
     if (!needs_blocks) {
       const Meaning meaning = at.is_attribute() ? Meaning::data : meaning_of(argument, comments);
       return copy_value(argument, comments.outer, replacements, meaning);
     }
-    // In a value, the writer would not give the new block the form that a built one gets.
     BodyStore blocks(parent.row());
     Tape outer;
     append_commented(outer, argument, comments.outer);
