@@ -208,6 +208,13 @@ BOOST_AUTO_TEST_CASE(an_option_spells_a_list_as_blocks) {
   BOOST_TEST(to_json(doc, {.attributes_as_blocks = true}) == to_json(doc));
 }
 
+BOOST_AUTO_TEST_CASE(the_option_drops_the_nulls_of_a_partial_rule) {
+  const Object rule{{"to_port", 22}, {"self", nullptr}};
+  const Document doc = Document().add(group().set("ingress", List{rule}));
+  BOOST_TEST(
+      says(to_hcl(doc, {.attributes_as_blocks = true}), {"ingress {\n    to_port = 22\n  }"}));
+}
+
 BOOST_AUTO_TEST_CASE(the_option_follows_the_schemas_of_other_providers) {
   const auto text_with = [](const std::string& more) {
     const Schemas schemas =

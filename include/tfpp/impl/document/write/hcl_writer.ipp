@@ -54,13 +54,14 @@ TFPP_INLINE void HclWriter::write_document(const Document& document, Output& out
 
 TFPP_INLINE void HclWriter::write_block(BlockRef block) {
   const BlockRef outer = hcl_.block();
+  // Lists go first, because only that step drops null members.
+  Tape respelled;
+  if (options_.attributes_as_blocks && !outer)
+    block = ListBlocks(respelled).append(block, attributes_of(block));
   Tape with_blocks;
   if (block.label_count() == 2)
     block = DataBlocks(Syntax::native, JsonComments::attach)
                 .apply(block, attributes_(block), with_blocks);
-  Tape respelled;
-  if (options_.attributes_as_blocks && !outer)
-    block = ListBlocks(respelled).append(block, attributes_of(block));
   if (!options_.override_file) check_finished(block, outer, around_);
   Items items = block.items();
   for (; !items.empty() && is_comment_on(items.front(), Attachment::block);
