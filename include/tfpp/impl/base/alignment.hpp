@@ -21,6 +21,14 @@ class Alignment {
   /// Aligns sequences of lengths `before` and `after`. `same(i, j)` compares their elements.
   template <class Same>
   static Matches align(std::size_t before, std::size_t after, const Same& same) {
+    Matches matches = common(before, after, same);
+    pair_by_position(before, matches, {});
+    return matches;
+  }
+
+  /// Like `align`, but matches only elements that are the same.
+  template <class Same>
+  static Matches common(std::size_t before, std::size_t after, const Same& same) {
     Matches matches(after, unmatched);
     std::size_t first = 0;
     while (first < before && first < after && same(first, first)) {
@@ -36,8 +44,49 @@ class Alignment {
     const std::size_t columns = after - first;
     if ((rows > 1 || columns > 1) && is_exact(rows, columns))
       match_longest(matches, first, rows, columns, same);
-    pair_rest(matches, first, before, after);
     return matches;
+  }
+
+  /// Adds what `common` finds between the existing matches.
+  template <class Same>
+  static void add_common(std::size_t before, Matches& matches, const Same& same) {
+    std::size_t next = 0;
+    for (std::size_t first = 0, end = 0; first < matches.size(); first = ++end) {
+      while (end < matches.size() && matches[end] == unmatched) ++end;
+      const std::size_t limit = end == matches.size() ? before : matches[end];
+      const Matches found = common(limit - next, end - first, [&](std::size_t i, std::size_t j) {
+        return same(next + i, first + j);
+      });
+      for (std::size_t j = 0; j < found.size(); ++j)
+        if (found[j] != unmatched) matches[first + j] = static_cast<std::uint32_t>(next + found[j]);
+      next = limit + 1;
+    }
+  }
+
+  /// Pairs the elements between two matches one by one.
+  /// @param others further matches, whose elements are left out. It may be empty.
+  static void pair_by_position(std::size_t before, Matches& matches, const Matches& others) {
+    const std::vector<bool> is_other = taken(before, others);
+    std::size_t next = 0;
+    for (std::size_t at = 0; at < matches.size(); ++at) {
+      std::size_t end = at;
+      while (end < matches.size() && matches[end] == unmatched) ++end;
+      const std::size_t limit = end == matches.size() ? before : matches[end];
+      for (; at < end; ++at) {
+        while (next < limit && is_other[next]) ++next;
+        if (next < limit && (others.empty() || others[at] == unmatched))
+          matches[at] = static_cast<std::uint32_t>(next++);
+      }
+      next = limit + 1;
+    }
+  }
+
+  /// Marks those of the `before` elements of the original that have a match.
+  static std::vector<bool> taken(std::size_t before, const Matches& matches) {
+    std::vector<bool> is_taken(before);
+    for (const std::uint32_t match : matches)
+      if (match != unmatched) is_taken[match] = true;
+    return is_taken;
   }
 
   /// Returns whether `align` is sure to find the longest common subsequence at these lengths.
@@ -104,19 +153,6 @@ class Alignment {
       } else {
         ++j;
       }
-    }
-  }
-
-  static void pair_rest(Matches& matches, std::size_t first, std::size_t before,
-                        std::size_t after) {
-    std::size_t next = first;
-    for (std::size_t at = first; at < after;) {
-      std::size_t end = at;
-      while (end < after && matches[end] == unmatched) ++end;
-      const std::size_t limit = end == after ? before : matches[end];
-      for (; at < end && next < limit; ++at) matches[at] = static_cast<std::uint32_t>(next++);
-      at = end + 1;
-      next = limit + 1;
     }
   }
 };

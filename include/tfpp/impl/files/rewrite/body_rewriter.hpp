@@ -229,7 +229,9 @@ class BodyRewriter {
       const ChangedItem& changed = after[j];
       const Tag tag = changed.item.tag();
       if (changed.match != unmatched) {
-        property = property_of(places.places()[changed.match]);
+        // A new item follows the last in the text of those that precede it.
+        const Id own = property_of(places.places()[changed.match]);
+        if (property == none || own > property) property = own;
         if (blocks) blocks->pass(j);
         continue;
       }
@@ -272,8 +274,7 @@ class BodyRewriter {
     const std::vector<ValueRef> old(before.elements().begin(), before.elements().end());
     const std::vector<ValueRef> now(after.elements().begin(), after.elements().end());
     const Matches matches =
-        Alignment::align(old.size(), now.size(),
-                         [&](std::size_t i, std::size_t j) { return spells_same(old[i], now[j]); });
+        pair_values(old, now, [](ValueRef a, ValueRef b) { return spells_same(a, b); }).in_order;
     rewrite_children(
         place, matches, old.size(),
         [&](std::size_t i, std::size_t j, Id child) { rewrite_value(old[i], now[j], child, form); },
@@ -286,10 +287,15 @@ class BodyRewriter {
     KeyMatching matching;
     for (std::uint32_t i = 0; i < old.size(); ++i) matching.add_before(key_of(old[i].key), i);
     for (std::uint32_t j = 0; j < now.size(); ++j) matching.add_after(key_of(now[j].key), j);
-    Matches matches(now.size(), unmatched);
-    matching.run(
-        [&](std::uint32_t i, std::uint32_t j) { return spells_same(old[i].value, now[j].value); },
-        [&](std::uint32_t i, std::uint32_t j) { matches[j] = i; });
+    const auto same = [&](std::size_t i, std::size_t j) {
+      return spells_same(old[i].value, now[j].value);
+    };
+    Matches matches =
+        matching
+            .run({old.size(), now.size(), same,
+                  [&](std::size_t i, Traits& traits) { describe(traits, {}, old[i].value); },
+                  [&](std::size_t j, Traits& traits) { describe(traits, {}, now[j].value); }})
+            .in_order;
     if (keeps_order_) {
       const std::vector<bool> stays = Alignment::staying(matches);
       for (std::size_t j = 0; j < now.size(); ++j) {

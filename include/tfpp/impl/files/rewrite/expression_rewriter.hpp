@@ -2,263 +2,181 @@
 #pragma once
 
 #include <tfpp/expr/compare.hpp>
-#include <tfpp/impl/base/alignment.hpp>
-#include <tfpp/impl/base/text/line_diff.hpp>
-#include <tfpp/impl/files/rewrite/changed_names.hpp>
-#include <tfpp/impl/files/rewrite/hcl_editor.hpp>
-#include <tfpp/impl/language/hcl/comments.hpp>
-#include <tfpp/impl/language/syntax/printer.hpp>
+#include <tfpp/impl/files/rewrite/element_rewriter.hpp>
+#include <tfpp/impl/files/rewrite/heredoc_rewriter.hpp>
 
 #include <algorithm>
 #include <cstddef>
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
 /// Changes only the differing parts of an expression that has several lines: one action of a policy
-/// in `jsonencode`, or one line of a heredoc. It walks both syntax trees, and ignores parentheses
-/// and precedence, so it parses the result before it trusts its edits.
+/// in `jsonencode`, or one line of a heredoc.
+///
+/// It walks both syntax trees, and ignores parentheses and precedence. Its edits therefore count
+/// only if their result has the wanted tree, with each comment beside the wanted neighbors.
 class ExpressionRewriter {
  public:
   /// @param span the expression in the text of `editor`
-  ExpressionRewriter(HclEditor& editor, TextSpan span, std::string_view wanted)
+  /// @param width the limit for a line, or 0
+  ExpressionRewriter(HclEditor& editor, TextSpan span, std::string_view wanted, std::size_t width)
       : editor_(editor),
         start_(span.begin),
-        source_(joined({span.in(editor.text()), "\n"})),
-        old_(parse_expression(source_)),
-        now_(parse_expression(wanted)) {}
+        old_(span.in(editor.text())),
+        now_(wanted),
+        speller_(editor, start_, width, old_, now_) {}
 
-  /// Turns the expression into `wanted`. Returns false, and edits nothing, if that fails.
+  /// Returns whether each comment is where the wanted expression has it.
+  [[nodiscard]] bool has_same_comments() const {
+    return old_.ok() && now_.ok() && old_.placed_comments() == now_.placed_comments();
+  }
+
+  /// Turns the expression into the wanted one. Returns false, and edits nothing, if that fails.
   bool rewrite() {
-    if (!old_.ok() || !now_.ok() || !edit(old_.tree().root(), now_.tree().root(), 0)) return false;
-    TextChanges trial;
-    for (const Edit& each : edits_) trial.replace(each.span.begin, each.span.end, each.text);
-    StringOutput out(source_.size());
-    trial.write(source_, out);
-    const ParsedSyntax result = parse_expression(out.view());
-    if (!result.ok() || !same(result.tree(), now_.tree()) ||
-        find_comments(out.view(), Lexer::Start::expression).size() !=
-            find_comments(source_, Lexer::Start::expression).size())
-      return false;
-    for (const auto& [span, text, realigns] : edits_)
-      editor_.replace_verbatim({start_ + span.begin, start_ + span.end}, text, realigns);
+    if (!old_.ok() || !now_.ok()) return false;
+    if (!edit(old_.tree().root(), now_.tree().root(), 0) || !gives_wanted()) return false;
+    for (const ExpressionEdit& each : edits_) commit(each);
     return true;
   }
 
  private:
+  using Kind = ExpressionEdit::Kind;
   static constexpr std::size_t npos = std::string_view::npos;
   /// A chain of operators can be of any depth.
   static constexpr int deepest = 200;
 
-  struct Edit {
-    TextSpan span{};
-    std::string text{};
-    bool realigns = false;
-  };
-  /// A member of an object, an element of a tuple, or an argument of a call.
-  struct Element {
-    /// The key, or else the value.
-    SyntaxNode first;
-    SyntaxNode value;
-    /// The printed form of `first`.
-    std::string name;
-  };
+  [[nodiscard]] bool gives_wanted() const {
+    const ExpressionText result(with_edits(old_.source(), {0, old_.source().size()}, edits_));
+    return result.ok() && same(result.tree(), now_.tree()) &&
+           result.placed_comments() == now_.placed_comments();
+  }
 
-  static std::string printed(const ParsedSyntax& whole, const SyntaxNode& node,
-                             bool as_template = false) {
-    text::ShortText out;
-    SyntaxPrinter<text::ShortText> printer(out, whole.tree());
-    as_template ? printer.print_template(node) : printer.print(node);
-    return std::string(out.view());
+  void commit(const ExpressionEdit& change) {
+    const TextSpan span{start_ + change.span.begin, start_ + change.span.end};
+    if (change.kind != Kind::lines) {
+      editor_.replace_verbatim(span, change.text, change.kind == Kind::realigning);
+    } else if (change.text.empty()) {
+      editor_.remove_lines({span.begin, span.end - 1});
+    } else {
+      editor_.insert_verbatim(span.begin, change.text);
+    }
   }
-  static TextSpan span_of(const SyntaxNode& node) {
-    return {node.begin_offset(), node.end_offset()};
-  }
+
   static bool is_string(const SyntaxNode& node) {
     return node.kind() == SyntaxKind::text || node.kind() == SyntaxKind::template_text;
   }
+  static bool has_elements(const SyntaxNode& node) {
+    return node.kind() == SyntaxKind::tuple || node.kind() == SyntaxKind::object ||
+           node.kind() == SyntaxKind::call;
+  }
+  /// Returns whether any expression can stand for a child of `node`, other than a name.
+  static bool has_operands(const SyntaxNode& node) {
+    return node.op() != SyntaxOperator::none || node.kind() == SyntaxKind::conditional ||
+           node.kind() == SyntaxKind::for_tuple || node.kind() == SyntaxKind::for_object;
+  }
 
-  /// Edits inside a node. Returns false if it has to be replaced.
+  /// Edits inside a node. Returns false, without edits, if it has to be replaced.
   bool edit(const SyntaxNode& old, const SyntaxNode& now, int depth) {
     const std::size_t count = edits_.size();
-    if (depth < deepest && edit_children(old, now, depth + 1)) return true;
+    if (depth < deepest && edit_node(old, now, depth + 1) && !has_outgrown(old, count)) return true;
     edits_.resize(count);
-    return is_string(old) && is_string(now) && span_of(old).in(source_).starts_with("<<") &&
-           edit_heredoc(old, now);
+    if (!is_string(old) || !is_string(now) || !old_.source_of(old).starts_with("<<")) return false;
+    const std::string printed = old_.printed_template(old);
+    return HeredocRewriter(old_.source(), old.begin_offset(), printed)
+        .edit(now_.printed_template(now), edits_);
+  }
+
+  /// Returns whether a list or object on one line has become too wide through the edits from
+  /// `first`.
+  [[nodiscard]] bool has_outgrown(const SyntaxNode& old, std::size_t first) const {
+    if (first == edits_.size() || !has_elements(old) || old.kind() == SyntaxKind::call ||
+        has_line_break(old_.source_of(old)))
+      return false;
+    const TextSpan span = ExpressionText::span_of(old);
+    return speller_.outgrows(span, with_edits(old_.source(), span, edits_, first));
   }
 
   void edit_or_replace(const SyntaxNode& old, const SyntaxNode& now, int depth) {
-    if (!edit(old, now, depth))
-      edits_.push_back(
-          {span_of(old), printed(now_, now), has_line_break(span_of(old).in(source_))});
+    if (edit(old, now, depth)) return;
+    TextSpan span = ExpressionText::span_of(old);
+    // The node of `"${a}"` is only `a`.
+    if (old.has(enclosed) && old_.source().substr(0, span.begin).ends_with("\"${") &&
+        old_.source().substr(span.end).starts_with("}\"") && now.kind() != SyntaxKind::reference)
+      span = {span.begin - 3, span.end + 2};
+    std::string text = speller_.replacement(span, now);
+    const bool is_tall = has_line_break(text) || has_line_break(span.in(old_.source()));
+    edits_.push_back({span, std::move(text), is_tall ? Kind::realigning : Kind::in_place});
   }
 
-  bool edit_children(const SyntaxNode& old, const SyntaxNode& now, int depth) {
-    using enum SyntaxKind;
+  bool edit_node(const SyntaxNode& old, const SyntaxNode& now, int depth) {
     if (old.kind() != now.kind() || old.flags() != now.flags()) return false;
-    if (old.kind() == number) return SignificantDigits(old.text()) == SignificantDigits(now.text());
+    if (old.kind() == SyntaxKind::number)
+      return SignificantDigits(old.text()) == SignificantDigits(now.text());
     if (old.text() != now.text()) return false;
-    if (old.kind() == tuple || old.kind() == object || old.kind() == call)
-      return edit_elements(old, now, depth);
+    if (has_elements(old)) return edit_elements(old, now, depth);
     if (!have_same_shape(old, now)) return false;
-    const bool has_operands = old.op() != SyntaxOperator::none || old.kind() == conditional ||
-                              old.kind() == for_tuple || old.kind() == for_object;
-    for (auto a = old.begin(), b = now.begin(); a != old.end(); ++a, ++b) {
-      const bool is_alike = (*a).kind() == (*b).kind();
-      if ((has_operands && (*a).kind() != name && (*b).kind() != name) ||
-          (is_alike && (*a).kind() == reference)) {
-        edit_or_replace(*a, *b, depth);
-      } else if (is_alike && (*a).kind() == text ? !edit_words(*a, (*b).text())
-                                                 : !edit(*a, *b, depth)) {
-        return false;
-      }
-    }
+    for (auto a = old.begin(), b = now.begin(); a != old.end(); ++a, ++b)
+      if (!edit_child(old, *a, *b, depth)) return false;
     return true;
+  }
+
+  bool edit_elements(const SyntaxNode& old, const SyntaxNode& now, int depth) {
+    // A comment needs a line.
+    if (!has_line_break(old_.source_of(old)) && has_line_break(now_.source_of(now)) &&
+        has_comment(now_.source_of(now)))
+      return false;
+    const auto edit_value = [&](const SyntaxNode& a, const SyntaxNode& b) {
+      edit_or_replace(a, b, depth);
+    };
+    return ElementRewriter(context_, old, now, edit_value).edit();
+  }
+
+  bool edit_child(const SyntaxNode& parent, const SyntaxNode& old, const SyntaxNode& now,
+                  int depth) {
+    const auto are_both = [&](SyntaxKind kind) { return old.kind() == kind && now.kind() == kind; };
+    const bool is_name = old.kind() == SyntaxKind::name || now.kind() == SyntaxKind::name;
+    if ((has_operands(parent) && !is_name) || are_both(SyntaxKind::reference)) {
+      edit_or_replace(old, now, depth);
+      return true;
+    }
+    if (are_both(SyntaxKind::text)) return edit_words(old, now.text());
+    return edit(old, now, depth);
   }
 
   /// Edits the literal part of a template, if it changes within one line and needs no escapes.
   bool edit_words(const SyntaxNode& node, std::string_view now) {
     std::string_view old = node.text();
     if (old == now) return true;
+    // Leave out what both start and end with.
     const auto same = static_cast<std::size_t>(std::ranges::mismatch(old, now).in1 - old.begin());
-    for (; (std::min)(old.size(), now.size()) > same && old.back() == now.back();
-         old.remove_suffix(1))
+    while ((std::min)(old.size(), now.size()) > same && old.back() == now.back()) {
+      old.remove_suffix(1);
       now.remove_suffix(1);
-    const std::size_t line = old.substr(0, same).rfind('\n') + 1;
-    const std::string_view source = span_of(node).in(source_);
-    const std::size_t at = source.find(old.substr(line));
-    if (at == npos || at != source.rfind(old.substr(line)) ||
-        joined({old.substr(same), now.substr(same)}).find_first_of("\"\\{$%\r\n") != npos)
+    }
+    if (joined({old.substr(same), now.substr(same)}).find_first_of("\"\\{$%\r\n") != npos)
       return false;
+    // The source has escapes and indentation, so search it for the start of the line.
+    const std::size_t line = old.substr(0, same).rfind('\n') + 1;
+    const std::string_view source = old_.source_of(node);
+    const std::size_t at = source.find(old.substr(line));
+    if (at == npos || at != source.rfind(old.substr(line))) return false;
     const std::size_t begin = node.begin_offset() + at + (same - line);
     edits_.push_back({{begin, begin + old.size() - same}, std::string(now.substr(same))});
     return true;
   }
 
-  bool edit_heredoc(const SyntaxNode& old, const SyntaxNode& now) {
-    std::string_view rest = std::string_view(source_).substr(old.begin_offset());
-    const bool is_indented = rest[2] == '-';
-    const std::string_view marker =
-        without_outer_space(take_line(rest).substr(is_indented ? 3 : 2));
-    std::vector<std::size_t> starts{source_.size() - rest.size()};
-    std::string_view margin = is_indented ? rest : "";
-    for (std::string_view line;
-         !rest.empty() && without_outer_space(line = take_line(rest)) != marker;) {
-      starts.push_back(source_.size() - rest.size());
-      if (const std::size_t width = line.find_first_not_of(" \t\r"); width < margin.size())
-        margin = line.substr(0, width);
-    }
-    const std::string before = printed(old_, old, /*as_template=*/true);
-    const std::string after = printed(now_, now, /*as_template=*/true);
-    if (!after.ends_with('\n') || has_line_break(margin)) return false;
-    const text::LineDiff lines(before, after);
-    const auto replace = [&](text::LineRange removed, text::LineRange added) {
-      std::string out;
-      for (std::size_t i = added.begin; i < added.end; ++i)
-        out.append(without_outer_space(lines.after()[i]).empty() ? "" : margin) += lines.after()[i];
-      edits_.push_back({{starts[removed.begin], starts[removed.end]}, std::move(out)});
-    };
-    if (lines.before().size() == starts.size() - 1) {
-      for (const auto& [removed, added] : lines.changes()) replace(removed, added);
-    } else {
-      replace({0, starts.size() - 1}, {0, lines.after().size()});
-    }
-    return true;
-  }
-
-  static std::vector<Element> elements_of(const ParsedSyntax& whole, const SyntaxNode& node) {
-    std::vector<Element> out;
-    for (auto at = node.begin(); at != node.end(); ++at) {
-      const SyntaxNode first = *at;
-      out.push_back(
-          {first, node.kind() == SyntaxKind::object ? *++at : first, printed(whole, first)});
-    }
-    return out;
-  }
-
-  [[nodiscard]] TextSpan lines_of(const Element& element) const {
-    return {source_.rfind('\n', element.first.begin_offset()) + 1,
-            source_.find('\n', element.value.end_offset() - 1) + 1};
-  }
-
-  bool edit_elements(const SyntaxNode& before, const SyntaxNode& after, int depth) {
-    const std::vector<Element> old = elements_of(old_, before);
-    const std::vector<Element> now = elements_of(now_, after);
-    const bool is_object = before.kind() == SyntaxKind::object;
-    const auto is_same = [&](std::size_t i, std::size_t j) { return old[i].name == now[j].name; };
-    Matches matches = Alignment::align(old.size(), now.size(), is_same);
-    std::vector<bool> stays(old.size());
-    for (std::size_t j = 0; j < now.size(); ++j) {
-      if (matches[j] != unmatched && is_object && !is_same(matches[j], j)) matches[j] = unmatched;
-      if (matches[j] == unmatched) continue;
-      stays[matches[j]] = true;
-      edit_or_replace(old[matches[j]].value, now[j].value, depth);
-    }
-    if (old.size() == now.size() && std::ranges::count(stays, false) == 0) return true;
-    // To come and go, each element needs lines of its own.
-    std::size_t end = before.begin_offset() + 1;
-    for (std::size_t i = 0; i < old.size(); end = lines_of(old[i++]).end) {
-      if (lines_of(old[i]).begin < end) return false;
-      if (!stays[i]) edits_.push_back({lines_of(old[i]), "", is_object});
-    }
-    if (old.empty() || now.empty() || end >= before.end_offset()) return false;
-    insert_elements(old, now, matches, is_object);
-    return true;
-  }
-
-  void insert_elements(const std::vector<Element>& old, const std::vector<Element>& now,
-                       const Matches& matches, bool is_object) {
-    const auto end_of = [&](const Element& element) {
-      return source_.find_first_not_of(")}\"", element.value.end_offset());
-    };
-    const auto has_comma = [&](const Element& element) {
-      return source_.find(',', end_of(element)) == source_.find_first_not_of(' ', end_of(element));
-    };
-    const std::string_view margin = editor_.indentation(start_ + old[0].first.begin_offset());
-    std::size_t at = lines_of(old[0]).begin;
-    for (std::size_t j = 0; j < now.size(); ++j) {
-      if (matches[j] != unmatched) {
-        const Element& kept = old[matches[j]];
-        at = lines_of(kept).end;
-        if (!is_object && j + 1 < now.size() && &kept == &old.back() && !has_comma(kept))
-          edits_.push_back({{end_of(kept), end_of(kept)}, ","});
-        continue;
-      }
-      const std::string_view end = !is_object || has_comma(old[0]) ? ",\n" : "\n";
-      const std::string lines = joined({written(now[j], is_object), end});
-      edits_.push_back({{at, at}, editor_.styled(lines, margin), is_object});
-    }
-  }
-
-  /// Spells a new element, with a line for each member of an object.
-  [[nodiscard]] std::string written(const Element& element, bool is_member) const {
-    std::string out;
-    if (is_member) {
-      const std::string_view key = element.first.text();
-      const bool is_bare = text::is_identifier(key) && key != "for";
-      out = is_string(element.first) ? joined({is_bare ? key : element.name, " = "})
-                                     : joined({"(", element.name, ") = "});
-    }
-    if (element.value.kind() != SyntaxKind::object || element.value.empty())
-      return out + printed(now_, element.value);
-    out += "{\n";
-    for (const Element& member : elements_of(now_, element.value))
-      out += written(member, true) + '\n';
-    return out + '}';
-  }
-
   HclEditor& editor_;
   std::size_t start_;
-  /// The expression, with the line break that a heredoc needs.
-  std::string source_;
-  ParsedSyntax old_;
-  ParsedSyntax now_;
-  std::vector<Edit> edits_{};
+  ExpressionText old_;
+  ExpressionText now_;
+  ExpressionSpeller speller_;
+  ExpressionEdits edits_{};
+  ElementRewriter::Context context_{old_, now_, speller_, editor_, edits_};
 };
 
 }  // namespace detail

@@ -5,11 +5,14 @@
 #include <tfpp/impl/document/model/argument_comments.hpp>
 #include <tfpp/impl/document/write/hcl_value_writer.hpp>
 #include <tfpp/impl/files/load/reload.hpp>
+#include <tfpp/impl/files/rewrite/block_comment.hpp>
 #include <tfpp/impl/files/rewrite/hcl_editor.hpp>
 #include <tfpp/impl/language/hcl/comments.hpp>
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -47,6 +50,9 @@ class HclCommentRewriter {
   HclCommentRewriter(const Reloaded& before, HclEditor& editor, HclValueWriter& writer)
       : before_(before), editor_(editor), writer_(writer) {}
 
+  /// Makes two lines the same if they differ only in the spaces at their ends.
+  void ignore_final_spaces() noexcept { ignores_final_spaces_ = true; }
+
   /// Appends the lines of a comment of the new document.
   void add_new(HclCommentLines& out, CommentRef comment, CommentPlace place) {
     CommentLines lines;
@@ -54,7 +60,9 @@ class HclCommentRewriter {
     for (const CommentLines::Line& line : lines.lines()) {
       writer_.enter({}, 0);
       writer_.write_comment_line(line);
-      out.push_back({std::string(writer_.take()), place, comment});
+      const std::string_view text = writer_.take();
+      out.push_back(
+          {std::string(ignores_final_spaces_ ? without_outer_space(text) : text), place, comment});
     }
   }
 
@@ -93,6 +101,7 @@ class HclCommentRewriter {
       if (matches[j] != unmatched || !can_join(now[j], now[j - 1], old, matches[j - 1])) continue;
       offsets[j] = editor_.next_line(old[matches[j] = matches[j - 1]].span.end);
     }
+    split_comments(old, matches, offsets);
     std::vector<std::size_t> full_lines;
     for (const std::uint32_t i : kept)
       if (i != unmatched && !editor_.starts_line(old[i].span.begin))
@@ -100,7 +109,7 @@ class HclCommentRewriter {
     for (std::size_t j = 0; j < now.size(); ++j) {
       if (kept[j] != unmatched) continue;
       if (matches[j] != unmatched) {
-        editor_.insert_lines(offsets[j], now[j].text + '\n',
+        editor_.insert_lines(offsets[j], in_style_of(old, old[matches[j]], now[j]) + '\n',
                              editor_.indentation(old[matches[j]].span.begin));
       } else if (now[j].place != CommentPlace::closing) {
         insert(now[j], anchors, full_lines);
@@ -125,41 +134,133 @@ class HclCommentRewriter {
     return old.text == now.text && has_same_place(old, now);
   }
 
+  static bool has_same_comment(const HclCommentLine& old, const HclCommentLine& now) {
+    return !old.comment.value() && !now.comment.value() && old.comment.text() == now.comment.text();
+  }
+
+  /// Returns whether no blank line or item separates two consecutive lines.
+  static bool are_one_comment(const HclCommentLine& a, const HclCommentLine& b) {
+    const bool stands_alone =
+        a.comment.attachment() == Attachment::none || b.comment.attachment() == Attachment::none;
+    return a.place == b.place && (!stands_alone || a.comment == b.comment);
+  }
+
   /// Returns whether `line` can stand next to `neighbor`, which is the old line `match`.
   [[nodiscard]] bool can_join(const HclCommentLine& line, const HclCommentLine& neighbor,
                               const HclCommentLines& old, std::uint32_t match) const {
-    if (match == unmatched || line.place != neighbor.place) return false;
-    const bool stands_alone = line.comment.attachment() == Attachment::none ||
-                              neighbor.comment.attachment() == Attachment::none;
-    return (!stands_alone || line.comment == neighbor.comment) &&
+    return match != unmatched && are_one_comment(line, neighbor) &&
            editor_.starts_line(old[match].span.begin) && editor_.ends_line(old[match].span.end);
+  }
+
+  /// Puts the new lines that stand between two lines of one old comment there, whichever comment of
+  /// the document they belong to.
+  void split_comments(const HclCommentLines& old, Matches& matches,
+                      std::vector<std::size_t>& offsets) const {
+    for (std::size_t first = 1, end = 1; first < matches.size(); first = ++end) {
+      while (end < matches.size() && matches[end] == unmatched) ++end;
+      if (end == first || end == matches.size() || matches[first - 1] == unmatched) continue;
+      const HclCommentLine& above = old[matches[first - 1]];
+      const HclCommentLine& below = old[matches[end]];
+      if (above.comment != below.comment || above.span.begin == below.span.begin ||
+          above.comment.attachment() != Attachment::none || !editor_.starts_line(below.span.begin))
+        continue;
+      for (std::size_t j = first; j < end; ++j) {
+        matches[j] = matches[end];
+        offsets[j] = editor_.line_begin(below.span.begin);
+      }
+    }
+  }
+
+  /// Spells a line that joins `neighbor`. It gets `//` if the lines around it have that.
+  [[nodiscard]] std::string in_style_of(const HclCommentLines& old, const HclCommentLine& neighbor,
+                                        const HclCommentLine& line) const {
+    const auto is_other = [&](std::ptrdiff_t step) {
+      const std::ptrdiff_t at = &neighbor - old.data() + step;
+      if (at < 0 || at >= std::ssize(old)) return false;
+      const HclCommentLine& other = old[static_cast<std::size_t>(at)];
+      return other.comment == neighbor.comment && !other.span.in(editor_.text()).starts_with("//");
+    };
+    if (is_other(-1) || is_other(1)) return line.text;
+    return with_marker_of(neighbor.span.in(editor_.text()), line.text);
+  }
+
+  /// Headings share lines such as `####`, so a line that stands alone is the same only as a part of
+  /// the same comment, or above the same item.
+  static Matches match_lines(const HclCommentLines& old, const HclCommentLines& now) {
+    const auto has_same_item = [&](std::size_t i, std::size_t j) {
+      return old[i].next_item == now[j].next_item && is_same(old[i], now[j]);
+    };
+    const auto is_in_same_comment = [&](std::size_t i, std::size_t j) {
+      return is_same(old[i], now[j]) && has_same_comment(old[i], now[j]);
+    };
+    Matches matches = Alignment::common(old.size(), now.size(), [&](std::size_t i, std::size_t j) {
+      return has_same_item(i, j) && (old[i].next_item.empty() || is_in_same_comment(i, j));
+    });
+    Alignment::add_common(old.size(), matches, is_in_same_comment);
+    Alignment::add_common(old.size(), matches, has_same_item);
+    Alignment::pair_by_position(old.size(), matches, {});
+    return matches;
   }
 
   /// Keeps, rewords or removes each old comment. Returns the old line of each new one.
   Matches keep_or_remove(const HclCommentLines& old, const HclCommentLines& now) {
-    Matches matches = Alignment::align(old.size(), now.size(), [&](std::size_t i, std::size_t j) {
-      return is_same(old[i], now[j]);
-    });
+    Matches matches = match_lines(old, now);
     Matches successors(old.size(), unmatched);
     for (std::uint32_t j = 0; j < now.size(); ++j)
       if (matches[j] != unmatched) successors[matches[j]] = j;
     // The lines of one `/* */` stay or go together.
     for (std::size_t first = 0, end = 0; first < old.size(); first = end) {
       const TextSpan span = old[first].span;
-      const std::uint32_t j = successors[first];
-      bool stays = j != unmatched;
-      for (; end < old.size() && old[end].span.begin == span.begin; ++end)
+      std::uint32_t j = successors[first];
+      // A pair by position may be of two comments far apart.
+      bool stays = j != unmatched && (old[first].next_item == now[j].next_item ||
+                                      has_same_comment(old[first], now[j]));
+      for (; end < old.size() && old[end].span.begin == span.begin; ++end) {
         stays = stays && successors[end] == j + (end - first) &&
                 is_same(old[end], now[successors[end]]);
+        j = (std::min)(j, successors[end]);
+      }
       if (stays) continue;
       const bool is_reworded = j != unmatched && has_same_place(old[first], now[j]) &&
-                               old[first].next_item == now[j].next_item &&
-                               editor_.is_last_on_line(span.end);
-      is_reworded ? editor_.replace(span, now[j].text) : editor_.remove(span);
-      for (std::size_t i = is_reworded ? first + 1 : first; i < end; ++i)
+                               old[first].next_item == now[j].next_item;
+      if (is_reworded && reword_block_comment(old, {first, end}, now, j, matches)) continue;
+      for (std::size_t i = first; i < end; ++i)
         if (successors[i] != unmatched) matches[successors[i]] = unmatched;
+      if (is_reworded && editor_.is_last_on_line(span.end)) {
+        editor_.replace(span, with_marker_of(span.in(editor_.text()), now[j].text));
+        matches[j] = static_cast<std::uint32_t>(first);
+      } else {
+        editor_.remove(span);
+      }
     }
     return matches;
+  }
+
+  /// Gives a `/* */` its new lines. Returns false for any other comment, or if it cannot hold them.
+  /// @param lines the indices of its old lines
+  /// @param first the index of the new line that replaces its first
+  bool reword_block_comment(const HclCommentLines& old, TextSpan lines, const HclCommentLines& now,
+                            std::size_t first, Matches& matches) {
+    const TextSpan span = old[lines.begin].span;
+    const std::string_view source = span.in(editor_.text());
+    if (!source.starts_with("/*")) return false;
+    std::size_t end = first + 1;
+    for (std::size_t j = end; j < now.size() && now[j].place == now[first].place; ++j) {
+      const bool is_added = matches[j] == unmatched;
+      if (is_added ? !are_one_comment(now[j], now[j - 1]) : matches[j] >= lines.end) break;
+      if (!is_added || has_line_break(source)) end = j + 1;
+    }
+    std::vector<std::string_view> texts;
+    for (std::size_t j = first; j < end; ++j) {
+      const std::string_view line = now[j].text;
+      if (line.starts_with(value_comment_marker)) return false;
+      texts.push_back(line.substr(line.starts_with("# ") ? 2 : 1));
+    }
+    const std::optional<std::string> reworded = with_block_comment_lines(source, texts);
+    if (!reworded) return false;
+    editor_.replace_verbatim(span, *reworded, /*realigns=*/false);
+    for (std::size_t j = first; j < end; ++j) matches[j] = static_cast<std::uint32_t>(lines.begin);
+    return true;
   }
 
   /// Inserts a line in its place, or above the item if there is no room.
@@ -181,6 +282,7 @@ class HclCommentRewriter {
   const Reloaded& before_;
   HclEditor& editor_;
   HclValueWriter& writer_;
+  bool ignores_final_spaces_ = false;
 };
 
 }  // namespace detail

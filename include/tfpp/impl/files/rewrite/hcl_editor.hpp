@@ -1,13 +1,18 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/files/rewrite/text_changes.hpp>
+#include <tfpp/impl/language/hcl/outline.hpp>
 #include <tfpp/impl/language/hcl/spacing.hpp>
 
 #include <algorithm>
 #include <cstddef>
+#include <map>
+#include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -72,6 +77,21 @@ class HclEditor {
     return (std::min)(text_.find('\n', next_on_line(at)), text_.size() - 1) + 1;
   }
 
+  /// Returns whether the line of `span` fits `width`, but would not with `piece` in its place.
+  /// Of what follows, only commas and closing brackets count. A width of 0 is no limit.
+  [[nodiscard]] bool outgrows(TextSpan span, std::string_view piece, std::size_t width) const {
+    // A longer line did not fit, so this need not find its start.
+    const std::size_t reach = 4 * width;
+    const std::string_view before =
+        TextSpan{span.begin - (std::min)(span.begin, reach), span.begin}.in(text_);
+    const std::size_t start = column_count(before.substr(before.rfind('\n') + 1));
+    const std::string_view after = text_.substr(span.end, reach);
+    const std::size_t around = start + (std::min)(after.find_first_not_of(",)]}"), after.size());
+    const std::string_view old = span.in(text_);
+    return !has_line_break(old) && around + column_count(old) <= width &&
+           around + column_count(piece) > width;
+  }
+
   /// Formats whole lines with the file's indentation and line endings.
   std::string styled(std::string_view piece, std::string_view margin) {
     LineStyle style = style_;
@@ -97,9 +117,33 @@ class HclEditor {
 
   /// Inserts whole lines at the start of a line.
   void insert_lines(std::size_t at, std::string_view lines, std::string_view margin) {
-    const bool lacks_line_break =
-        at == text_.size() && !starts_line(at) && !std::exchange(has_final_line_break_, true);
-    changes_.insert(at, styled(joined({lacks_line_break ? "\n" : "", lines}), margin));
+    insert_verbatim(at, styled(lines, margin));
+  }
+  /// Like `insert_lines`, for lines that have the file's style already.
+  void insert_verbatim(std::size_t at, std::string lines) {
+    if (at == text_.size() && !starts_line(at) && !std::exchange(has_final_line_break_, true))
+      lines.insert(0, styled("\n", {}));
+    insertions_.insert(at);
+    changes_.insert(at, std::move(lines));
+  }
+
+  /// Returns the offset for a new argument or member that belongs at the line start `at`. Between
+  /// two groups, it joins the second if only that spares their lines a new alignment.
+  [[nodiscard]] std::size_t quietest_place(std::size_t at, std::size_t name_width) const {
+    const std::size_t next = text_.find_first_not_of(space, at);
+    if (at == 0 || next == npos || line_begin(next) == at || removed_.contains(line_begin(next)))
+      return at;
+    const std::size_t above = aligned_width_at(line_begin(at - 1));
+    const std::size_t below = aligned_width_at(line_begin(next));
+    return above != 0 && name_width > above && name_width <= below ? line_begin(next) : at;
+  }
+
+  /// Returns the line that will follow those inserted at `at`, once the removed ones are gone.
+  [[nodiscard]] std::string_view line_kept_from(std::size_t at) const {
+    for (auto run = removed_.find(at); run != removed_.end(); run = removed_.find(at))
+      at = run->second;
+    std::string_view rest = text_.substr(at);
+    return without_outer_space(take_line(rest));
   }
 
   /// Inserts whole lines directly above the line of `at`, below any others that are inserted there.
@@ -117,8 +161,23 @@ class HclEditor {
   }
   /// Removes the lines of a span, including a comment at their end.
   void remove_lines(TextSpan span) {
-    removed_.push_back(
-        {starts_line(span.begin) ? line_begin(span.begin) : span.begin, next_line(span.end)});
+    std::size_t& end = removed_[starts_line(span.begin) ? line_begin(span.begin) : span.begin];
+    end = (std::max)(end, next_line(span.end));
+  }
+
+  /// Removes the lines of a span, and returns them with the changes that `edit` makes to them.
+  std::string cut_lines(TextSpan span, FunctionRef<void()> edit) {
+    const std::size_t first = changes_.size();
+    Runs removed = std::exchange(removed_, {});
+    std::set<std::size_t> insertions = std::exchange(insertions_, {});
+    edit();
+    apply_removals();
+    removed_ = std::move(removed);
+    insertions_ = std::move(insertions);
+    std::string lines = changes_.take(first, text_, {line_begin(span.begin), next_line(span.end)});
+    if (!lines.ends_with('\n')) lines += styled("\n", {});
+    remove_lines(span);
+    return lines;
   }
 
   /// Removes an element of a list or object, which may share its lines with others.
@@ -148,36 +207,60 @@ class HclEditor {
   using Rank = TextChanges::Rank;
   static constexpr std::size_t npos = std::string_view::npos;
 
-  /// Removes each run of lines, together with the blank lines that would no longer separate
-  /// anything.
+  /// The end of each run of lines, by its start.
+  using Runs = std::map<std::size_t, std::size_t>;
+  static constexpr std::string_view space = " \t\r\n";
+
+  /// Returns the room for the name in a line `name = value`, or 0 for any other line. It has no
+  /// limit if the line opens a bracket, because such a line is not aligned.
+  [[nodiscard]] std::size_t aligned_width_at(std::size_t begin) const noexcept {
+    std::string_view rest = text_.substr(begin);
+    const std::string_view line = without_outer_space(take_line(rest));
+    const std::size_t name = text::identifier_length(line);
+    const std::size_t equals = line.find_first_not_of(' ', name);
+    if (name == 0 || equals == npos || line[equals] != '=') return 0;
+    return std::string_view("{[(").find(line.back()) == npos ? equals - 1 : npos;
+  }
+
+  /// Joins the runs that only blank lines separate, and removes them.
   void apply_removals() {
-    constexpr std::string_view space = " \t\r\n";
-    sort(removed_, [](const TextSpan& a, const TextSpan& b) { return a.begin < b.begin; });
-    for (std::size_t i = 0; i < removed_.size();) {
-      TextSpan run = removed_[i];
-      for (; i < removed_.size() && removed_[i].begin <= text_.find_first_not_of(space, run.end);
-           ++i)
-        run.end = (std::max)(run.end, removed_[i].end);
-      const std::size_t before = text_.substr(0, run.begin).find_last_not_of(space);
-      const std::size_t after = text_.find_first_not_of(space, run.end);
-      const std::size_t first =
-          before == npos ? 0 : (std::min)(run.begin - 1, text_.find('\n', before)) + 1;
-      const std::size_t last = after == npos ? text_.size() : line_begin(after);
-      if (before == npos || text_[before] == '{') {
-        run.end = last;
-      } else if (after == npos || text_[after] == '}' || last != run.end) {
-        run.begin = first;
-      }
+    for (auto next = removed_.begin(); next != removed_.end();) {
+      TextSpan run{next->first, next->second};
+      for (; next != removed_.end() && next->first <= text_.find_first_not_of(space, run.end);
+           ++next)
+        run.end = (std::max)(run.end, next->second);
+      run = with_spare_blank_lines(run);
       changes_.replace(run.begin, run.end, {});
     }
+  }
+
+  /// Extends a removed run over the blank lines that would no longer separate anything.
+  [[nodiscard]] TextSpan with_spare_blank_lines(TextSpan run) const {
+    const std::size_t before = text_.substr(0, run.begin).find_last_not_of(space);
+    const std::size_t after = text_.find_first_not_of(space, run.end);
+    const std::size_t first =
+        before == npos ? 0 : (std::min)(run.begin - 1, text_.find('\n', before)) + 1;
+    const std::size_t last = after == npos ? text_.size() : line_begin(after);
+    const auto has_insertion = [this](std::size_t from, std::size_t to) {
+      const auto found = insertions_.lower_bound(from);
+      return found != insertions_.end() && *found < to;
+    };
+    // New lines take the place of the run.
+    if (has_insertion(run.begin, run.end)) return run;
+    const bool is_first = before == npos || std::string_view("{[(").find(text_[before]) != npos;
+    const bool is_last = after == npos || std::string_view("}])").find(text_[after]) != npos;
+    if (is_first && !has_insertion(first, run.begin)) return {run.begin, last};
+    if (is_last || last != run.end) return {first, run.end};
+    return run;
   }
 
   std::string_view text_;
   LineStyle style_{};
   Spacing spacing_{};
   TextChanges changes_{};
-  PlainArray<TextSpan> removed_{};
-
+  Runs removed_{};
+  /// The offsets at which lines are inserted.
+  std::set<std::size_t> insertions_{};
   bool has_final_line_break_ = false;
 };
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/document/model/argument_comments.hpp>
 #include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/write/assumed_blocks.hpp>
@@ -9,6 +8,7 @@
 #include <tfpp/impl/document/write/hcl_writer.hpp>
 #include <tfpp/impl/document/write/key_of_block.hpp>
 #include <tfpp/impl/document/write/list_blocks.hpp>
+#include <tfpp/impl/files/rewrite/hcl_insertion.hpp>
 #include <tfpp/impl/files/rewrite/hcl_value_rewriter.hpp>
 
 #include <algorithm>
@@ -19,6 +19,7 @@
 #include <string_view>
 #include <unordered_map>
 #include <unordered_set>
+#include <utility>
 #include <vector>
 
 namespace tfpp {
@@ -38,9 +39,11 @@ class HclRewriter {
           " cannot be written as it was loaded, because it has syntax errors; fix them"});
   }
 
-  /// Lets the text decide whether a list such as `ingress` is spelled as blocks.
-  HclRewriter& keep_spelling_of_lists() noexcept {
+  /// Lets the text decide all that a save takes for layout: whether a list such as `ingress` is
+  /// spelled as blocks, and the spaces at the end of a comment.
+  HclRewriter& keep_saved_layout() noexcept {
     keeps_spelling_of_lists_ = true;
+    comments_.ignore_final_spaces();
     return *this;
   }
 
@@ -134,7 +137,7 @@ class HclRewriter {
   }
 
   /// Matches the arguments and blocks.
-  Matches match_items(const BodyPair& body) const {
+  Pairs match_items(const BodyPair& body) const {
     Matches matches(body.after.size(), unmatched);
     std::vector<bool> is_taken(body.before.size());
     if (!body.block) match_by_origin(body, matches, is_taken);
@@ -145,21 +148,59 @@ class HclRewriter {
     for (std::uint32_t j = 0; j < body.after.size(); ++j)
       if (body.after[j].tag() != Tag::comment && matches[j] == unmatched)
         matching.add_after(matching_key(body.after[j]), j);
-    matching.run([&](std::uint32_t i,
-                     std::uint32_t j) { return has_same_content(body.before[i], body.after[j]); },
-                 [&](std::uint32_t i, std::uint32_t j) { matches[j] = i; });
-    // A block that has overtaken another in its sequence is written anew.
-    std::unordered_map<std::string_view, std::uint32_t> last;
+    const Pairs alike = pair_items(matching, body.before, body.after);
+    for (std::size_t j = 0; j < matches.size(); ++j)
+      matches[j] = (std::min)({matches[j], alike.in_order[j], alike.moved[j]});
+    if (body.before.size() == body.after.size()) match_renamed_arguments(body, matches);
+    if (!body.block && !is_loaded_) RenamedBlocks::match(body.before, body.after, matches);
+    return with_moves(body, std::move(matches));
+  }
+
+  /// The text owns the order, except among the blocks of a sequence.
+  Pairs with_moves(const BodyPair& body, Matches matches) const {
+    std::unordered_map<std::string_view, std::vector<std::size_t>> sequences;
     for (std::size_t j = 0; j < matches.size(); ++j) {
       const std::string_view sequence = sequence_of(body, body.after[j]);
-      if (sequence.empty() || matches[j] == unmatched) continue;
-      std::uint32_t& latest = last[sequence];
-      latest = (std::max)(latest, matches[j]);
-      if (latest != matches[j]) matches[j] = unmatched;
+      if (!sequence.empty() && matches[j] != unmatched) sequences[sequence].push_back(j);
     }
-    if (body.before.size() == body.after.size()) match_renamed_arguments(body, matches);
-    if (!body.block && !is_loaded_) match_renamed_blocks(body.before, body.after, matches);
-    return matches;
+    Matches moved(matches.size(), unmatched);
+    for (const auto& [name, blocks] : sequences) {
+      Matches own;
+      for (const std::size_t j : blocks) own.push_back(matches[j]);
+      const std::vector<bool> stays = Alignment::staying(own);
+      for (std::size_t at = 0; at < own.size(); ++at) {
+        if (stays[at]) continue;
+        matches[blocks[at]] = unmatched;
+        if (has_own_lines(body.before[own[at]])) moved[blocks[at]] = own[at];
+      }
+    }
+    return {std::move(matches), std::move(moved)};
+  }
+
+  /// The order of comments is a part of the document, so a heading can move. It takes along the
+  /// blocks that stand under it in both versions.
+  void move_with_headings(const BodyPair& body, Pairs& pairs) const {
+    std::vector<std::string_view> old_headings;
+    std::string_view heading;
+    for (const ItemRef item : body.before) {
+      if (item.as_comment()) heading = heading_of(item);
+      old_headings.push_back(heading);
+    }
+    heading = {};
+    for (std::size_t j = 0; j < body.after.size(); ++j) {
+      std::uint32_t& i = pairs.in_order[j];
+      if (body.after[j].as_comment()) {
+        heading = i == unmatched ? heading_of(body.after[j]) : std::string_view();
+      } else if (i != unmatched && !heading.empty() && old_headings[i] == heading &&
+                 has_own_lines(body.before[i])) {
+        pairs.moved[j] = std::exchange(i, unmatched);
+      }
+    }
+  }
+
+  [[nodiscard]] bool has_own_lines(ItemRef item) const {
+    const TextSpan span = span_of(item);
+    return editor_.starts_line(span.begin) && editor_.ends_line(span.end);
   }
 
   void match_by_origin(const BodyPair& body, Matches& matches, std::vector<bool>& is_taken) const {
@@ -228,6 +269,8 @@ class HclRewriter {
         matches[j] = i;
       }
     }
+    for (std::string& text : added)
+      if (!text.empty()) text = editor_.styled(text, body.margin);
     return added;
   }
 
@@ -238,6 +281,10 @@ class HclRewriter {
     const std::size_t begin = place(item).whole.begin;
     const Items items = item.as_block() ? item.as_block().items() : commented(item).items;
     return items.empty() ? begin : (std::min)(begin, place(items.front()).whole.begin);
+  }
+
+  [[nodiscard]] TextSpan span_of(ItemRef item) const {
+    return {begin_of(item), place(item).whole.end};
   }
 
   /// A list that the text has already may be right for a version that the table does not cover.
@@ -252,13 +299,13 @@ class HclRewriter {
 
   void rewrite_block(BlockRef parent, BlockRef before, BlockRef after) {
     if (spells_same_item(before, after)) return;
-    if (!parent) after = with_data_as_blocks(before, after);
     if (keeps_spelling_of_lists_ && !parent) {
       ListBlocks lists(respelled_.emplace_back());
       const BlockRef copy = lists.append(after, attributes_of(after), /*was_object=*/false, before,
                                          options_.attributes_as_blocks);
       if (lists.has_changed()) after = copy;
     }
+    if (!parent) after = with_data_as_blocks(before, after);
     const HclPlace own = place(before);
     BodyPair body{.before = list_of(before.items()), .block = after};
     body.after = changed_items(after, body.before);
@@ -300,59 +347,56 @@ class HclRewriter {
   }
 
   void rewrite_items(const BodyPair& body) {
-    Matches matches = match_items(body);
-    std::vector<bool> stays(body.before.size());
+    Pairs pairs = match_items(body);
+    Matches& matches = pairs.in_order;
+    std::vector<std::string> lines = update_comments(body, matches);
+    if (!body.block) move_with_headings(body, pairs);
+    const std::vector<bool> is_kept = Alignment::taken(body.before.size(), matches);
     for (std::size_t j = 0; j < matches.size(); ++j) {
-      if (matches[j] == unmatched) continue;
-      stays[matches[j]] = true;
-      const ItemRef before = body.before[matches[j]];
-      const ItemRef after = body.after[j];
-      if (before.tag() == Tag::block) {
-        rewrite_block(body.block, before.as_block(), after.as_block());
-        continue;
-      }
-      if (before.name() != after.name())
-        editor_.replace(place(before).core, after.name(), /*realigns=*/true);
-      values_.rewrite_argument(body.block, commented(before), commented(after));
+      if (body.after[j].as_comment()) continue;
+      if (matches[j] != unmatched) rewrite_item(body, matches[j], j);
+      const std::uint32_t i = pairs.moved[j];
+      if (i == unmatched) continue;
+      lines[j] = editor_.cut_lines(span_of(body.before[i]), [&] { rewrite_item(body, i, j); });
     }
-    for (std::size_t i = 0; i < stays.size(); ++i)
-      if (!stays[i] && body.before[i].tag() != Tag::comment)
-        editor_.remove_lines({begin_of(body.before[i]), place(body.before[i]).whole.end});
-    const std::vector<std::string> comments = update_comments(body, matches);
-    insert_new(body, matches, comments);
+    for (std::size_t i = 0; i < is_kept.size(); ++i)
+      if (!is_kept[i] && body.before[i].tag() != Tag::comment)
+        editor_.remove_lines(span_of(body.before[i]));
+    insert_new(body, matches, std::move(lines));
   }
 
-  /// The line before which the next new item goes.
-  struct Cursor {
-    std::size_t at = 0;
-    /// The kind of item above it, or null at the start of the body.
-    Tag previous = Tag::null;
-  };
+  void rewrite_item(const BodyPair& body, std::size_t i, std::size_t j) {
+    const ItemRef before = body.before[i];
+    const ItemRef after = body.after[j];
+    if (before.tag() == Tag::block)
+      return rewrite_block(body.block, before.as_block(), after.as_block());
+    if (before.name() != after.name())
+      editor_.replace(place(before).core, after.name(), /*realigns=*/true);
+    values_.rewrite_argument(body.block, commented(before), commented(after));
+  }
 
-  /// Inserts each new argument after the previous argument, and anything else after the previous
-  /// item.
-  void insert_new(const BodyPair& body, const Matches& matches,
-                  const std::vector<std::string>& comments) {
-    Cursor any{body.start};
-    Cursor argument = any;
+  /// @param lines the text of each item that has moved, and of each new comment
+  void insert_new(const BodyPair& body, const Matches& matches, std::vector<std::string> lines) {
+    const auto is_new = [&](std::size_t j) {
+      return body.after[j].as_comment() ? !lines[j].empty() : matches[j] == unmatched;
+    };
+    std::size_t first = 0;
+    while (first < matches.size() && !is_new(first)) ++first;
+    if (first == matches.size()) return;
+
+    const std::vector<bool> is_kept = Alignment::taken(body.before.size(), matches);
+    std::vector<HclInsertion::OldItem> old;
+    for (const ItemRef item : body.before)
+      old.push_back({item.tag(), span_of(item), is_kept[old.size()]});
+    HclInsertion insertion(editor_, std::move(old), body.start, /*is_file=*/!body.block);
     const std::vector<std::size_t> limits = limits_of(body, matches);
-    std::vector<NewItem> added;
     for (std::size_t j = 0; j < matches.size(); ++j) {
-      const ItemRef item = body.after[j];
-      const Tag tag = item.tag();
-      if (matches[j] != unmatched) {
-        const std::size_t end = place(body.before[matches[j]]).whole.end;
-        const Cursor below{editor_.next_line(end), tag};
-        if (below.at > any.at && editor_.ends_line(end)) any = below;
-        if (tag == Tag::argument || (tag == Tag::comment && !body.block))
-          argument = tag == Tag::argument ? below : any;
-      }
-      if (tag == Tag::comment ? comments[j].empty() : matches[j] != unmatched) continue;
-      Cursor cursor = tag == Tag::argument ? argument : any;
-      if (limits[j] < cursor.at) cursor = {limits[j]};
-      added.push_back({cursor, tag, tag == Tag::comment ? comments[j] : written(body, item)});
+      if (matches[j] != unmatched) insertion.pass(matches[j]);
+      if (!is_new(j)) continue;
+      if (lines[j].empty()) lines[j] = editor_.styled(written(body, body.after[j]), body.margin);
+      insertion.add(body.after[j], std::move(lines[j]), limits[j]);
     }
-    insert_all(added, body.margin);
+    insertion.finish();
   }
 
   /// Returns, for each new block, the line of the next kept block in its sequence.
@@ -370,12 +414,6 @@ class HclRewriter {
     return limits;
   }
 
-  struct NewItem {
-    Cursor cursor{};
-    Tag tag = Tag::argument;
-    std::string lines{};
-  };
-
   std::string written(const BodyPair& body, ItemRef item) {
     writer_.enter(body.block, body.margin.size());
     if (const BlockRef block = item.as_block()) {
@@ -390,28 +428,6 @@ class HclRewriter {
     return joined({writer_.take(), "\n"});
   }
 
-  /// Inserts the items, with a blank line on each side of a block or comment.
-  void insert_all(std::vector<NewItem>& items, std::string_view margin) {
-    sort_stably(items.begin(), items.end(),
-                [](const NewItem& a, const NewItem& b) { return a.cursor.at < b.cursor.at; });
-    for (auto item = items.begin(); item != items.end();) {
-      const std::size_t at = item->cursor.at;
-      Tag previous = item->cursor.previous;
-      std::string lines;
-      for (; item != items.end() && item->cursor.at == at; previous = item++->tag) {
-        if (previous != Tag::null && (previous != item->tag || previous != Tag::argument))
-          lines += '\n';
-        lines += item->lines;
-      }
-      std::string_view rest = editor_.text().substr(at);
-      const std::string_view next = without_outer_space(take_line(rest));
-      const bool is_block_next = next.ends_with('{') && next.find('=') == std::string_view::npos;
-      if (!next.empty() && next[0] != '}' && (previous != Tag::argument || is_block_next))
-        lines += '\n';
-      editor_.insert_lines(at, lines, margin);
-    }
-  }
-
   WriteOptions options_;
   bool is_loaded_ = false;
   bool keeps_spelling_of_lists_ = false;
@@ -420,7 +436,7 @@ class HclRewriter {
   HclWriter blocks_{options_};
   HclValueWriter& writer_ = blocks_.values();
   HclCommentRewriter comments_{before_, editor_, writer_};
-  HclValueRewriter values_{before_, editor_, writer_};
+  HclValueRewriter values_{before_, editor_, writer_, comments_, options_.line_width};
   /// Where each top-level block of the changed document began in the text.
   std::unordered_map<NodeRef, std::uint32_t, NodeHash> origins_{};
   std::unordered_map<NodeRef, CommentedItem, NodeHash> commented_{};

@@ -28,8 +28,10 @@ namespace detail {
 class HclValueRewriter {
  public:
   /// @param before the loaded form of the text that `editor` edits
-  HclValueRewriter(const Reloaded& before, HclEditor& editor, HclValueWriter& writer)
-      : before_(before), editor_(editor), writer_(writer), comments_(before, editor, writer) {}
+  /// @param width the limit for a line, or 0
+  HclValueRewriter(const Reloaded& before, HclEditor& editor, HclValueWriter& writer,
+                   HclCommentRewriter& comments, std::size_t width)
+      : before_(before), editor_(editor), writer_(writer), comments_(comments), width_(width) {}
 
   [[nodiscard]] HclPlace place(NodeRef node) const {
     return before_.places.of(before_.document, node);
@@ -107,34 +109,48 @@ class HclValueRewriter {
       if (!has_comments && reading != grammar::Reading::expression &&
           is_same(before, after, reading))
         return true;
+      if (!has_comments && outgrows(block, before, after, reading))
+        return is_same(before, after, reading);
       return rewrite_elements(block, before, after, reading) ||
              (!has_comments && is_same(before, after, reading));
     }
     if (spells_same(before, after)) return true;
-    return !old_.are_inside(before) && !now_.are_inside(after) &&
-           comments_in_source(before) == comments_in_source(after) &&
-           (is_same(before, after, reading) || replace_names(before, after) ||
-            edit_lines(block, before, after, reading));
+    if (old_.are_inside(before) || now_.are_inside(after)) return false;
+    return edit_expression(block, before, after, reading);
   }
 
-  bool edit_lines(BlockRef block, ValueRef before, ValueRef after, grammar::Reading reading) {
+  bool edit_expression(BlockRef block, ValueRef before, ValueRef after, grammar::Reading reading) {
     const TextSpan span = place(before).whole;
-    if (!has_line_break(span.in(editor_.text()))) return false;
-    writer_.enter(block, 0);
-    writer_.write_value(after, reading, Room::one_line);
-    return ExpressionRewriter(editor_, span, writer_.take()).rewrite();
+    const std::string_view source = span.in(editor_.text());
+    const auto edit_names = [&] {
+      return is_same(before, after, reading) || replace_names(before, after);
+    };
+    // A type or a template need not have kept the comments of its text.
+    const bool has_comments = has_comments_in_source(before) || has_comments_in_source(after);
+    if (!has_comments && edit_names()) return true;
+    if (!has_layout(source)) return false;
+    ExpressionRewriter rewriter(editor_, span, on_one_line(block, after, reading), width_);
+    if (has_comments && rewriter.has_same_comments() && edit_names()) return true;
+    return has_line_break(source) && rewriter.rewrite();
   }
 
-  /// Returns the lines of the comments that are a part of an expression's text.
-  static std::string comments_in_source(ValueRef value) {
-    std::string all;
-    if (!value.is_expression() || value.is_template()) return all;
-    std::string lines;
-    for (const TextSpan span : find_comments(value.text(), Lexer::Start::expression)) {
-      read_comment_text(lines, value.text(), span);
-      all.append(without_outer_space(lines)) += '\n';
-    }
-    return all;
+  static bool has_comments_in_source(ValueRef value) {
+    return value.is_expression() && !value.is_template() && has_layout(value.text()) &&
+           has_comment(value.text());
+  }
+
+  /// An expression keeps its own line breaks. The result is valid until the writer is used again.
+  std::string_view on_one_line(BlockRef block, ValueRef value, grammar::Reading reading) {
+    writer_.enter(block, 0);
+    writer_.write_value(value, reading, Room::one_line);
+    return writer_.take();
+  }
+
+  /// Returns whether a list or object on one line has fitted the width, and no longer does.
+  bool outgrows(BlockRef block, ValueRef before, ValueRef after, grammar::Reading reading) {
+    const TextSpan span = place(before).whole;
+    return width_ != 0 && !has_line_break(span.in(editor_.text())) &&
+           editor_.outgrows(span, on_one_line(block, after, reading), width_);
   }
 
   /// Calls `write`, which writes `changed`, so that the writer adds the comments inside it.
@@ -155,7 +171,8 @@ class HclValueRewriter {
     const std::string_view old = span.in(editor_.text());
     const bool stays_flat =
         !has_line_break(old) && !now_.are_inside(after) &&
-        ((before.is_compound() && !before.empty()) || !editor_.ends_line(after_comma(span.end)));
+        ((before.is_compound() && !before.empty()) || !editor_.ends_line(after_comma(span.end))) &&
+        !(after.is_compound() && outgrows(block, before, after, reading));
     const std::string_view next = editor_.text().substr(span.end, 2);
     const bool allows_heredoc = !is_followed && (next.starts_with('\n') || next == "\r\n");
     writer_.enter(block, stays_flat ? 0 : editor_.indentation(span.begin).size());
@@ -197,7 +214,9 @@ class HclValueRewriter {
     grammar::Reading reading;
     const Elements& old;
     const Elements& now;
+    /// See `Pairs`.
     const Matches& matches;
+    const Matches& moved;
     TextSpan brackets;
   };
 
@@ -214,14 +233,36 @@ class HclValueRewriter {
   }
   /// Returns the text of an element, with its comma.
   [[nodiscard]] TextSpan span_of(const Element& element) const {
-    return {place(element.first).whole.begin, after_comma(place(element.value).whole.end)};
+    TextSpan span{place(element.first).whole.begin, place(element.value).whole.end};
+    if (!ends_in_heredoc(element)) return {span.begin, after_comma(span.end)};
+    // That comma is on the next line.
+    const std::size_t next = editor_.text().find_first_not_of(" \t\r\n", span.end);
+    if (editor_.text()[next] == ',') span.end = next + 1;
+    return span;
   }
 
-  static Matches match(const Elements& old, const Elements& now, grammar::Reading reading) {
-    if (!old[0].is_member())
-      return Alignment::align(old.size(), now.size(), [&](std::size_t i, std::size_t j) {
-        return is_same(old[i].value, now[j].value, element_reading(reading));
-      });
+  [[nodiscard]] bool ends_in_heredoc(const Element& element) const {
+    const std::string_view source = place(element.value).whole.in(editor_.text());
+    return !element.value.is_compound() && has_line_break(source) && !is_self_contained(source);
+  }
+
+  /// Gives an element of a list a comma, unless it has one.
+  void add_comma(const Element& element) {
+    const TextSpan span = span_of(element);
+    if (editor_.text()[span.end - 1] == ',') return;
+    if (!ends_in_heredoc(element)) return editor_.insert_comma(span.end);
+    editor_.insert_lines(editor_.next_line(span.end), ",\n", editor_.indentation(span.begin));
+  }
+
+  static Pairs pair_elements(ValueRef before, ValueRef after, grammar::Reading reading) {
+    return pair_values(
+        {before.elements().begin(), before.elements().end()},
+        {after.elements().begin(), after.elements().end()},
+        [&](ValueRef a, ValueRef b) { return is_same(a, b, element_reading(reading)); });
+  }
+
+  /// The text owns the order of members, so none moves.
+  static Pairs pair_members(const Elements& old, const Elements& now, grammar::Reading reading) {
     const auto name = [reading](const Element& member) {
       std::string form;
       CanonicalForm<>::append(form, member.first,
@@ -233,10 +274,7 @@ class HclValueRewriter {
     KeyMatching matching;
     for (std::uint32_t i = 0; i < old.size(); ++i) matching.add_before(name(old[i]), i);
     for (std::uint32_t j = 0; j < now.size(); ++j) matching.add_after(name(now[j]), j);
-    Matches matches(now.size(), unmatched);
-    matching.run([](std::uint32_t, std::uint32_t) { return true; },
-                 [&](std::uint32_t i, std::uint32_t j) { matches[j] = i; });
-    return matches;
+    return {matching.run_by_keys(old.size(), now.size()), Matches(now.size(), unmatched)};
   }
 
   /// Replaces only the names that differ. Returns false if anything else differs.
@@ -252,19 +290,12 @@ class HclValueRewriter {
   /// Matches the members whose computed keys differ only in names.
   void match_renamed_keys(const Elements& old, const Elements& now, Matches& matches) const {
     if (!old[0].is_member() || old.size() != now.size()) return;
-    const std::vector<bool> stays = staying(old, matches);
+    const std::vector<bool> stays = Alignment::taken(old.size(), matches);
     for (std::uint32_t i = 0; i < old.size(); ++i) {
       if (matches[i] == unmatched && !stays[i] && old[i].first.is_expression() &&
           changed_names(editor_.text(), place(old[i].first).whole, now[i].first))
         matches[i] = i;
     }
-  }
-
-  static std::vector<bool> staying(const Elements& old, const Matches& matches) {
-    std::vector<bool> stays(old.size());
-    for (const std::uint32_t i : matches)
-      if (i != unmatched) stays[i] = true;
-    return stays;
   }
 
   /// Returns whether each comma is on the line of its element.
@@ -289,9 +320,7 @@ class HclValueRewriter {
       if (!editor_.ends_line(end) || !editor_.starts_line(span.begin)) return false;
       end = span.end;
     }
-    // A comma cannot be added to the last line of a heredoc.
-    return elements[0].is_member() ||
-           is_self_contained(span_of(elements.back()).in(editor_.text()));
+    return true;
   }
 
   /// Edits a list or object element by element. Returns false if it has to be replaced.
@@ -301,7 +330,9 @@ class HclValueRewriter {
     const HclPlace own = place(before);
     if (old.empty() && now.empty()) return has_room_for_own_comments(before, after);
     if (old.empty() || now.empty() || place(old[0].first).at == own.at) return false;
-    Matches matches = match(old, now, reading);
+    Pairs pairs =
+        before.is_list() ? pair_elements(before, after, reading) : pair_members(old, now, reading);
+    Matches& matches = pairs.in_order;
     match_renamed_keys(old, now, matches);
     if (starts_loop(now[0], reading)) return false;
     const bool has_same_shape =
@@ -312,7 +343,8 @@ class HclValueRewriter {
     if (!is_by_line && (!has_comment(own.core.in(editor_.text())) || has_heredoc(old)))
       return false;
 
-    const ElementEdit edit{block, reading, old, now, matches, own.core};
+    if (!is_by_line) pairs.moved.assign(now.size(), unmatched);
+    const ElementEdit edit{block, reading, old, now, matches, pairs.moved, own.core};
     if (!has_room_for_own_comments(before, after) || !has_room_for_comments(edit, is_by_line))
       return false;
     if (is_by_line) {
@@ -320,9 +352,10 @@ class HclValueRewriter {
     } else {
       update_within_lines(edit);
     }
-    const std::vector<bool> stays = staying(old, matches);
+    const std::vector<bool> stays = Alignment::taken(old.size(), matches);
+    const std::vector<bool> has_moved = Alignment::taken(old.size(), pairs.moved);
     for (std::size_t i = 0; i < old.size(); ++i) {
-      if (stays[i]) continue;
+      if (stays[i] || has_moved[i]) continue;
       editor_.remove_element(span_of(old[i]));
       comments_.update(old_.lines[old[i].value], {}, {});
     }
@@ -360,9 +393,8 @@ class HclValueRewriter {
   }
 
   [[nodiscard]] bool has_heredoc(const Elements& elements) const {
-    return std::ranges::any_of(elements, [this](const Element& element) {
-      return !is_self_contained(place(element.value).whole.in(editor_.text()));
-    });
+    return std::ranges::any_of(elements,
+                               [this](const Element& each) { return ends_in_heredoc(each); });
   }
 
   /// Returns whether a list would be read as a `for` expression if it started with this element.
@@ -384,8 +416,8 @@ class HclValueRewriter {
       editor_.replace(key, joined({"\"", name, "\""}), /*realigns=*/true);
   }
 
-  void rewrite_element(const ElementEdit& edit, std::size_t j, bool may_precede_comma) {
-    const Element& kept = edit.old[edit.matches[j]];
+  void rewrite_element(const ElementEdit& edit, const Element& kept, std::size_t j,
+                       bool may_precede_comma) {
     const Element& changed = edit.now[j];
     if (kept.is_member() && !spells_same(kept.first, changed.first))
       replace_names(kept.first, changed.first, /*realigns=*/true);
@@ -395,19 +427,39 @@ class HclValueRewriter {
 
   /// Rewrites the kept elements, and gives each new element a line.
   void update_lines(const ElementEdit& edit) {
-    std::size_t end = edit.brackets.begin + 1;
-    bool lacks_comma = false;
+    // Otherwise the elements may share one long line.
+    const bool adds_lines = std::ranges::count(edit.matches, unmatched) != 0;
+    std::size_t at = adds_lines ? editor_.next_line(edit.brackets.begin + 1) : 0;
+    const Element* previous = nullptr;
     for (std::size_t j = 0; j < edit.now.size(); ++j) {
       if (edit.matches[j] == unmatched) {
-        if (std::exchange(lacks_comma, false)) editor_.insert_comma(end);
-        insert_element(edit.block, edit.now[j], edit.reading, end, span_of(edit.old[0]));
+        if (previous != nullptr && !previous->is_member()) add_comma(*previous);
+        previous = nullptr;
+        if (edit.moved[j] != unmatched) {
+          move_element(edit, j, at);
+        } else {
+          at = insert_element(edit, j, at);
+        }
         continue;
       }
       const Element& kept = edit.old[edit.matches[j]];
-      rewrite_element(edit, j, !kept.is_member());
-      end = span_of(kept).end;
-      lacks_comma = !kept.is_member() && editor_.text()[end - 1] != ',';
+      rewrite_element(edit, kept, j, !kept.is_member());
+      if (adds_lines) at = (std::max)(at, editor_.next_line(span_of(kept).end));
+      previous = &kept;
     }
+  }
+
+  /// Moves the lines of an element, with its comments, to the line start `at`.
+  void move_element(const ElementEdit& edit, std::size_t j, std::size_t at) {
+    const Element& moved = edit.old[edit.moved[j]];
+    TextSpan span = span_of(moved);
+    for (const HclCommentLine& comment : old_.lines[moved.value])
+      span.begin = (std::min)(span.begin, comment.span.begin);
+    std::string lines = editor_.cut_lines(span, [&] {
+      rewrite_element(edit, moved, j, /*may_precede_comma=*/true);
+      add_comma(moved);
+    });
+    editor_.insert_verbatim(at, std::move(lines));
   }
 
   /// Rewrites the kept elements, and puts each new one before the next of them or before the
@@ -425,7 +477,7 @@ class HclValueRewriter {
       const TextSpan kept = span_of(edit.old[edit.matches[j]]);
       if (!added.empty())
         editor_.replace({kept.begin, kept.begin}, std::exchange(added, {}) + ", ", true);
-      rewrite_element(edit, j, /*may_precede_comma=*/true);
+      rewrite_element(edit, edit.old[edit.matches[j]], j, /*may_precede_comma=*/true);
       end = (std::max)(end, kept.end);
     }
     if (added.empty()) return;
@@ -441,17 +493,26 @@ class HclValueRewriter {
     }
   }
 
-  /// Inserts an element below the line of `after`, in the style of `sample`.
-  void insert_element(BlockRef block, const Element& element, grammar::Reading reading,
-                      std::size_t after, TextSpan sample) {
-    const std::string_view margin = editor_.indentation(sample.begin);
-    const bool has_comma = !element.is_member() || editor_.text()[sample.end - 1] == ',';
-    writer_.enter(block, margin.size());
+  /// Inserts the new element `j` near the line start `at`, in the style of the old ones. Returns
+  /// where.
+  std::size_t insert_element(const ElementEdit& edit, std::size_t j, std::size_t at) {
+    const Element& element = edit.now[j];
+    const auto ends_in_comma = [this](const Element& old) {
+      return editor_.text()[span_of(old).end - 1] == ',';
+    };
+    const std::string_view margin = editor_.indentation(span_of(edit.old[0]).begin);
+    bool has_comma = !element.is_member() || ends_in_comma(edit.old[0]);
+    writer_.enter(edit.block, margin.size());
     const Room room =
         has_comma || has_comment_after(element.value) ? Room::lines : Room::rest_of_line;
-    with_inner_comments(element.value, [&] { write_element(element, reading, room); });
+    with_inner_comments(element.value, [&] { write_element(element, edit.reading, room); });
     std::string above;
-    std::string line = joined({writer_.take(), has_comma ? "," : ""});
+    std::string line(writer_.take());
+    // Git then takes the last closing bracket for the old one.
+    if (j + 1 == edit.now.size() && has_line_break(line))
+      has_comma = has_comma && ends_in_comma(edit.old.back());
+    if (has_comma) line += ',';
+    if (element.is_member()) at = editor_.quietest_place(at, element.first.text().size());
     const HclCommentLines& comments = now_.lines[element.value];
     for (const HclCommentLine& comment : comments) {
       if (comment.place == CommentPlace::after && &comment == &comments.back()) {
@@ -460,13 +521,15 @@ class HclValueRewriter {
         above += comment.text + '\n';
       }
     }
-    editor_.insert_lines(editor_.next_line(after), joined({above, line, "\n"}), margin);
+    editor_.insert_lines(at, joined({above, line, "\n"}), margin);
+    return at;
   }
 
   const Reloaded& before_;
   HclEditor& editor_;
   HclValueWriter& writer_;
-  HclCommentRewriter comments_;
+  HclCommentRewriter& comments_;
+  std::size_t width_;
   Comments old_{};
   Comments now_{};
 };

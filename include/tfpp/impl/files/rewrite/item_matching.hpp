@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/base/alignment.hpp>
+#include <tfpp/impl/base/likeness.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/files/places/item_places.hpp>
 #include <tfpp/impl/files/rewrite/same_spelling.hpp>
 #include <tfpp/impl/meaning/compare/body_comparison.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <unordered_set>
 #include <utility>
 #include <vector>
 
@@ -44,7 +46,26 @@ inline BlockRef as_ordered_block(ItemRef item) noexcept {
   return block && block.row().ordered ? block : BlockRef();
 }
 
-/// Groups the elements of two sequences by key and aligns each group.
+/// Adds what a value is made of to `traits`.
+inline void describe(Traits& traits, std::string_view name, ValueRef value) {
+  if (value.tag() == Tag::boolean) return traits.add(name, value.is_true() ? "true" : "false");
+  if (!value.is_compound()) return traits.add(name, value.is_null() ? "null" : value.text());
+  for (const ValueRef element : value.elements()) describe(traits, name, element);
+  for (const auto [key, member] : value.members()) describe(traits, key.text(), member);
+}
+
+/// Adds what an item is made of to `traits`.
+inline void describe(Traits& traits, ItemRef item) {
+  if (const ArgumentRef argument = item.as_argument()) {
+    describe(traits, argument.name(), argument.value());
+  } else if (const BlockRef block = item.as_block()) {
+    for (const ItemRef inner : block.items()) describe(traits, inner);
+  } else if (!item.as_comment().value()) {
+    traits.add(comment_property, item.as_comment().own_text());
+  }
+}
+
+/// Groups the elements of two sequences by key, and pairs those of each group by likeness.
 class KeyMatching {
  public:
   void add_before(std::string key, std::uint32_t number) {
@@ -54,27 +75,40 @@ class KeyMatching {
     after_.push_back({std::move(key), number});
   }
 
-  /// Calls `match(i, j)` for each matched pair. `same(i, j)` compares two elements.
-  template <class Same, class Match>
-  void run(const Same& same, const Match& match) const {
+  /// Pairs the elements that were added, by their numbers in `all`.
+  [[nodiscard]] Pairs run(const Siblings& all) const {
     const PlainArray<const Keyed*> before = sorted(before_);
     const PlainArray<const Keyed*> after = sorted(after_);
+    Pairs out{Matches(all.new_count, unmatched), Matches(all.new_count, unmatched)};
     std::size_t i = 0;
     for (std::size_t j = 0; j < after.size();) {
       const std::string& key = after[j]->key;
       while (i < before.size() && before[i]->key < key) ++i;
       const std::size_t i_end = end_of_group(before, i, key);
       const std::size_t j_end = end_of_group(after, j, key);
-      const Matches matches =
-          Alignment::align(i_end - i, j_end - j, [&](std::size_t a, std::size_t b) {
-            return same(before[i + a]->number, after[j + b]->number);
-          });
-      for (std::size_t at = 0; at < matches.size(); ++at) {
-        if (matches[at] != unmatched) match(before[i + matches[at]]->number, after[j + at]->number);
+      const auto old = [&](std::size_t a) { return before[i + a]->number; };
+      const auto now = [&](std::size_t b) { return after[j + b]->number; };
+      const Pairs group = pair_by_likeness(
+          {i_end - i, j_end - j,
+           [&](std::size_t a, std::size_t b) { return all.are_same(old(a), now(b)); },
+           [&](std::size_t a, Traits& traits) { all.describe_old(old(a), traits); },
+           [&](std::size_t b, Traits& traits) { all.describe_new(now(b), traits); }});
+      for (std::size_t b = 0; b < j_end - j; ++b) {
+        if (group.in_order[b] != unmatched) out.in_order[now(b)] = old(group.in_order[b]);
+        if (group.moved[b] != unmatched) out.moved[now(b)] = old(group.moved[b]);
       }
       i = i_end;
       j = j_end;
     }
+    return out;
+  }
+
+  /// Like `run`, for keys that identify their elements. Repeated ones are paired by position.
+  [[nodiscard]] Matches run_by_keys(std::size_t old_count, std::size_t new_count) const {
+    const auto nothing = [](std::size_t /*index*/, Traits& /*traits*/) {};
+    return run({old_count, new_count, [](std::size_t, std::size_t) { return true; }, nothing,
+                nothing})
+        .in_order;
   }
 
  private:
@@ -112,39 +146,102 @@ inline bool has_same_content(ItemRef a, ItemRef b) {
       .bodies(x, y, a.as_block().row());
 }
 
-/// Matches left-over blocks that differ in their last label, if they have the same content, or
-/// follow the same block.
-inline void match_renamed_blocks(const BodyItems& before, const BodyItems& after,
-                                 Matches& matches) {
-  const auto kind_of = [](ItemRef item) {
-    const BlockRef block = item.as_block();
-    const bool has_name = block && block.row().uniqueness == grammar::Uniqueness::labels &&
-                          !block.row().ordered && block.label_count() != 0;
-    return has_name ? matching_key(item, block.label_count() - 1) : std::string();
-  };
-  std::vector<std::string> free_kinds;
-  for (const ItemRef item : before) free_kinds.push_back(kind_of(item));
-  for (const std::uint32_t i : matches)
-    if (i != unmatched) free_kinds[i].clear();
-  KeyMatching matching;
-  for (std::uint32_t i = 0; i < before.size(); ++i)
-    if (!free_kinds[i].empty()) matching.add_before(free_kinds[i], i);
-  for (std::uint32_t j = 0; j < after.size(); ++j)
-    if (matches[j] == unmatched) matching.add_after(kind_of(after[j]), j);
-  const auto same = [&](std::uint32_t i, std::uint32_t j) {
-    return has_same_content(before[i], after[j]);
-  };
-  matching.run(same, [&](std::uint32_t i, std::uint32_t j) {
-    if (same(i, j)) free_kinds[matches[j] = i].clear();
-  });
-  for (std::uint32_t i = 0, j = 0; j < after.size(); ++j) {
-    while (i < before.size() && !before[i].as_block()) ++i;
-    if (matches[j] == unmatched && i < before.size() && !free_kinds[i].empty() &&
-        free_kinds[i] == kind_of(after[j]))
-      free_kinds[matches[j] = i].clear();
-    if (matches[j] != unmatched) i = matches[j] + 1;
-  }
+/// Runs `matching` on the arguments or blocks that were added to it.
+inline Pairs pair_items(const KeyMatching& matching, const BodyItems& before,
+                        const BodyItems& after) {
+  return matching.run(
+      {before.size(), after.size(),
+       [&](std::size_t i, std::size_t j) { return has_same_content(before[i], after[j]); },
+       [&](std::size_t i, Traits& traits) { describe(traits, before[i]); },
+       [&](std::size_t j, Traits& traits) { describe(traits, after[j]); }});
 }
+
+/// Pairs the elements of two lists.
+inline Pairs pair_values(const std::vector<ValueRef>& before, const std::vector<ValueRef>& after,
+                         FunctionRef<bool(ValueRef, ValueRef)> same) {
+  return pair_by_likeness({before.size(), after.size(),
+                           [&](std::size_t i, std::size_t j) { return same(before[i], after[j]); },
+                           [&](std::size_t i, Traits& traits) { describe(traits, {}, before[i]); },
+                           [&](std::size_t j, Traits& traits) { describe(traits, {}, after[j]); }});
+}
+
+/// Returns the text of a comment between blocks, and nothing for any other item.
+inline std::string_view heading_of(ItemRef item) noexcept {
+  const CommentRef comment = item.as_comment();
+  return comment && !comment.value() ? comment.text() : std::string_view();
+}
+
+/// Matches left-over blocks that differ in their last label. They must stand under the same
+/// heading, and have the same content or follow the same block.
+class RenamedBlocks {
+ public:
+  static void match(const BodyItems& before, const BodyItems& after, Matches& matches) {
+    RenamedBlocks blocks(before, after, matches);
+    if (!blocks.has_candidates()) return;
+    blocks.match_by(/*needs_same_place=*/false);
+    blocks.match_by(/*needs_same_place=*/true);
+  }
+
+ private:
+  using Headings = std::unordered_set<std::string_view>;
+
+  RenamedBlocks(const BodyItems& before, const BodyItems& after, Matches& matches)
+      : before_(before), after_(after), matches_(matches) {}
+
+  static bool has_name(ItemRef item) noexcept {
+    const BlockRef block = item.as_block();
+    return block && block.row().uniqueness == grammar::Uniqueness::labels && !block.row().ordered &&
+           block.label_count() != 0;
+  }
+
+  [[nodiscard]] bool has_candidates() const {
+    for (std::size_t j = 0; j < after_.size(); ++j)
+      if (matches_[j] == unmatched && has_name(after_[j])) return true;
+    return false;
+  }
+
+  /// Calls `add` with the key and the index of each left-over block of one version.
+  /// @param partners for each item, the old index of its pair, or `unmatched`
+  /// @param other the other version. A heading that it lacks does not count.
+  static void add_keys(const BodyItems& items, const Matches& partners, const BodyItems& other,
+                       bool needs_same_place, FunctionRef<void(std::string, std::uint32_t)> add) {
+    Headings shared;
+    for (const ItemRef item : other)
+      if (!heading_of(item).empty()) shared.insert(heading_of(item));
+    std::uint32_t heading = 0;
+    std::uint32_t previous = unmatched;
+    for (std::uint32_t at = 0; at < items.size(); ++at) {
+      const ItemRef item = items[at];
+      if (shared.contains(heading_of(item))) heading = text::hash(heading_of(item));
+      if (partners[at] != unmatched && needs_same_place && item.as_block()) previous = partners[at];
+      if (partners[at] != unmatched || !has_name(item)) continue;
+      add(joined({matching_key(item, item.as_block().label_count() - 1), " ",
+                  std::to_string(heading), " ", std::to_string(previous)}),
+          at);
+    }
+  }
+
+  void match_by(bool needs_same_place) {
+    Matches kept(before_.size(), unmatched);
+    for (const std::uint32_t i : matches_)
+      if (i != unmatched) kept[i] = i;
+    KeyMatching matching;
+    add_keys(before_, kept, after_, needs_same_place,
+             [&](std::string key, std::uint32_t i) { matching.add_before(std::move(key), i); });
+    add_keys(after_, matches_, before_, needs_same_place,
+             [&](std::string key, std::uint32_t j) { matching.add_after(std::move(key), j); });
+    const Pairs pairs = pair_items(matching, before_, after_);
+    for (std::size_t j = 0; j < after_.size(); ++j) {
+      const std::uint32_t i = (std::min)(pairs.in_order[j], pairs.moved[j]);
+      if (i != unmatched && (needs_same_place || has_same_content(before_[i], after_[j])))
+        matches_[j] = i;
+    }
+  }
+
+  const BodyItems& before_;
+  const BodyItems& after_;
+  Matches& matches_;
+};
 
 /// Fills in `ChangedItem::match` for the arguments and blocks of a body.
 class ItemMatching {
@@ -153,6 +250,8 @@ class ItemMatching {
   ItemMatching(const std::vector<ItemPlace>& before, std::vector<ChangedItem>& after,
                bool keeps_order)
       : before_(before), after_(after) {
+    for (const ItemPlace& place : before_) old_.push_back(place.item);
+    for (const ChangedItem& changed : after_) now_.push_back(changed.item);
     match_named();
     if (!keeps_order) match_renamed();
     if (keeps_order)
@@ -178,21 +277,15 @@ class ItemMatching {
       if (after_[j].match == unmatched && !is_comment(after_[j].item))
         matching.add_after(matching_key(after_[j].item), j);
     }
-    matching.run([&](std::uint32_t i,
-                     std::uint32_t j) { return has_same_content(before_[i].item, after_[j].item); },
-                 [&](std::uint32_t i, std::uint32_t j) { after_[j].match = i; });
+    const Matches matches = pair_items(matching, old_, now_).in_order;
+    for (std::size_t j = 0; j < after_.size(); ++j)
+      if (matches[j] != unmatched) after_[j].match = matches[j];
   }
 
   void match_renamed() {
-    BodyItems old;
-    BodyItems now;
     Matches matches;
-    for (const ItemPlace& place : before_) old.push_back(place.item);
-    for (const ChangedItem& changed : after_) {
-      now.push_back(changed.item);
-      matches.push_back(changed.match);
-    }
-    match_renamed_blocks(old, now, matches);
+    for (const ChangedItem& changed : after_) matches.push_back(changed.match);
+    RenamedBlocks::match(old_, now_, matches);
     for (std::size_t j = 0; j < matches.size(); ++j) after_[j].match = matches[j];
   }
 
@@ -224,6 +317,9 @@ class ItemMatching {
 
   const std::vector<ItemPlace>& before_;
   std::vector<ChangedItem>& after_;
+  /// The items of both.
+  BodyItems old_{};
+  BodyItems now_{};
 };
 
 }  // namespace detail

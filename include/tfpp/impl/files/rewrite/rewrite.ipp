@@ -36,7 +36,7 @@ TFPP_INLINE std::string rewrite_saved(const std::string& path, const std::string
   StringOutput out(text.size());
   if (source.syntax == Syntax::native) {
     HclRewriter(source, document.kind(), options)
-        .keep_spelling_of_lists()
+        .keep_saved_layout()
         .write(document, /*is_loaded=*/false, out);
   } else {
     DocumentRewriter(source, options).write(document, /*is_loaded=*/false, out);

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/output.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
+#include <tfpp/impl/language/hcl/text.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -29,6 +30,7 @@ class TextChanges {
   };
 
   [[nodiscard]] bool empty() const noexcept { return changes_.empty(); }
+  [[nodiscard]] std::size_t size() const noexcept { return changes_.size(); }
 
   void replace(std::size_t begin, std::size_t end, std::string text, Rank rank = Rank::item) {
     changes_.push_back({begin, end, rank, std::move(text)});
@@ -63,6 +65,23 @@ class TextChanges {
       touched->push_back(written);
     }
     append(out, text.substr(done));
+  }
+
+  /// Removes the changes from the index `first` on, and returns the part `span` of `text` with
+  /// them.
+  std::string take(std::size_t first, std::string_view text, TextSpan span) {
+    TextChanges own;
+    const auto inside = [span](std::size_t at) {
+      return std::clamp(at, span.begin, span.end) - span.begin;
+    };
+    for (std::size_t i = first; i < changes_.size(); ++i) {
+      Change& change = changes_[i];
+      own.replace(inside(change.begin), inside(change.end), std::move(change.text), change.rank);
+    }
+    changes_.resize(first);
+    StringOutput out(span.end - span.begin);
+    own.write(span.in(text), out);
+    return out.take();
   }
 
  private:

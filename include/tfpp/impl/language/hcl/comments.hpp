@@ -90,6 +90,15 @@ inline PlainArray<TextSpan> find_comments(std::string_view source, Lexer::Start 
   }
 }
 
+/// Returns `comment`, a line that may start with `#`, with the marker of the comment `model`.
+inline std::string with_marker_of(std::string_view model, std::string_view comment) {
+  if (!model.starts_with("//") || !comment.starts_with('#') ||
+      comment.starts_with(value_comment_marker))
+    return std::string(comment);
+  std::string out(comment.starts_with("##") ? "// " : "//");
+  return out.append(comment.substr(1));
+}
+
 /// Appends the lines between `/*` and `*/`, without their indentation and leading stars.
 inline void append_block_comment_lines(std::string& out, std::string_view inner) {
   if (inner.starts_with('*')) inner.remove_prefix(1);

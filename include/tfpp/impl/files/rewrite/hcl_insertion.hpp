@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/stable_sort.hpp>
+#include <tfpp/impl/document/tape/cursor.hpp>
+#include <tfpp/impl/files/rewrite/hcl_editor.hpp>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Places the new items of one body in native syntax. The caller passes all items in the order of
+/// the document, after it has removed the old ones that are gone.
+///
+/// A new argument goes below the last in the text of the arguments that precede it, and anything
+/// else below the last of all such items.
+class HclInsertion {
+ public:
+  struct OldItem {
+    Tag tag = Tag::argument;
+    /// With the comments above it.
+    TextSpan span{};
+    bool is_kept = false;
+  };
+
+  /// @param start where a first item goes
+  HclInsertion(HclEditor& editor, std::vector<OldItem> old, std::size_t start, bool is_file)
+      : editor_(editor), old_(std::move(old)), is_file_(is_file), any_{start}, argument_{start} {}
+
+  /// Passes the old item `index`, which stays.
+  void pass(std::size_t index) {
+    const OldItem& item = old_[index];
+    const Cursor below{editor_.next_line(item.span.end), item.tag, index + 1};
+    if (below.at > any_.at && editor_.ends_line(item.span.end))
+      any_ = after_final_blank_line(below);
+    if (item.tag == Tag::argument && below.at > argument_.at) argument_ = below;
+    if (item.tag == Tag::comment && is_file_) argument_ = any_;
+  }
+
+  /// @param lines the text of `item`, in the file's style
+  /// @param limit the offset that it must not pass
+  void add(ItemRef item, std::string lines, std::size_t limit) {
+    Cursor cursor = cursor_for(item);
+    if (limit < cursor.at) cursor = {limit};
+    added_.push_back({cursor, item.tag(), std::move(lines)});
+  }
+
+  /// Inserts the items, with a blank line on each side of a block or comment.
+  void finish() {
+    sort_stably(added_.begin(), added_.end(),
+                [](const NewItem& a, const NewItem& b) { return a.cursor.at < b.cursor.at; });
+    for (auto item = added_.begin(); item != added_.end();) {
+      const std::string blank_line = editor_.styled("\n", {});
+      const std::size_t at = item->cursor.at;
+      Tag previous = item->cursor.previous;
+      std::string lines;
+      for (; item != added_.end() && item->cursor.at == at; ++item) {
+        if (previous != Tag::null && (previous != item->tag || previous != Tag::argument))
+          lines += blank_line;
+        lines += item->lines;
+        previous = item->tag;
+      }
+      const std::string_view next = editor_.line_kept_from(at);
+      const bool is_block_next = next.ends_with('{') && next.find('=') == std::string_view::npos;
+      if (!next.empty() && next[0] != '}' && (previous != Tag::argument || is_block_next))
+        lines += blank_line;
+      editor_.insert_verbatim(at, std::move(lines));
+    }
+  }
+
+ private:
+  /// The line before which the next new item goes.
+  struct Cursor {
+    std::size_t at = 0;
+    /// The kind of item above it, or null if no blank line is needed after that.
+    Tag previous = Tag::null;
+    /// The index of the old item below it.
+    std::size_t next = 0;
+  };
+
+  struct NewItem {
+    Cursor cursor{};
+    Tag tag = Tag::argument;
+    std::string lines{};
+  };
+
+  Cursor cursor_for(ItemRef item) {
+    const Tag tag = item.tag();
+    if (tag == Tag::comment || replace_removed(any_, tag) || tag == Tag::block) return any_;
+    if (replace_removed(argument_, tag)) return argument_;
+    const std::size_t at = editor_.quietest_place(argument_.at, item.name().size());
+    if (at != argument_.at) argument_ = {at, Tag::null, argument_.next};
+    return argument_;
+  }
+
+  /// A new item takes the place of a removed one of its kind, and so keeps the blank lines above
+  /// that. Returns whether there is one at `cursor`.
+  bool replace_removed(Cursor& cursor, Tag tag) const {
+    if (cursor.next >= old_.size() || old_[cursor.next].is_kept || old_[cursor.next].tag != tag)
+      return false;
+    const std::size_t at = editor_.line_begin(old_[cursor.next].span.begin);
+    if (at > cursor.at) cursor = {at, Tag::null, cursor.next};
+    return true;
+  }
+
+  /// A blank line at the end of the file comes to separate what is added there.
+  [[nodiscard]] Cursor after_final_blank_line(const Cursor& cursor) const {
+    const std::string_view rest = editor_.text().substr(cursor.at);
+    if (cursor.previous != Tag::block || (rest != "\n" && rest != "\r\n")) return cursor;
+    return {editor_.text().size(), Tag::null, cursor.next};
+  }
+
+  HclEditor& editor_;
+  std::vector<OldItem> old_;
+  bool is_file_;
+  Cursor any_;
+  Cursor argument_;
+  std::vector<NewItem> added_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
