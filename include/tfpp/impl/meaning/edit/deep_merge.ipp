@@ -98,7 +98,7 @@ inline Value merge_into_expression(const Expr& before, const ValueReader& added)
     const bool repeats_base =
         changed.view().text.size() > members.as_expr().view().text.size() + base.view().text.size();
     if (can_name && repeats_base && needs_name(base, added)) return named();
-    if (const std::optional<Expr> extended = call.with_last(changed)) return *extended;
+    if (const auto extended = call.with_last(ValueReader(merged.node(), {}))) return *extended;
   }
   if (can_name && needs_name(before, added)) return named();
   return call.followed_by(fn::merge(merged_members({}, added, &before)));
@@ -122,6 +122,7 @@ inline Expr merge_expression(const ValueReader& before, const Expr& added, const
 
 /// Merges two expressions, unless `before` is already the result of that.
 inline Value merge_expressions(const Expr& before, const Expr& added) {
+  if (before.view().text == added.view().text) return before;
   const MergeCall call(before);
   return call.ends_with(added) ? before : call.followed_by(fn::merge(added));
 }

@@ -5,11 +5,13 @@
 #include <tfpp/expr/native.hpp>
 #include <tfpp/impl/language/hcl/text.hpp>
 #include <tfpp/impl/language/syntax/printer.hpp>
+#include <tfpp/impl/meaning/edit/marked_keys.hpp>
 #include <tfpp/value.hpp>
 #include <tfpp/view/value_reader.hpp>
 
 #include <cstddef>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -55,21 +57,53 @@ class MergeCall {
     return Expr::from_native(std::move(out), Precedence::primary);
   }
 
-  /// Returns the call with another last argument, unless that would lose line breaks or comments.
-  [[nodiscard]] std::optional<Expr> with_last(const Expr& argument) const {
-    const TextSpan span{arguments_.back().begin_offset(), arguments_.back().end_offset()};
-    if (has_layout(span.in(text_))) return std::nullopt;
-    return replaced(span, argument);
+  /// Returns the call with other members in its last argument, unless that would lose line breaks
+  /// or comments.
+  /// @param members those of `last_object`, changed or not, and then the new ones
+  [[nodiscard]] std::optional<Expr> with_last(const ValueReader& members) const {
+    const SyntaxNode object = arguments_.back();
+    if (!has_layout(span_of(object).in(text_))) return replaced(span_of(object), members.as_expr());
+    const std::optional<Value> before = last_object();
+    const ValueReader old(before->node(), {});
+    std::vector<SyntaxNode> parts;
+    for (const SyntaxNode part : object) parts.push_back(part);
+    if (parts.size() != 2 * old.size() || !starts_line(object.end_offset() - 1))
+      return std::nullopt;
+
+    std::string out;
+    std::string added;
+    std::size_t done = 0;
+    const auto earlier = old.members();
+    std::size_t index = 0;
+    for (const ObjectMember& member : members.members()) {
+      if (index == old.size()) {
+        added += line_for(member, object, parts);
+        continue;
+      }
+      const SyntaxNode value = parts[2 * index + 1];
+      const TextSpan span = span_of(value);
+      const std::string text = to_native(member.value);
+      if (text == to_native(earlier[index++].value)) continue;
+      if (has_layout(span.in(text_)) || value.has(enclosed)) return std::nullopt;
+      (out += TextSpan{done, span.begin}.in(text_)) += text;
+      done = span.end;
+    }
+    const std::size_t closing = line_begin(object.end_offset() - 1);
+    return from_text(
+        joined({out, TextSpan{done, closing}.in(text_), added, text_.substr(closing)}));
   }
 
-  /// Returns a call that merges one more argument. An earlier copy of it has no effect any more,
-  /// and is dropped.
+  /// Returns a call that merges one more argument. On one line, an earlier copy of that is dropped,
+  /// because it has no effect any more.
   /// @param single a call of `merge` with that argument alone
   [[nodiscard]] Expr followed_by(const Expr& single) const {
     const MergeCall added(single);
     const std::string_view rest = added.text_.substr(std::string_view("merge(").size());
+    const bool are_calls = !arguments_.empty() && !added.arguments_.empty();
+    if (are_calls && has_layout(text_) && text_.starts_with("merge") && text_.ends_with(')'))
+      return with_added_line(without_outer_space(rest.substr(0, rest.size() - 1)));
     text::ShortText out;
-    if (arguments_.empty() || added.arguments_.empty() || has_layout(text_)) {
+    if (!are_calls || has_layout(text_)) {
       const Expr nested = fn::merge(call_);
       out += nested.view().text.substr(0, nested.view().text.size() - 1);
       out += std::string_view(", ");
@@ -100,9 +134,7 @@ class MergeCall {
   [[nodiscard]] std::optional<Expr> named_body() const {
     const std::optional<TextSpan> span = body_span();
     if (!span) return std::nullopt;
-    text::ShortText out;
-    out += span->in(text_);
-    return Expr::from_native(std::move(out), Precedence::primary);
+    return from_text(span->in(text_));
   }
 
   /// Returns a result of `naming` with another body.
@@ -132,12 +164,62 @@ class MergeCall {
   }
 
  private:
-  [[nodiscard]] Expr replaced(TextSpan span, const Expr& part) const {
+  static TextSpan span_of(const SyntaxNode& node) {
+    return {node.begin_offset(), node.end_offset()};
+  }
+
+  static Expr from_text(std::string_view source) {
     text::ShortText out;
-    out += TextSpan{0, span.begin}.in(text_);
-    out += part.view().text;
-    out += TextSpan{span.end, text_.size()}.in(text_);
+    out += source;
     return Expr::from_native(std::move(out), Precedence::primary);
+  }
+
+  [[nodiscard]] std::size_t line_begin(std::size_t at) const noexcept {
+    return text_.substr(0, at).rfind('\n') + 1;
+  }
+  [[nodiscard]] std::string_view indentation(std::size_t at) const noexcept {
+    const std::string_view line = text_.substr(line_begin(at));
+    return line.substr(0, line.find_first_not_of(" \t"));
+  }
+  [[nodiscard]] bool starts_line(std::size_t at) const noexcept {
+    return line_begin(at) != 0 && line_begin(at) + indentation(at).size() == at;
+  }
+
+  /// Spells a new member for an object of several lines, whose keys and values are `parts`.
+  [[nodiscard]] std::string line_for(const ObjectMember& member, const SyntaxNode& object,
+                                     const std::vector<SyntaxNode>& parts) const {
+    Object single;
+    set_member(single, member, member.value.to_value());
+    const std::string text = to_native(single);
+    const std::size_t sample = parts.empty() ? object.end_offset() - 1 : parts[0].begin_offset();
+    return joined({indentation(sample),
+                   without_outer_space(std::string_view(text).substr(1, text.size() - 2)), "\n"});
+  }
+
+  /// Returns the call with one more argument, and with all its lines and comments.
+  [[nodiscard]] Expr with_added_line(std::string_view argument) const {
+    const std::size_t closing = text_.size() - 1;
+    Token last;
+    for (Lexer lexer(text_, Lexer::Start::expression); lexer.next().begin < closing;) {
+      const TokenType type = lexer.token().type;
+      if (type != TokenType::line_break && type != TokenType::line_comment) last = lexer.token();
+    }
+    const bool has_comma = last.type == TokenType::comma;
+    // The argument may end with a comment.
+    const std::string_view end = is_self_contained(argument) ? "" : "\n";
+    const std::string start = joined({text_.substr(0, last.end), has_comma ? "" : ","});
+    if (!starts_line(closing))
+      return from_text(
+          joined({start, TextSpan{last.end, closing}.in(text_), " ", argument, end, ")"}));
+    return from_text(
+        joined({start, TextSpan{last.end, line_begin(closing)}.in(text_),
+                indentation(arguments_.back().begin_offset()), argument,
+                has_comma && end.empty() ? ",\n" : "\n", text_.substr(line_begin(closing))}));
+  }
+
+  [[nodiscard]] Expr replaced(TextSpan span, const Expr& part) const {
+    return from_text(
+        joined({text_.substr(0, span.begin), part.view().text, text_.substr(span.end)}));
   }
 
   [[nodiscard]] std::optional<TextSpan> body_span() const {
