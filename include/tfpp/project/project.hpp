@@ -88,7 +88,8 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
 
   /// Makes a file, a root or a module that has left the program hand-written. The next save keeps
   /// the files at `path` as they are, and takes them out of the manifest. That save throws if the
-  /// program still has `path`. You can remove the call afterward.
+  /// program still has `path`, or if `path` names nothing and a file would be deleted. You can
+  /// remove the call afterward.
   ///
   ///     project.hand_back("prod/outputs.tf");
   ///

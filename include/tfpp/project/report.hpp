@@ -45,7 +45,8 @@ struct ProjectOptions {
   /// change of layout by hand is then no edit. New files are written as `write` says.
   bool keep_layout = false;
   /// Makes `save` throw before it deletes a configuration file, unless each block of that file is
-  /// still in its folder, has moved, or is among `accepted_losses`.
+  /// still in its folder, has moved, or is among `accepted_losses`. It protects a variable file
+  /// too, unless its values have only moved to another that Terraform reads in the same way.
   bool refuse_deletions = false;
 };
 

@@ -15,7 +15,8 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The configuration files that a save would delete; see `ProjectOptions::refuse_deletions`.
+/// The configuration files and variable files that a save would delete; see
+/// `ProjectOptions::refuse_deletions`.
 class DeletedFiles {
  public:
   /// @param next All that the save writes, with the moves.
@@ -23,7 +24,7 @@ class DeletedFiles {
                const SavedFolder& saved, const ProjectOptions& options) {
     std::map<std::string, Names> kept;
     for (const std::string& path : removed) {
-      if (!FileName(path).is_configuration() || is_derived(path)) continue;
+      if (!is_protected(path) || is_derived(path)) continue;
       if (first_.empty()) first_ = path;
       if (!options.refuse_deletions) break;
       const std::string folder = folder_of(path);
@@ -33,6 +34,24 @@ class DeletedFiles {
       };
       if (std::ranges::any_of(names_in(path, saved.text(path).value_or(FileText())), vanishes))
         refused_.push_back(path);
+    }
+  }
+
+  /// A misspelled path must not cost the file that it was meant to keep. Without a deletion, the
+  /// path may name a file that was handed back long ago.
+  /// @throws Error if the save removes a file, and one of `paths` names nothing.
+  static void require_known(const std::set<std::string>& paths,
+                            const std::vector<std::string>& removed, const SavedFolder& saved) {
+    const auto deleted = std::ranges::find_if(removed, [](const std::string& path) {
+      return !is_derived(path) && !path.ends_with(source_map_suffix);
+    });
+    if (deleted == removed.end()) return;
+    for (const std::string& path : paths) {
+      if (saved.has(path)) continue;
+      fail({"cannot hand back ", text::printable(path), ", because ",
+            text::printable(saved.folder()),
+            " has no such file or folder, and the save would delete ", text::printable(*deleted),
+            "; correct the path, or remove the call"});
     }
   }
 
@@ -64,6 +83,22 @@ class DeletedFiles {
  private:
   using Names = std::set<std::string>;
 
+  /// Without a variable file, Terraform silently plans the defaults.
+  static bool is_protected(std::string_view path) {
+    const FileName name(path);
+    return name.is_configuration() || name.kind == FileKind::variables;
+  }
+
+  /// Returns a name for each value. Terraform reads all automatic files of a folder together, and
+  /// any other only if it is named.
+  static Names values_in(const std::string& path, const Document& file) {
+    const FileName name(std::string_view(path).substr(path.rfind('/') + 1));
+    Names out;
+    for (const ArgumentRef value : file.header().items().arguments())
+      out.insert(joined({"value ", name.is_automatic() ? "" : name.stem, " ", value.name()}));
+    return out;
+  }
+
   /// Returns whether tfpp works out a file from the others.
   static bool is_derived(std::string_view path) {
     const std::string_view name = path.substr(path.rfind('/') + 1);
@@ -83,6 +118,7 @@ class DeletedFiles {
   /// its old address. A file with errors or without blocks is one thing.
   static Names names_in(const std::string& path, const FileText& content) {
     const Loaded file = load(content.str(), {.name = path});
+    if (file && file->kind() == FileKind::variables) return values_in(path, *file);
     if (!file || file->blocks().empty()) return {content.digest()};
     const std::string_view kind = is_override_name(path) ? "override " : "";
     Names out;
@@ -108,7 +144,7 @@ class DeletedFiles {
     Names out{FileText("").digest()};
     const std::string start = path_in(folder, "");
     for (auto at = next.lower_bound(start); at != next.end() && at->first.starts_with(start); ++at)
-      if (folder_of(at->first) == folder && FileName(at->first).is_configuration())
+      if (folder_of(at->first) == folder && is_protected(at->first))
         out.merge(names_in(at->first, at->second.text));
     for (const auto& [name, content] : saved.with_own_files({folder}).files)
       if (!next.contains(start + name)) out.merge(names_in(name, content.text));

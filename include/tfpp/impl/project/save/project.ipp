@@ -97,6 +97,7 @@ TFPP_INLINE SaveOutcome save_project(const Project& project, const std::string& 
                       assembly.schemas_for(options.write.schemas.get()));
   SaveReport report = report_of(update, next.findings, saved, options.dry_run);
   report.skipped = skipped_states_of(project);
+  DeletedFiles::require_known(assembly.handed_back().paths, report.removed, saved);
   const DeletedFiles deleted(report.removed, next.files, saved, options);
   const std::string refusal =
       add_refusals(report, {next.findings.losses, options}, deleted, command);
