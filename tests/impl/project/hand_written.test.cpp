@@ -451,12 +451,13 @@ BOOST_AUTO_TEST_CASE(the_layout_of_an_expression_changes_no_remote_module) {
       says(repo.doubts_of(with("[var.a]")), {"module.m cannot be compared: its call has changed"}));
 }
 
-BOOST_AUTO_TEST_CASE(is_current_names_an_edit_before_the_loss_that_it_seems_to_cause) {
+BOOST_AUTO_TEST_CASE(is_current_names_an_edit_and_not_the_loss_that_it_seems_to_cause) {
   const Repository repo;
   repo.with("").save(repo.out, strict());
   repo.write({{"app/gen.tf", "resource t_a added {}"}});
-  BOOST_TEST(says(repo.with("").is_current(repo.out, strict()).message(),
-                  {"someone else wrote or changed app/gen.tf", "t_a.added"}));
+  const std::string message = repo.with("").is_current(repo.out, strict()).message();
+  BOOST_TEST(says(message, {"someone else wrote or changed app/gen.tf"}));
+  BOOST_TEST(message.ends_with("move any changes into the program first"), message);
 }
 
 BOOST_AUTO_TEST_CASE(a_module_that_only_another_tool_calls_is_protected) {

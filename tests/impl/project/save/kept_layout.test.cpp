@@ -94,6 +94,25 @@ BOOST_AUTO_TEST_CASE(a_changed_value_or_comment_is_still_an_edit) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(spaces_that_were_trimmed_after_a_comment_stay_away) {
+  const auto sized = [](int size) {
+    return Document().add(Locals().set("a", comment_above("Why.  ", 1)).set("size", size));
+  };
+  save(sized(1));
+  const std::string trimmed = with(read(name), "Why.  ", "Why.");
+  write(trimmed);
+  save(sized(2));
+  BOOST_TEST(read(name) == with(trimmed, "size = 1", "size = 2"));
+  BOOST_TEST(report.warnings.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_refusal_names_a_byte_order_mark) {
+  Folder folder{"main.tf.json"};
+  folder.save(shop());
+  folder.write("\xEF\xBB\xBF" + folder.read(folder.name));
+  BOOST_TEST(rejects([&] { folder.save(shop()); }, {"byte order mark"}));
+}
+
 BOOST_AUTO_TEST_CASE(a_file_with_a_conflict_keeps_the_layout_of_our_side) {
   save(shop());
   const std::string line = "\tsize = \"small\"\n";

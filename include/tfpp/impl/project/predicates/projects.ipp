@@ -18,12 +18,13 @@ TFPP_INLINE testing::Verdict Project::is_current(const PathText& folder,
   options.dry_run = true;
   const auto [report, refusal] = detail::save_project(*this, folder, options);
   if (!report.unaccepted.empty()) {
-    const std::string edit =
+    // The losses may be just what the other person has added.
+    const std::string cause =
         report.edited.empty()
-            ? ""
+            ? refusal
             : detail::joined({"someone else wrote or changed ", detail::listed(report.edited),
-                              "; move any changes into the program first. As it is, "});
-    return {false, detail::joined({folder, " cannot be saved: ", edit, refusal})};
+                              "; move any changes into the program first"});
+    return {false, detail::joined({folder, " cannot be saved: ", cause})};
   }
   std::string doubts = detail::losses_text(report) + detail::doubts_text(report);
   if (!report.has_changes()) {

@@ -45,6 +45,10 @@ class FileDifferences {
     if (!is_read) return by_line(before, after);
     const Loaded old_file = load(before, {.name = path});
     const Loaded new_file = load(after, {.name = path});
+    for (const std::string* const version : {&before, &after}) {
+      if (file_syntax(path) == Syntax::json && version->starts_with(text::byte_order_mark))
+        return "it starts with a byte order mark; save the file as UTF-8 without one\n";
+    }
     if (!old_file || !new_file) return std::string(lines_not_shown);
     const Difference changes(
         secrets_.changes(prefix_ + path, *old_file, *new_file, /*with_comments=*/true));

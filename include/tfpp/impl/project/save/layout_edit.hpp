@@ -10,6 +10,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 
 namespace tfpp {
@@ -41,7 +42,7 @@ class LayoutEdit {
       const FileText edited(rewrite_saved(path_, old, it, options_));
       Loaded result = loaded(edited.str());
       if (!DocumentAccess::loss(*result).empty() || (!result && loaded(fresh.str()))) return {};
-      if (!are_equal(*result, it) && !are_equal(*respelled(*result), *respelled(it))) return {};
+      if (!are_equal(*result, it) && !are_alike(*result, it)) return {};
       return Result{edited, std::move(result)};
     };
     return (is_native ? SchemasOption() : options_.schemas).with(document, edit);
@@ -55,11 +56,25 @@ class LayoutEdit {
         text, {.name = path_, .target = options_.target, .override_file = options_.override_file});
   }
 
-  /// Gives a list such as `ingress` one spelling, because the file may have either.
-  [[nodiscard]] Loaded respelled(const Document& document) const {
+  /// The file may spell a list such as `ingress` either way, and may lack the spaces at the end of
+  /// a comment.
+  [[nodiscard]] bool are_alike(const Document& a, const Document& b) const {
     const WriteOptions options{
         .target = options_.target, .override_file = true, .attributes_as_blocks = true};
-    return loaded(text_in_syntax(document, options, file_syntax(path_)));
+    const std::string first = text_in_syntax(a, options, file_syntax(path_));
+    const std::string second = text_in_syntax(b, options, file_syntax(path_));
+    // Trimming also changes heredocs, so the values are compared without it.
+    return changes_between(*loaded(first), *loaded(second), /*with_comments=*/false).empty() &&
+           are_equal(*loaded(without_final_spaces(first)), *loaded(without_final_spaces(second)));
+  }
+
+  static std::string without_final_spaces(std::string_view text) {
+    std::string out;
+    while (!text.empty()) {
+      const std::string_view line = take_line(text);
+      out.append(line.substr(0, line.find_last_not_of(" \t") + 1)) += '\n';
+    }
+    return out;
   }
 
   static bool are_equal(const Document& a, const Document& b) {

@@ -53,7 +53,8 @@ inline void require_merged_manifest(const std::shared_ptr<FolderReader>& reader,
   throw Error(joined(
       {"cannot read the manifest ", text::printable(reader->path_of(name)),
        ": it has a merge conflict. These steps keep the moves of both branches. If the save stops, "
-       "do what it says before you go on.\n  git checkout --ours -- ",
+       "do what it says before you go on, and also stage the sources that you change.\n  git "
+       "checkout --ours -- ",
        manifest, "\n  ", command.empty() ? "save the project again" : command, "\n  git add -- ",
        staged}));
 }
