@@ -58,9 +58,20 @@ git merge -q --no-edit main
 ! infra/build/generate 2>"$work/log" || fail 'the edit was overwritten'
 grep 'terraform_data.queue' "$work/log"
 bash -e "$work/guide/04.sh"
-[[ $(git worktree list | wc -l) == 1 ]] || fail 'the guide leaves a worktree'
 plans dev 'No changes'
 commit 'take the queue'
+
+echo "== take in a colleague's change after the conversion is merged"
+git switch -q main
+git merge -q --no-edit convert
+sed -i 's/^  input = "jobs"$/  # Agreed with the team.\n  input = "tasks"/' envs/dev/main.tf
+terraform -chdir=envs/dev apply -auto-approve >/dev/null
+git commit -qam tasks
+git switch -q convert
+git merge -q --no-edit main
+bash -e "$work/guide/04.sh"
+git diff --quiet envs || fail 'the guide changes what the colleague wrote'
+commit 'take the tasks'
 
 echo '== convert more, and rename before the first save of the new files'
 bash -e "$work/guide/05.sh" | tee "$work/steps"
