@@ -184,6 +184,32 @@ BOOST_AUTO_TEST_CASE(replaced_items_leave_no_spare_blank_line) {
   check_change(text, "a = 1\n\n  old {}", "c = 3");
 }
 
+BOOST_AUTO_TEST_CASE(a_new_nested_block_is_set_off_like_its_neighbors) {
+  const std::string block = "  c {\n    x = 1\n  }\n";
+  const std::string touching = "resource \"t\" \"a\" {\n  x = 1\n\n  a {\n  }\n  b {\n  }\n}\n";
+  check_change(touching, "  b {", block + "  b {");
+  check_change(touching, "  }\n}", "  }\n" + block + "}");
+  check_change(touching, "  a {", block + "  a {");
+  check_change(with(touching, "  b {", "\n  b {"), "  b {", block + "\n  b {");
+  // A body without an example follows the file.
+  const std::string other = "\nresource \"t\" \"b\" {\n  y = 1\n}\n";
+  check_change(touching + other, "y = 1\n", "y = 1\n\n" + block);
+  check_change(with(touching, "1\n\n", "1\n") + other, "y = 1\n", "y = 1\n" + block);
+}
+
+BOOST_AUTO_TEST_CASE(a_block_that_changes_only_its_type_keeps_its_lines) {
+  check_change("resource \"old\" \"a\" {\n  x = 1\n\n  name = 2 \n}\n", "old", "new");
+}
+
+BOOST_AUTO_TEST_CASE(new_text_keeps_the_parentheses_for_its_reader) {
+  const std::string condition = "(var.a == null) == (var.b == null)";
+  check_change(file_with("1"), "1", condition);
+  check_change(file_with("1"), "1", "1\n  b = " + condition);
+  const std::string call = file_with("max(\n    1,\n    2,\n  )");
+  check_change(call, "1", condition);
+  check_change(call, "2,", "2,\n    " + condition + ",");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace kept_lines_tests

@@ -45,6 +45,8 @@ class HclValueWriter {
   }
   /// Sets the column at which the next value starts, if that is not its indentation.
   void start_at(std::size_t column) noexcept { first_column_ = column; }
+  /// Keeps the parentheses that an expression has only for its reader.
+  void keep_parentheses() noexcept { keeps_parentheses_ = true; }
   [[nodiscard]] BlockRef block() const noexcept { return block_; }
   [[nodiscard]] std::size_t margin() const noexcept { return margin_; }
 
@@ -272,6 +274,7 @@ class HclValueWriter {
   std::size_t margin_ = 0;
   std::size_t first_column_ = 0;
   bool needs_spacing_ = false;
+  bool keeps_parentheses_ = false;
   std::size_t depth_ = 0;
   PendingComments comments_{};
   /// The members of all open objects.

@@ -366,7 +366,11 @@ TFPP_INLINE bool HclValueWriter::keeps_layout(std::string_view expression) const
 TFPP_INLINE void HclValueWriter::write_parsed(std::string_view source) {
   if (keeps_layout(without_outer_space(source)))
     return write_spaced(standalone_expression(source, tree_));
-  write_spaced(to_expr(tree_, false).view().text);
+  const Expr printed = to_expr(tree_, false);
+  if (keeps_parentheses_ && has_more_parentheses(source, printed.view().text) &&
+      !has_comment(source))
+    return write_spaced(without_outer_space(source));
+  write_spaced(printed.view().text);
 }
 
 TFPP_INLINE grammar::Reading HclValueWriter::resolve(grammar::Reading reading,

@@ -213,8 +213,8 @@ class ElementRewriter {
     for (std::size_t j = 0; j < now_.all.size(); ++j) {
       const std::uint32_t i = pairs_.in_order[j];
       if (i == unmatched) {
-        const std::size_t near = old_.all[done == 0 ? 0 : done - 1].span.end;
-        added += ", " + context_.speller.within_line(now_.all[j], near);
+        const std::size_t place = old_.all[done == 0 ? 0 : done - 1].span.end;
+        added += ", " + context_.speller.within_line(now_.all[j], place);
         continue;
       }
       if (done != i || !added.empty()) {

@@ -4,6 +4,7 @@
 #include <tfpp/impl/files/rewrite/expression_text.hpp>
 #include <tfpp/impl/files/rewrite/hcl_editor.hpp>
 #include <tfpp/impl/language/hcl/line_breaker.hpp>
+#include <tfpp/impl/meaning/evaluate/syntax_place.hpp>
 
 #include <cstddef>
 #include <string>
@@ -47,7 +48,7 @@ class ExpressionSpeller {
   /// Returns the text that replaces `span` with `node`.
   [[nodiscard]] std::string replacement(TextSpan span, const SyntaxNode& node) {
     const bool was_tall = has_line_break(span.in(old_.source()));
-    std::string text = now_.printed(node);
+    std::string text = on_one_line(node);
     const std::string_view margin = margin_at(span.begin);
     if (was_tall || has_own_layout(node) || outgrows(span, text)) {
       const std::size_t at = start_ + span.begin;
@@ -58,7 +59,7 @@ class ExpressionSpeller {
 
   /// Returns a new element for a line that it shares.
   [[nodiscard]] std::string within_line(const Element& element, std::size_t at) {
-    if (!has_own_layout(element.value)) return key_of(element) + now_.printed(element.value);
+    if (!has_own_layout(element.value)) return key_of(element) + on_one_line(element.value);
     return key_of(element) + replacement({at, at}, element.value);
   }
 
@@ -100,6 +101,15 @@ class ExpressionSpeller {
     return with_marker_of(replaced.front().in(old_.source()), own);
   }
 
+  /// Keeps the parentheses that the wanted expression has only for its reader.
+  [[nodiscard]] std::string on_one_line(const SyntaxNode& node) const {
+    const SyntaxPlace place = SyntaxPlaces(now_.source()).inner(node);
+    const std::string_view source = TextSpan{place.begin, place.end}.in(now_.source());
+    std::string printed = now_.printed(node);
+    if (has_layout(source) || !has_more_parentheses(source, printed)) return printed;
+    return std::string(source);
+  }
+
   [[nodiscard]] bool has_own_layout(const SyntaxNode& node) const {
     const std::string_view source = now_.source_of(node);
     return has_layout(source) && (has_line_break(source) || has_comment(source)) &&
@@ -116,7 +126,7 @@ class ExpressionSpeller {
         out += on_own_lines(member, place.indentation + 2) + '\n';
       return out + '}';
     }
-    std::string flat = now_.printed(node);
+    std::string flat = on_one_line(node);
     if (width_ == 0 || place.before + flat.size() + place.after <= width_) return flat;
     return LineBreaker(flat, place).take();
   }

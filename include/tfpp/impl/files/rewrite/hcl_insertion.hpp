@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/stable_sort.hpp>
 #include <tfpp/impl/document/tape/cursor.hpp>
+#include <tfpp/impl/files/rewrite/block_spacing.hpp>
 #include <tfpp/impl/files/rewrite/hcl_editor.hpp>
 
 #include <cstddef>
@@ -30,8 +31,14 @@ class HclInsertion {
   };
 
   /// @param start where a first item goes
-  HclInsertion(HclEditor& editor, std::vector<OldItem> old, std::size_t start, bool is_file)
-      : editor_(editor), old_(std::move(old)), is_file_(is_file), any_{start}, argument_{start} {}
+  HclInsertion(HclEditor& editor, std::vector<OldItem> old, std::size_t start, bool is_file,
+               const BlockSpacing& spacing)
+      : editor_(editor),
+        old_(std::move(old)),
+        is_file_(is_file),
+        spacing_(spacing),
+        any_{start},
+        argument_{start} {}
 
   /// Passes the old item `index`, which stays.
   void pass(std::size_t index) {
@@ -51,7 +58,7 @@ class HclInsertion {
     added_.push_back({cursor, item.tag(), std::move(lines)});
   }
 
-  /// Inserts the items, with a blank line on each side of a block or comment.
+  /// Inserts the items, and the blank lines around them.
   void finish() {
     sort_stably(added_.begin(), added_.end(),
                 [](const NewItem& a, const NewItem& b) { return a.cursor.at < b.cursor.at; });
@@ -61,14 +68,13 @@ class HclInsertion {
       Tag previous = item->cursor.previous;
       std::string lines;
       for (; item != added_.end() && item->cursor.at == at; ++item) {
-        if (previous != Tag::null && (previous != item->tag || previous != Tag::argument))
-          lines += blank_line;
+        if (previous != Tag::null && spacing_.separates(previous, item->tag)) lines += blank_line;
         lines += item->lines;
         previous = item->tag;
       }
       const std::string_view next = editor_.line_kept_from(at);
-      const bool is_block_next = next.ends_with('{') && next.find('=') == std::string_view::npos;
-      if (!next.empty() && next[0] != '}' && (previous != Tag::argument || is_block_next))
+      const Tag below = opens_block(next) ? Tag::block : Tag::argument;
+      if (!next.empty() && next[0] != '}' && spacing_.separates(previous, below))
         lines += blank_line;
       editor_.insert_verbatim(at, std::move(lines));
     }
@@ -92,7 +98,8 @@ class HclInsertion {
 
   Cursor cursor_for(ItemRef item) {
     const Tag tag = item.tag();
-    if (tag == Tag::comment || replace_removed(any_, tag) || tag == Tag::block) return any_;
+    if (tag == Tag::comment || replace_removed(any_, tag)) return any_;
+    if (tag == Tag::block) return beside_touching_blocks(any_);
     if (replace_removed(argument_, tag)) return argument_;
     const std::size_t at = editor_.quietest_place(argument_.at, item.name().size());
     if (at != argument_.at) argument_ = {at, Tag::null, argument_.next};
@@ -109,6 +116,16 @@ class HclInsertion {
     return true;
   }
 
+  /// If blocks touch, a new first one goes below the blank line that follows the arguments.
+  [[nodiscard]] Cursor beside_touching_blocks(const Cursor& cursor) const {
+    if (cursor.previous != Tag::argument || cursor.next >= old_.size() ||
+        spacing_.separates(Tag::block, Tag::block))
+      return cursor;
+    const OldItem& next = old_[cursor.next];
+    if (next.tag != Tag::block || !next.is_kept) return cursor;
+    return {editor_.line_begin(next.span.begin), Tag::null, cursor.next};
+  }
+
   /// A blank line at the end of the file comes to separate what is added there.
   [[nodiscard]] Cursor after_final_blank_line(const Cursor& cursor) const {
     const std::string_view rest = editor_.text().substr(cursor.at);
@@ -119,6 +136,7 @@ class HclInsertion {
   HclEditor& editor_;
   std::vector<OldItem> old_;
   bool is_file_;
+  BlockSpacing spacing_;
   Cursor any_;
   Cursor argument_;
   std::vector<NewItem> added_{};

@@ -15,6 +15,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -33,6 +34,7 @@ class HclRewriter {
   HclRewriter(const Source& source, FileKind kind, const WriteOptions& options)
       : options_(options), before_(reload(source, kind, source.text)), editor_(source.text) {
     options_.order = Order::insertion;
+    writer_.keep_parentheses();
     if (!options_.target) options_.target = source.target;
     if (before_.is_whole) return;
     fail({source.name.empty() ? "the text" : source.name,
@@ -58,7 +60,6 @@ class HclRewriter {
     const std::size_t start = editor_.line_begin(0);
     rewrite_items({.before = items_of_file(before_.document),
                    .after = items_of_file(document),
-
                    .start = start});
     editor_.write(out);
   }
@@ -388,7 +389,8 @@ class HclRewriter {
     std::vector<HclInsertion::OldItem> old;
     for (const ItemRef item : body.before)
       old.push_back({item.tag(), span_of(item), is_kept[old.size()]});
-    HclInsertion insertion(editor_, std::move(old), body.start, /*is_file=*/!body.block);
+    HclInsertion insertion(editor_, std::move(old), body.start, /*is_file=*/!body.block,
+                           spacing_of(body));
     const std::vector<std::size_t> limits = limits_of(body, matches);
     for (std::size_t j = 0; j < matches.size(); ++j) {
       if (matches[j] != unmatched) insertion.pass(matches[j]);
@@ -397,6 +399,15 @@ class HclRewriter {
       insertion.add(body.after[j], std::move(lines[j]), limits[j]);
     }
     insertion.finish();
+  }
+
+  /// The body's own blocks decide, or else those of the file.
+  BlockSpacing spacing_of(const BodyPair& body) {
+    if (!body.block) return {};
+    if (!file_spacing_) file_spacing_.emplace(editor_.text());
+    BlockSpacing spacing(body.anchors.brackets.in(editor_.text()));
+    spacing.fall_back_on(*file_spacing_);
+    return spacing;
   }
 
   /// Returns, for each new block, the line of the next kept block in its sequence.
@@ -433,6 +444,7 @@ class HclRewriter {
   bool keeps_spelling_of_lists_ = false;
   Reloaded before_;
   HclEditor editor_;
+  std::optional<BlockSpacing> file_spacing_{};
   HclWriter blocks_{options_};
   HclValueWriter& writer_ = blocks_.values();
   HclCommentRewriter comments_{before_, editor_, writer_};

@@ -171,19 +171,22 @@ inline std::string_view heading_of(ItemRef item) noexcept {
   return comment && !comment.value() ? comment.text() : std::string_view();
 }
 
-/// Matches left-over blocks that differ in their last label. They must stand under the same
-/// heading, and have the same content or follow the same block.
+/// Matches left-over blocks that differ in one label, and stand under the same heading.
 class RenamedBlocks {
  public:
   static void match(const BodyItems& before, const BodyItems& after, Matches& matches) {
     RenamedBlocks blocks(before, after, matches);
     if (!blocks.has_candidates()) return;
-    blocks.match_by(/*needs_same_place=*/false);
-    blocks.match_by(/*needs_same_place=*/true);
+    blocks.match_by(Change::name);
+    blocks.match_by(Change::type);
+    blocks.match_by(Change::name_and_content);
   }
 
  private:
   using Headings = std::unordered_set<std::string_view>;
+
+  /// What may differ. Blocks with another content must follow the same block.
+  enum class Change : std::uint8_t { name, type, name_and_content };
 
   RenamedBlocks(const BodyItems& before, const BodyItems& after, Matches& matches)
       : before_(before), after_(after), matches_(matches) {}
@@ -200,14 +203,22 @@ class RenamedBlocks {
     return false;
   }
 
+  /// Returns the type and the labels that `change` leaves as they are.
+  static std::string unchanged_labels(BlockRef block, Change change) {
+    const std::size_t last = block.label_count() - 1;
+    if (change == Change::type) return joined({block.type(), " ", block.label(last)});
+    return matching_key(block, last);
+  }
+
   /// Calls `add` with the key and the index of each left-over block of one version.
   /// @param partners for each item, the old index of its pair, or `unmatched`
   /// @param other the other version. A heading that it lacks does not count.
   static void add_keys(const BodyItems& items, const Matches& partners, const BodyItems& other,
-                       bool needs_same_place, FunctionRef<void(std::string, std::uint32_t)> add) {
+                       Change change, FunctionRef<void(std::string, std::uint32_t)> add) {
     Headings shared;
     for (const ItemRef item : other)
       if (!heading_of(item).empty()) shared.insert(heading_of(item));
+    const bool needs_same_place = change == Change::name_and_content;
     std::uint32_t heading = 0;
     std::uint32_t previous = unmatched;
     for (std::uint32_t at = 0; at < items.size(); ++at) {
@@ -215,25 +226,26 @@ class RenamedBlocks {
       if (shared.contains(heading_of(item))) heading = text::hash(heading_of(item));
       if (partners[at] != unmatched && needs_same_place && item.as_block()) previous = partners[at];
       if (partners[at] != unmatched || !has_name(item)) continue;
-      add(joined({matching_key(item, item.as_block().label_count() - 1), " ",
-                  std::to_string(heading), " ", std::to_string(previous)}),
+      add(joined({unchanged_labels(item.as_block(), change), " ", std::to_string(heading), " ",
+                  std::to_string(previous)}),
           at);
     }
   }
 
-  void match_by(bool needs_same_place) {
+  void match_by(Change change) {
     Matches kept(before_.size(), unmatched);
     for (const std::uint32_t i : matches_)
       if (i != unmatched) kept[i] = i;
     KeyMatching matching;
-    add_keys(before_, kept, after_, needs_same_place,
+    add_keys(before_, kept, after_, change,
              [&](std::string key, std::uint32_t i) { matching.add_before(std::move(key), i); });
-    add_keys(after_, matches_, before_, needs_same_place,
+    add_keys(after_, matches_, before_, change,
              [&](std::string key, std::uint32_t j) { matching.add_after(std::move(key), j); });
     const Pairs pairs = pair_items(matching, before_, after_);
     for (std::size_t j = 0; j < after_.size(); ++j) {
       const std::uint32_t i = (std::min)(pairs.in_order[j], pairs.moved[j]);
-      if (i != unmatched && (needs_same_place || has_same_content(before_[i], after_[j])))
+      if (i == unmatched) continue;
+      if (change == Change::name_and_content || has_same_content(before_[i], after_[j]))
         matches_[j] = i;
     }
   }

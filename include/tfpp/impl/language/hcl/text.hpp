@@ -51,6 +51,16 @@ constexpr bool has_layout(std::string_view expression) noexcept {
   return has_line_break(expression) || expression.find("/*") != std::string_view::npos;
 }
 
+/// Returns whether `source` has parentheses that `printed`, another spelling of it, lacks.
+constexpr bool has_more_parentheses(std::string_view source, std::string_view printed) noexcept {
+  std::size_t count = 0;
+  for (const char c : source)
+    if (c == '(') ++count;
+  for (const char c : printed)
+    if (c == '(' && count != 0) --count;
+  return count != 0;
+}
+
 constexpr std::string_view without_outer_space(std::string_view text) noexcept {
   constexpr std::string_view space = " \t\r\n";
   text = text.substr(0, text.find_last_not_of(space) + 1);
