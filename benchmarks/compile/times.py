@@ -34,7 +34,7 @@ def compile_time(source: Path, scratch: Path, *flags: str) -> float:
 
 def measure_readme(scratch: Path) -> None:
     readme = (ROOT / "README.md").read_text("utf-8")
-    program, test = re.findall(r"^```cpp\n(.*?)^```$", readme, re.M | re.S)
+    program, test = re.findall(r"^```cpp\n(.*?)^```$", readme, re.M | re.S)[:2]
     (scratch / "stack.hpp").write_text(program[:program.index("int main")], "utf-8")
     header_only_test = "#include <boost/json/src.hpp>\n" + test.replace("test/unit_test", "test/included/unit_test")
     for name, text in (("program", program), ("test", header_only_test)):
@@ -49,7 +49,7 @@ def measure_readme(scratch: Path) -> None:
 
 def measure_edits(project: Path) -> None:
     build = ["cmake", "--build", str(project / "build")]
-    first = cpu_seconds("cmake", "-S", str(project), "-B", build[-1], "-DCMAKE_CXX_COMPILER_LAUNCHER=")
+    first = cpu_seconds("cmake", "-S", str(project), "-B", build[-1], "-G", "Ninja", "-DCMAKE_CXX_COMPILER_LAUNCHER=")
     first += cpu_seconds(*build)
     edits = []
     for _ in range(RUNS):

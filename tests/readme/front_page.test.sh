@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# Follows the README: builds its program and its tests with its own commands, and compares their output
+# Follows the README: builds its programs and its tests with its own commands, and compares their output
 # with what it shows. Terraform validates the file, with a stub provider and a registry on 127.0.0.1.
 #   front_page.test.sh LIBRARY
 # The tests link LIBRARY, which is tfpp::compiled_library. TFPP_TEST_EXHAUSTIVE=1 builds the library too.
@@ -15,6 +15,9 @@ mkdir "$work/fences" "$work/clone" "$work/vpc"
 split_fences "$root/README.md" "$work/fences"
 sources=("$work"/fences/*.cpp)
 commands=("$work"/fences/*.sh)
+templates=("$work"/fences/*.hcl)
+# quoted START: prints the README's code in backticks that starts with this pattern.
+quoted() { grep -o "\`$1[^\`]*\`" "$root/README.md" | tr -d '`'; }
 cd "$work/clone"
 ln -s "$root"/{include,src,cmake,tools} .
 if [[ ${TFPP_TEST_EXHAUSTIVE:-} == 1 ]]; then
@@ -37,17 +40,23 @@ diff -u "$work"/fences/*.json main.tf.json
 
 mkdir stack
 sed '/^int main/d' main.cpp >stack/stack.hpp
+sed -i -n '/^int main/s|^|#include "stack/stack.hpp"\n|p' main.cpp
 cp "${sources[1]}" stack/stack.test.cpp
 cp "$work"/fences/*.cmake stack/CMakeLists.txt
 if BOOST_TEST_COLOR_OUTPUT=no bash -e "${commands[1]}" >printed 2>&1; then
   echo 'the second test passes' && exit 1
 fi
-sed -n "s|$PWD/stack/|.../|; /^\$/d; /^Running/,\$p" printed | diff -u "$work"/fences/*.text - || { cat printed && exit 1; }
+grep -q '1 failure is detected' printed || { cat printed && exit 1; }
+sed -n "s|$PWD/stack/|.../|; /: error: /,/evaluates to false/p" printed | diff -u "$work"/fences/*.text - || { cat printed && exit 1; }
 
-# The other pieces of C++ are lines of programs that the guides' tests run.
-cat "$work"/fences/*.c++ | while IFS= read -r line; do
-  grep -qF -- "$line" "$root"/docs/{,recipes/}*.md || { echo "no guide has this line: $line" && exit 1; }
-done
+sed -i "/vpc.attr/s|;\$|$(quoted '\.set("tags"');|" stack/stack.hpp
+bash -e "${commands[0]}"
+bash -e "${commands[1]}"
+
+mkdir templates
+cp "${templates[0]}" templates/queue.tf
+cp "${sources[2]}" render.cpp
+bash -ec "$(quoted 'g++ [^`]*render')" | diff -u "${templates[1]}" -
 
 for program in terraform node npm openssl git; do
   command -v "$program" >/dev/null && continue
