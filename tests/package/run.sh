@@ -142,6 +142,7 @@ try 'what that package recommends' recommends_the_tools
 try 'docs/first-project.md with that package' ./start.sh "$work/root/usr"
 try 'a new project on a machine that lacks something' ./cloned.sh "$work/command"
 try 'a new project with two providers' ./providers.sh "$work/command"
+try 'typed classes and a component, added later' ./added_later.sh "$work/command"
 try 'the shared components of docs/components.md' ./sharing.sh "$work/command"
 try "a team's first month with Terraform" ./first_month.sh "$work/command" terraform
 try "a team's first month with OpenTofu" ./first_month.sh "$work/command" tofu
