@@ -17,7 +17,7 @@
 #include <string_view>
 #include <vector>
 
-/// The rule that turns schema names into C++ names. docs/typed-classes.md states it for users.
+/// The rule that turns schema names into C++ names; see docs/reference/typed-classes.md.
 namespace tfpp {
 inline namespace v1 {
 namespace detail::cpp {
