@@ -11,7 +11,7 @@ root=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../..")
 source "$root/tests/readme/fences.sh"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-mkdir "$work/fences" "$work/clone" "$work/vpc"
+mkdir "$work/fences" "$work/first" "$work/clone" "$work/vpc"
 split_fences "$root/README.md" "$work/fences"
 sources=("$work"/fences/*.cpp)
 commands=("$work"/fences/*.sh)
@@ -37,6 +37,7 @@ fi
 cp "${sources[0]}" main.cpp
 bash -e "${commands[0]}"
 diff -u "$work"/fences/*.json main.tf.json
+cp main.tf.json "$work/first"
 
 mkdir stack
 sed '/^int main/d' main.cpp >stack/stack.hpp
@@ -64,6 +65,7 @@ for program in terraform node npm openssl git; do
   [[ ${TFPP_REQUIRE_TERRAFORM:-} == 1 ]] && exit 1
   exit 77
 done
+cd "$work/first"
 printf 'variable "cidr" {}\noutput "vpc_id" { value = var.cidr }\n' >"$work/vpc/main.tf"
 git -C "$work/vpc" init -q
 git -C "$work/vpc" add .
