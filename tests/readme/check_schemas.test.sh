@@ -18,7 +18,7 @@ using namespace tfpp;
 
 int main() {
   Document doc;
-  doc.add(Resource("aws_security_group", "web").block_in_list("ingress", {{"from_port", 80}, {"to_port", 80}}));
+  doc.add(Resource("aws_security_group", "web").set("cidr_blocks", List{"10.0.0.0/8"}));
   doc = Document().add(Resource("aws_subnet", "a"));
   const Resource never_added("aws_eip", "a");
 }
