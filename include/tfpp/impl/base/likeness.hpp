@@ -16,7 +16,7 @@ inline namespace v1 {
 namespace detail {
 
 /// What a sibling is made of. Only words count, so quotes, spaces and order do not.
-class Traits {
+class WordHashes {
  public:
   /// Adds a text, and the name that it has within the sibling, which may be empty.
   void add(std::string_view name, std::string_view text) {
@@ -66,8 +66,8 @@ struct Siblings {
   std::size_t new_count = 0;
   /// Takes an old and a new index.
   FunctionRef<bool(std::size_t, std::size_t)> are_same;
-  FunctionRef<void(std::size_t, Traits&)> describe_old;
-  FunctionRef<void(std::size_t, Traits&)> describe_new;
+  FunctionRef<void(std::size_t, WordHashes&)> describe_old;
+  FunctionRef<void(std::size_t, WordHashes&)> describe_new;
 };
 
 /// Finds the pairs of siblings that share rare traits; see `pair_by_likeness`.
@@ -124,9 +124,9 @@ class AlikePairs {
     return pair.old_index - pair.new_index;
   }
 
-  void add_owner(FunctionRef<void(std::size_t, Traits&)> describe, std::size_t index,
+  void add_owner(FunctionRef<void(std::size_t, WordHashes&)> describe, std::size_t index,
                  std::size_t owner) {
-    Traits traits;
+    WordHashes traits;
     describe(index, traits);
     for (const std::uint64_t trait : traits.hashes()) owned_.push_back({trait, owner});
   }

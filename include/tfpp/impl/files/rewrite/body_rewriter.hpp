@@ -293,8 +293,8 @@ class BodyRewriter {
     Matches matches =
         matching
             .run({old.size(), now.size(), same,
-                  [&](std::size_t i, Traits& traits) { describe(traits, {}, old[i].value); },
-                  [&](std::size_t j, Traits& traits) { describe(traits, {}, now[j].value); }})
+                  [&](std::size_t i, WordHashes& traits) { describe(traits, {}, old[i].value); },
+                  [&](std::size_t j, WordHashes& traits) { describe(traits, {}, now[j].value); }})
             .in_order;
     if (keeps_order_) {
       const std::vector<bool> stays = Alignment::staying(matches);

@@ -86,8 +86,8 @@ class ElementRewriter {
     const std::vector<std::string> now = names_of(context_.now, now_.all);
     pairs_ = pair_by_likeness({old.size(), now.size(),
                                [&](std::size_t i, std::size_t j) { return old[i] == now[j]; },
-                               [&](std::size_t i, Traits& traits) { traits.add({}, old[i]); },
-                               [&](std::size_t j, Traits& traits) { traits.add({}, now[j]); }});
+                               [&](std::size_t i, WordHashes& traits) { traits.add({}, old[i]); },
+                               [&](std::size_t j, WordHashes& traits) { traits.add({}, now[j]); }});
     if (!is_object_) return;
     for (Matches* const matches : {&pairs_.in_order, &pairs_.moved}) {
       for (std::size_t j = 0; j < now.size(); ++j) {

@@ -47,7 +47,7 @@ inline BlockRef as_ordered_block(ItemRef item) noexcept {
 }
 
 /// Adds what a value is made of to `traits`.
-inline void describe(Traits& traits, std::string_view name, ValueRef value) {
+inline void describe(WordHashes& traits, std::string_view name, ValueRef value) {
   if (value.tag() == Tag::boolean) return traits.add(name, value.is_true() ? "true" : "false");
   if (!value.is_compound()) return traits.add(name, value.is_null() ? "null" : value.text());
   for (const ValueRef element : value.elements()) describe(traits, name, element);
@@ -55,7 +55,7 @@ inline void describe(Traits& traits, std::string_view name, ValueRef value) {
 }
 
 /// Adds what an item is made of to `traits`.
-inline void describe(Traits& traits, ItemRef item) {
+inline void describe(WordHashes& traits, ItemRef item) {
   if (const ArgumentRef argument = item.as_argument()) {
     describe(traits, argument.name(), argument.value());
   } else if (const BlockRef block = item.as_block()) {
@@ -91,8 +91,8 @@ class KeyMatching {
       const Pairs group = pair_by_likeness(
           {i_end - i, j_end - j,
            [&](std::size_t a, std::size_t b) { return all.are_same(old(a), now(b)); },
-           [&](std::size_t a, Traits& traits) { all.describe_old(old(a), traits); },
-           [&](std::size_t b, Traits& traits) { all.describe_new(now(b), traits); }});
+           [&](std::size_t a, WordHashes& traits) { all.describe_old(old(a), traits); },
+           [&](std::size_t b, WordHashes& traits) { all.describe_new(now(b), traits); }});
       for (std::size_t b = 0; b < j_end - j; ++b) {
         if (group.in_order[b] != unmatched) out.in_order[now(b)] = old(group.in_order[b]);
         if (group.moved[b] != unmatched) out.moved[now(b)] = old(group.moved[b]);
@@ -105,7 +105,7 @@ class KeyMatching {
 
   /// Like `run`, for keys that identify their elements. Repeated ones are paired by position.
   [[nodiscard]] Matches run_by_keys(std::size_t old_count, std::size_t new_count) const {
-    const auto nothing = [](std::size_t /*index*/, Traits& /*traits*/) {};
+    const auto nothing = [](std::size_t /*index*/, WordHashes& /*traits*/) {};
     return run({old_count, new_count, [](std::size_t, std::size_t) { return true; }, nothing,
                 nothing})
         .in_order;
@@ -152,17 +152,18 @@ inline Pairs pair_items(const KeyMatching& matching, const BodyItems& before,
   return matching.run(
       {before.size(), after.size(),
        [&](std::size_t i, std::size_t j) { return has_same_content(before[i], after[j]); },
-       [&](std::size_t i, Traits& traits) { describe(traits, before[i]); },
-       [&](std::size_t j, Traits& traits) { describe(traits, after[j]); }});
+       [&](std::size_t i, WordHashes& traits) { describe(traits, before[i]); },
+       [&](std::size_t j, WordHashes& traits) { describe(traits, after[j]); }});
 }
 
 /// Pairs the elements of two lists.
 inline Pairs pair_values(const std::vector<ValueRef>& before, const std::vector<ValueRef>& after,
                          FunctionRef<bool(ValueRef, ValueRef)> same) {
-  return pair_by_likeness({before.size(), after.size(),
-                           [&](std::size_t i, std::size_t j) { return same(before[i], after[j]); },
-                           [&](std::size_t i, Traits& traits) { describe(traits, {}, before[i]); },
-                           [&](std::size_t j, Traits& traits) { describe(traits, {}, after[j]); }});
+  return pair_by_likeness(
+      {before.size(), after.size(),
+       [&](std::size_t i, std::size_t j) { return same(before[i], after[j]); },
+       [&](std::size_t i, WordHashes& traits) { describe(traits, {}, before[i]); },
+       [&](std::size_t j, WordHashes& traits) { describe(traits, {}, after[j]); }});
 }
 
 /// Returns the text of a comment between blocks, and nothing for any other item.
