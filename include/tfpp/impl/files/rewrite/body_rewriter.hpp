@@ -49,7 +49,7 @@ class BodyRewriter {
     const std::vector<ItemPlace>& before = places.places();
     const Id leading_comment = rewrite_comments(places, after);
     std::erase_if(after, [](const ChangedItem& changed) { return !!changed.item.as_comment(); });
-    ItemMatching(before, after, keeps_order_);
+    const ItemMatching matching(before, after, keeps_order_);
     for (const Id part : places.parts()) editor_.keep_empty(part);
     if (layout_.is_array(places.body())) editor_.keep_some(places.body());
     std::vector<bool> stays(before.size(), false);
