@@ -79,6 +79,7 @@ class ElementRewriter {
   void pair_elements() {
     const auto names_of = [](const ExpressionText& text, const std::vector<Element>& elements) {
       std::vector<std::string> names;
+      names.reserve(elements.size());
       for (const Element& element : elements) names.push_back(text.printed(element.first));
       return names;
     };
