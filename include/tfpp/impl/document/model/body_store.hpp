@@ -143,7 +143,7 @@ class BodyStore : public ExpressionOperators {
 
   /// Adds a copy of a separately built block.
   void add_block(const BodyStore& block);
-  /// Does so for a block such as `lifecycle`, whose name no argument can have. It compiles less.
+  /// Like `add_block`, but with less code, for a block whose name no argument can have.
   void add_meta_block(const BodyStore& block);
 
   /// Appends `body` to the list argument that represents the nested blocks of `type`. Creates the

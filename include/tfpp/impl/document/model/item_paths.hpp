@@ -67,7 +67,8 @@ class SlotFinder {
     append_to_path(path_, argument.name());
   }
 
-  /// The slot's item is null if there is none. Its path belongs to this object.
+  /// Returns the slot that `steps` lead to, whose item is null if they name nothing. The slot's
+  /// path is valid while this finder lives.
   CommentSlot find(StepScanner steps, CommentPlace place) {
     ValueRef item = argument_.value();
     while (item && !steps.at_end()) item = enter(item, steps);

@@ -229,7 +229,7 @@ class BodyRewriter {
       const ChangedItem& changed = after[j];
       const Tag tag = changed.item.tag();
       if (changed.match != unmatched) {
-        // A new item follows the last in the text of those that precede it.
+        // A new item goes after all the items that precede it in the document.
         const Id own = property_of(places.places()[changed.match]);
         if (property == none || own > property) property = own;
         if (blocks) blocks->pass(j);

@@ -195,7 +195,7 @@ class ElementRewriter {
     const std::string_view margin = speller.margin_at(old_.all[0].span.begin);
     const std::string element = speller.on_own_lines(now_.all[j], margin.size());
     bool needs_comma = !is_object_ || has_comma(old_.all[0]);
-    // Git then takes the last closing bracket for the old one.
+    // If the new last line equals the old one, Git shows fewer changed lines.
     if (j + 1 == now_.all.size() && has_line_break(element))
       needs_comma = has_comma(old_.all.back());
     const std::string lines =

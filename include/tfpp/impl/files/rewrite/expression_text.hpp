@@ -83,7 +83,7 @@ class ExpressionText {
   [[nodiscard]] std::size_t next_line(std::size_t end) const noexcept {
     return source_.find('\n', end - 1) + 1;
   }
-  /// The first line starts before the expression, so nothing in this starts it.
+  /// Returns false on the first line, because the name of the argument starts that.
   [[nodiscard]] bool starts_line(std::size_t at) const noexcept {
     const std::size_t before = source().substr(0, at).find_last_not_of(" \t");
     return before != std::string_view::npos && source_[before] == '\n';

@@ -19,8 +19,8 @@ namespace detail {
 /// Places the new items of one body in native syntax. The caller passes all items in the order of
 /// the document, after it has removed the old ones that are gone.
 ///
-/// A new argument goes below the last in the text of the arguments that precede it, and anything
-/// else below the last of all such items.
+/// A new argument goes below all the arguments that precede it in the document. A new block or
+/// comment goes below all the items that precede it.
 class HclInsertion {
  public:
   struct OldItem {
@@ -126,7 +126,7 @@ class HclInsertion {
     return {editor_.line_begin(next.span.begin), Tag::null, cursor.next};
   }
 
-  /// A blank line at the end of the file comes to separate what is added there.
+  /// If the file ends with a blank line, a new last item goes below that line.
   [[nodiscard]] Cursor after_final_blank_line(const Cursor& cursor) const {
     const std::string_view rest = editor_.text().substr(cursor.at);
     if (cursor.previous != Tag::block || (rest != "\n" && rest != "\r\n")) return cursor;

@@ -508,7 +508,7 @@ class HclValueRewriter {
     with_inner_comments(element.value, [&] { write_element(element, edit.reading, room); });
     std::string above;
     std::string line(writer_.take());
-    // Git then takes the last closing bracket for the old one.
+    // If the new last line equals the old one, Git shows fewer changed lines.
     if (j + 1 == edit.now.size() && has_line_break(line))
       has_comma = has_comma && ends_in_comma(edit.old.back());
     if (has_comma) line += ',';

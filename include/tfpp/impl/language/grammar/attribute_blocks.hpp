@@ -93,7 +93,7 @@ class AttributeBlocks {
   /// Returns whether any version of the provider has an attribute here. Any other position that is
   /// not empty is a real block.
   [[nodiscard]] bool is_attribute() const noexcept { return is_implied_ || has_row(); }
-  /// Returns whether the newest version has.
+  /// Returns whether the newest version has an attribute here.
   [[nodiscard]] bool is_attribute_today() const noexcept {
     return is_implied_ || (has_row() && first_->members[0] != '*');
   }
