@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: BSL-1.0
 # The documentation site. `./dev docs` builds it; tools/site/build_site.py prepares the pages,
-# and adds the navigation from the table of pages in docs/README.md.
-site_name: tfpp
+# and adds the site's name and the navigation, which comes from the table of pages in docs/README.md.
 docs_dir: !ENV TFPP_PAGES
 use_directory_urls: false
 theme:

@@ -131,6 +131,16 @@ def name_public_headers(folder):
         page.write_text(re.sub(r"#include &lt;((tfpp/(?!blocks/)\w+)/[\w/]+\.hpp)&gt;", public, text), encoding="utf-8")
 
 
+def name_with_version():
+    """Returns a name such as `tfpp 0.9` for the site's header. The README must start with the same one."""
+    header = (ROOT / "include/tfpp/version.hpp").read_text(encoding="utf-8")
+    major, minor = re.findall(r"^#define TFPP_VERSION_(?:MAJOR|MINOR) (\d+)$", header, re.M)
+    name = f"tfpp {major}.{minor}"
+    if f"\n{name} is " not in (ROOT / "README.md").read_text(encoding="utf-8"):
+        sys.exit(f'README.md: the first sentence must start with "{name}", which is the version in version.hpp')
+    return name
+
+
 def main():
     if len(sys.argv) != 2:
         sys.exit(__doc__)
@@ -145,7 +155,8 @@ def main():
     pages.write(ROOT / "api.md", "# API reference\n\n[The API reference](api/index.html) describes every public "
                 "[class](api/annotated.html), [function](api/namespacetfpp.html) and [header](api/files.html).\n")
     settings = output / "mkdocs.yml"
-    settings.write_text(json.dumps({"INHERIT": str(ROOT / "docs/mkdocs.yml"), "nav": navigation()}), encoding="utf-8")
+    derived = {"INHERIT": str(ROOT / "docs/mkdocs.yml"), "site_name": name_with_version(), "nav": navigation()}
+    settings.write_text(json.dumps(derived), encoding="utf-8")
     shutil.copy(ROOT / "docs/site.css", pages.folder)
     # Only the pages list inherited members with each class. The XML must show where they are declared.
     doxyfiles = {output / "xml.doxyfile": "GENERATE_HTML = NO",
