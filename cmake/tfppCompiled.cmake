@@ -87,7 +87,7 @@ function(tfpp_set_source_flags folder source)
       "$<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=400;--param=max-inline-insns-single=400>")
   endif()
   # Unoptimized, the names of their sections overflow the string table of the Windows format.
-  if(MINGW AND name MATCHES "^project(/plans|/save)?\\.cpp$")
+  if(MINGW AND name MATCHES "^(check|project|project/plans|project/save)\\.cpp$")
     set_property(SOURCE ${source} APPEND PROPERTY COMPILE_OPTIONS -O1)
   endif()
 endfunction()
