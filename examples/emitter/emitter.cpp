@@ -91,7 +91,7 @@ int main(int argc, char** argv) {
     service_module().save(out / "modules/service/main.tf.json");
 
     // With the directory, this also compares each call with the module's variables.
-    const Diagnostics found = check(root, {.directory = out});
+    const Diagnostics found = check(root, {.directory = out.string()});
     std::cerr << found;
     if (found.has_errors()) return 1;
     root.save(out / "main.tf.json");
