@@ -7,7 +7,7 @@ set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/../../tools/setup/packages.sh"
 
 apt-get() { echo "apt-get $*" >&2 && false; }
-apt-cache() { echo '  Candidate: 4:11.2.0-1ubuntu1'; }
+apt-cache() { printf 'g++:\n  Installed: (none)\n  Candidate: 4:11.2.0-1ubuntu1\n'; }
 as_root() { echo "as root: $*" >&2 && false; }
 sudo() { false; }
 old_compiler() { echo 'g++ (Ubuntu 11.4.0-1ubuntu1~22.04) 11.4.0'; }
@@ -27,6 +27,12 @@ refused '^tfpp needs old_compiler 12.0 or newer, but this machine has 11.4.*Debi
 refused 'missing.*: g\+\+.*this machine has 11\.2\..[^:]*$' want_version no_compiler g++ 12.0
 refused '^These packages are missing.*: some-package.*update failed.*apt-get install some-package' \
   want no_program some-package
+# Before its first update, apt knows no g++, and lists the installed packages that match it as a pattern.
+without_package_lists() {
+  apt-cache() { printf 'dpkg:\n  Installed: 1.21.22\n  Candidate: 1.21.22\n'; }
+  want_version no_compiler g++ 12.0
+}
+refused '^These packages are missing.*as root: apt-get .*update.*Installing g\+\+' without_package_lists
 on_a_mac() {
   uname() { echo Darwin; }
   missing_packages=(g++ ninja-build boost libre2-dev valgrind)

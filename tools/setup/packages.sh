@@ -10,6 +10,13 @@ want() {
   command -v "$1" >/dev/null || missing_packages+=("$2")
 }
 
+# offered_version PACKAGE: prints nothing before apt's first update. apt takes a name that it does not know
+# for a pattern, and g++ matches many packages, so only the entry with that very name counts.
+offered_version() {
+  apt-cache policy "$1" 2>/dev/null | grep -A 2 -xF "$1:" |
+    sed -nE 's/^ *Candidate: ([0-9]+:)?([0-9]+\.[0-9]+).*/\2/p'
+}
+
 # Without the program, the version that apt offers counts.
 want_version() {
   local found
@@ -17,7 +24,7 @@ want_version() {
   if command -v "$1" >/dev/null; then
     found=$("$1" --version | sed -nE '1s/^(.*[ )])?([0-9]+\.[0-9]+)\.[0-9]+.*/\2/p')
   else
-    found=$(apt-cache policy "$2" 2>/dev/null | sed -nE 's/^ *Candidate: ([0-9]+:)?([0-9]+\.[0-9]+).*/\2/p') || true
+    found=$(offered_version "$2") || true
   fi
   [[ -z $found || $(printf '%s\n' "$3" "$found" | sort -V | head -n 1) == "$3" ]] ||
     too_old+=("$1 $3 or newer, but this machine has $found")
