@@ -31,13 +31,13 @@ add_subdirectory("$PWD" tfpp)
 add_executable(app main.cpp)
 target_link_libraries(app PRIVATE tfpp::core)
 END
-cmake -S "$work" -B "$work/build" -DCMAKE_EXPORT_COMPILE_COMMANDS=ON >/dev/null
+cmake -S "$work" -B "$work/build" -G Ninja -DCMAKE_EXPORT_COMPILE_COMMANDS=ON >/dev/null
 commands=$(grep '"command"' "$work/build/compile_commands.json")
 [[ $commands == *main.cpp* && $commands == *tfpp_compiled_core.dir* ]]
 if grep -v /bigobj <<<"$commands"; then echo 'These commands lack /bigobj.' && exit 1; fi
 
 # A Debug program cannot link a Release archive there, so an installation must offer none.
 for is_msvc in OFF ON; do
-  cmake -S . -B "$work/$is_msvc" -DTFPP_CORE_ONLY=ON -DMSVC=$is_msvc >/dev/null
+  cmake -S . -B "$work/$is_msvc" -G Ninja -DTFPP_CORE_ONLY=ON -DMSVC=$is_msvc >/dev/null
 done
 [[ -e $work/OFF/abi.txt && ! -e $work/ON/abi.txt ]]
