@@ -82,6 +82,11 @@ def build(programs: dict[Path, str], library: Path, include: Path, scratch: Path
     return program
 
 
+def run_folder(program: Path, index: int, original: Path, output: Path) -> "subprocess.CompletedProcess[str]":
+    """Runs one of the programs that `build` has joined. It was converted from `original`, and saves into `output`."""
+    return run(program, str(index), original, cwd=output)
+
+
 def measure(arguments: argparse.Namespace, scratch: Path) -> bool:
     tfpp, trees, results = arguments.tfpp.resolve(), arguments.trees.resolve(), scratch / "results"
     listed = json.loads(Path(__file__).resolve().with_name("trees.json").read_text("utf-8"))["trees"]
@@ -99,7 +104,7 @@ def measure(arguments: argparse.Namespace, scratch: Path) -> bool:
         kept.mkdir(parents=True, exist_ok=True)
         (kept / "main.cpp").write_text(text, "utf-8")
         (results / folder).mkdir(parents=True, exist_ok=True)
-        done = run(program, str(index), trees / folder, cwd=results / folder)
+        done = run_folder(program, index, trees / folder, results / folder)
         if done.returncode != 0:
             sys.exit(f"the program for {folder} failed:\n{done.stderr}")
     for folder in programs:

@@ -20,7 +20,7 @@ from pathlib import Path
 sys.dont_write_bytecode = True  # keeps __pycache__ out of the source tree
 sys.path[:0] = [str(Path(__file__).resolve().parents[1] / name) for name in ("comments", "public_modules")]
 from examples import Example, Recording, read_json, write_json  # noqa: E402
-from round_trip import build, run  # noqa: E402
+from round_trip import build, run, run_folder  # noqa: E402
 from stubs import LIST, Failure, plan, validate  # noqa: E402
 
 
@@ -54,7 +54,7 @@ def save(program: Path, index: int, source: str, original: Path, saved: Path) ->
     shutil.rmtree(saved, ignore_errors=True)
     saved.mkdir()
     (saved / "main.cpp").write_text(source, "utf-8")
-    done = run(program, str(index), cwd=saved)
+    done = run_folder(program, index, original, saved)
     if done.returncode != 0:
         raise Failure(f"the program fails\n{done.stderr}")
     for file in original.glob("[!.]*.tf"):
