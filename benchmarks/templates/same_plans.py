@@ -183,11 +183,20 @@ def lines_of(value: Any, path: str = "plan") -> Iterator[str]:
         yield f"{path} = {json.dumps(value)}"
 
 
+def files_of_caller(original: Files) -> Files:
+    """A shared module leaves its provider to its caller, and azurerm has no plan without `features`."""
+    text = "\n".join(original.values())
+    if 'resource "azurerm_' in text and 'provider "azurerm"' not in text:
+        return {"caller.tf": 'provider "azurerm" {\n  features {}\n}\n'}
+    return {}
+
+
 def judge(cache: Path, case: Case, result: Path) -> None:
     original = original_files(cache, case.module)
     original["terraform.tfvars.json"] = json.dumps(case.values)
-    expected = comparable(cached_plan(cache, case.module, original))
-    actual = comparable(cached_plan(cache, case.module, {result.name: result.read_text("utf-8")}))
+    caller = files_of_caller(original)
+    expected = comparable(cached_plan(cache, case.module, {**caller, **original}))
+    actual = comparable(cached_plan(cache, case.module, {**caller, result.name: result.read_text("utf-8")}))
     if result.name.startswith("rendered"):
         expected = without_dropped_references(expected, actual)
     before = list(lines_of(expected))
