@@ -29,33 +29,41 @@ def cpu_seconds(*command: str) -> float:
 
 
 def compile_time(source: Path, scratch: Path, *flags: str) -> float:
-    return cpu_seconds("g++", "-std=c++20", f"-I{ROOT}/include", *flags, str(source), "-o", str(scratch / "program"))
+    return cpu_seconds("g++", "-std=c++20", f"-I{ROOT}/include", str(source), *flags, "-o", str(scratch / "program"))
+
+
+def measure_header_only(scratch: Path, name: str, text: str, *flags: str) -> None:
+    source = scratch / "main.cpp"
+    source.write_text(text, "utf-8")
+    seconds = statistics.median(compile_time(source, scratch, *flags) for _ in range(RUNS))
+    print(f"the README's {name}, header-only: {seconds:.1f} s", flush=True)
 
 
 def measure_readme(scratch: Path) -> None:
     readme = (ROOT / "README.md").read_text("utf-8")
-    program, test = re.findall(r"^```cpp\n(.*?)^```$", readme, re.M | re.S)[:2]
+    program, test, renderer = re.findall(r"^```cpp\n(.*?)^```$", readme, re.M | re.S)
     (scratch / "stack.hpp").write_text(program[:program.index("int main")], "utf-8")
     header_only_test = "#include <boost/json/src.hpp>\n" + test.replace("test/unit_test", "test/included/unit_test")
-    for name, text in (("program", program), ("test", header_only_test)):
-        (scratch / "main.cpp").write_text(text, "utf-8")
-        seconds = statistics.median(compile_time(scratch / "main.cpp", scratch) for _ in range(RUNS))
-        print(f"the README's {name}, header-only: {seconds:.1f} s", flush=True)
+    measure_header_only(scratch, "program", program)
+    measure_header_only(scratch, "renderer", renderer, "-lboost_json")
+    measure_header_only(scratch, "test", header_only_test)
     (scratch / "stack.test.cpp").write_text(test, "utf-8")
-    project = re.findall(r"^```cmake\n(.*?)^```$", readme, re.M | re.S)[0]
-    (scratch / "CMakeLists.txt").write_text(project.replace("(.. ", f'("{ROOT}" '), "utf-8")
-    measure_edits(scratch)
+    lists = re.findall(r"^```cmake\n(.*?)^```$", readme, re.M | re.S)[0].replace("(.. ", f'("{ROOT}" ')
+    for target in ("compiled_library", "compiled"):
+        (scratch / "CMakeLists.txt").write_text(lists.replace("compiled_library", target), "utf-8")
+        measure_edits(scratch, target)
 
 
-def measure_edits(project: Path) -> None:
-    build = ["cmake", "--build", str(project / "build")]
+def measure_edits(project: Path, target: str) -> None:
+    build = ["cmake", "--build", str(project / target)]
     first = cpu_seconds("cmake", "-S", str(project), "-B", build[-1], "-G", "Ninja", "-DCMAKE_CXX_COMPILER_LAUNCHER=")
     first += cpu_seconds(*build)
     edits = []
     for _ in range(RUNS):
         (project / "stack.hpp").touch()
         edits.append(cpu_seconds(*build))
-    print(f"the README's test, compiled: {statistics.median(edits):.1f} s, after a first build of {first:.0f} s")
+    edit = statistics.median(edits)
+    print(f"the README's test, tfpp::{target}: {edit:.1f} s, after a first build of {first:.0f} s", flush=True)
 
 
 def measure_pair(scratch: Path, job: str, level: str, our_flags: list[str]) -> None:
