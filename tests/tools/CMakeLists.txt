@@ -14,6 +14,8 @@ add_test(NAME tools/grammar_gaps
 set_tests_properties(tools/grammar_gaps PROPERTIES SKIP_RETURN_CODE 77)
 add_test(NAME tools/lint COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/lint.test.sh)
 set_tests_properties(tools/lint PROPERTIES SKIP_RETURN_CODE 77)
+add_test(NAME tools/record_api COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/record_api.test.sh)
+set_tests_properties(tools/record_api PROPERTIES SKIP_RETURN_CODE 77)
 
 add_executable(tfpp_counted_cases counted_cases.cpp)
 target_link_libraries(tfpp_counted_cases PRIVATE tfpp_test_support)

@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from xml.etree.ElementTree import Element
 
 from declarations import Declarations, Scope, template_parameters, text
+from returned import aliases, data_members, returned_structs
 from samples import INSTANCES, arguments_of, samples_of
 
 DEFINITIONS = """\
@@ -29,11 +30,15 @@ concept gives = (std::is_same_v<std::remove_cvref_t<Recorded>, std::remove_cvref
 #define VALID(...) void AT_LINE(__LINE__)() { (void)(__VA_ARGS__); }
 #define ADDRESS(...) void AT_LINE(__LINE__)() { auto pointer = &__VA_ARGS__; }
 #define GIVES(expression, ...) VALID(expression) static_assert(gives<__VA_ARGS__, decltype(expression)>);
+#define UNPACK(value, ...) void AT_LINE(__LINE__)() { auto&& [__VA_ARGS__] = value; }
 """
 
 # What a class can do without declaring it.
 ABILITIES = ["std::is_default_constructible_v", "std::is_copy_constructible_v", "std::is_move_constructible_v",
              "std::is_copy_assignable_v", "std::is_move_assignable_v", "std::equality_comparable"]
+
+# A struct may have this many data members that the reference does not show.
+MOST_HIDDEN_MEMBERS = 8
 
 
 @dataclass(frozen=True)
@@ -51,6 +56,10 @@ def with_result(expression: str, result: str) -> list[str]:
 def without_overloads(name: str) -> Claim:
     """Programs can take the address of a function that has no overload. The compiler rejects the line for any other."""
     return Claim([f"ADDRESS({name})"])
+
+
+def structured_binding(struct: str, size: int) -> str:
+    return f"UNPACK((a<{struct}>()), {', '.join(f'm{number}' for number in range(1, size + 1))})"
 
 
 def operator_use(symbol: str, operands: list[str]) -> str:
@@ -82,10 +91,26 @@ class Claims:
         yield from map(without_overloads, self.declarations.imported)
         for instance in INSTANCES:
             yield from self.of_class(instance, instance)
+        yield from map(self.of_returned_struct, returned_structs(self.declarations))
 
     def of_name(self, name: str) -> Claim:
         outer, _, last = name.rpartition("::")
         return Claim([f"NAME({name})", f"MEMBER({last}, {outer})"], name)
+
+    def of_returned_struct(self, name: str) -> Claim:
+        """The compiler finds the number of names, because a structured binding counts internal members too."""
+        shown = sum(len(data_members(part)) for part in self.declarations.parts(name, name))
+        sizes = [*range(shown, shown + MOST_HIDDEN_MEMBERS + 1), *range(1, shown)]
+        return Claim([structured_binding(each, size) for each in self.instances(name) for size in sizes],
+                     f"a structured binding of {name}")
+
+    def instances(self, name: str) -> list[str]:
+        """Returns the types that may stand for a class. For a template, those are its aliases, or else samples."""
+        generics = template_parameters(self.declarations.compounds[name])
+        if not generics:
+            return [name]
+        named = sorted(alias for alias, target in aliases(self.declarations).items() if target.startswith(f"{name}<"))
+        return named or [f"{name}<{', '.join(chosen)}>" for chosen in itertools.product(*map(samples_of, generics))]
 
     def of_class(self, spelling: str, owner: str) -> Iterator[Claim]:
         yield from (Claim([f"static_assert({ability}<{owner}>);"]) for ability in ABILITIES)
@@ -95,8 +120,7 @@ class Claims:
             for base in scope.element.iterfind("basecompoundref[@prot='public']"):
                 if not re.search("<|detail::", text(base)):
                     yield Claim([f"static_assert(std::is_convertible_v<{owner}&, const {text(base)}&>);"])
-            fields = [text(each, "name") for each in scope.members()
-                      if each.get("kind") == "variable" and each.get("static") == "no"]
+            fields = [text(each, "name") for each in data_members(scope)]
             if fields and not scope.is_base:
                 values = ", ".join(f".{each} = a<decltype({owner}::{each})>()" for each in fields)
                 yield Claim([f"VALID({owner}{{{values}}})"])
