@@ -1,0 +1,7 @@
+# SPDX-License-Identifier: BSL-1.0
+
+terraform {
+  backend "local" {
+    path = "dev.tfstate"
+  }
+}
