@@ -43,6 +43,9 @@ std::string joined(std::initializer_list<std::string_view> parts);
 /// quote the input, so line breaks and tabs are escaped too.
 [[noreturn]] TFPP_COLD void fail(std::initializer_list<std::string_view> parts);
 
+/// Returns whether `where` is a place in the program, and not a default-constructed location.
+constexpr bool is_known(const std::source_location& where) noexcept { return where.line() != 0; }
+
 /// Formats a location as `file.cpp:12`. Directories are omitted so that messages are the same on
 /// every machine. Loaded blocks have no C++ location and get a placeholder.
 TFPP_COLD std::string to_text(const std::source_location& where);

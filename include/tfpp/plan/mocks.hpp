@@ -49,6 +49,8 @@ struct Mock {
   Origin origin = Origin::call;
   /// False for a resource with `override_during = apply`.
   bool applies_to_plan = true;
+  /// Whether it comes from a block that the program did not build.
+  bool is_from_loaded_block = false;
   /// Whether it has an `override_during`.
   bool is_timed = false;
   /// Computes the values for each instance, in place of `values`.

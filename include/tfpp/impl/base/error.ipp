@@ -34,7 +34,7 @@ TFPP_INLINE void fail(std::initializer_list<std::string_view> parts) {
 }
 
 TFPP_INLINE std::string to_text(const std::source_location& where) {
-  if (where.line() == 0) return "<loaded file>";
+  if (!is_known(where)) return "<loaded file>";
   std::string_view file = where.file_name();
   if (const auto slash = file.find_last_of("/\\"); slash != std::string_view::npos)
     file.remove_prefix(slash + 1);

@@ -23,7 +23,7 @@ inline Diagnostic built_warning(const Finding& finding, const std::string& file,
   Diagnostic diagnostic = to_diagnostic(finding);
   diagnostic.severity = Severity::warning;
   diagnostic.range.file = file;
-  if (where.line() == 0) return diagnostic;
+  if (!is_known(where)) return diagnostic;
   const SourcePosition line{0, where.line(), 0};
   diagnostic.TFPP_RENAMED(built_at, made_at) = SourceRange{where.file_name(), line, line};
   return diagnostic;

@@ -44,7 +44,7 @@ class BuiltLint {
         // A scope prefixes loaded blocks too.
         for (const auto [kind, address] : block_.notes())
           if (kind.text() == former_name_note) check_former_name(address.text());
-        if (with_loaded || block.where().line() != 0) {
+        if (with_loaded || block_.is_built()) {
           check_block(block);
         } else {
           check_loaded_block(block);
@@ -61,7 +61,7 @@ class BuiltLint {
       for (const std::string& address : declared_by(block.node())) {
         const std::source_location own =
             block.row() == grammar::locals_block ? (*local++).where() : no_location;
-        declared_.emplace(address, own.line() != 0 ? to_text(own) : block_place(block.node()));
+        declared_.emplace(address, is_known(own) ? to_text(own) : block_place(block.node()));
         printed_.insert(address);
       }
       for (const auto [written, other] : block.node().notes())
@@ -120,7 +120,7 @@ class BuiltLint {
            {iterators_.is_each(name) ? "The block and a dynamic block in it both have the iterator "
                                      : "Two nested dynamic blocks have the iterator ",
             name, ", so this means the inner one",
-            where.line() != 0 ? joined({" (", to_text(where), ")"}) : "",
+            is_known(where) ? joined({" (", to_text(where), ")"}) : "",
             ". Give it another name with iterator(...)."});
   }
 
@@ -215,8 +215,7 @@ class BuiltLint {
     for (const Reference& used : references_in(value.text(), role, position.local_names)) {
       const std::string address = used.address.text();
       if (!rivals_.contains(address) || !declared_.contains(address)) continue;
-      const bool is_loaded = block_.where().line() == 0;
-      if (is_loaded && !inserted_.has(*document_, entry_, value, address)) continue;
+      if (!block_.is_built() && !inserted_.has(*document_, entry_, value, address)) continue;
       const auto rival = rivals_.extract(address);
       report(rules::ambiguous_reference, value, position.path,
              {"This block refers to ", with_line(rival.key()), ", but the program may mean ",
@@ -296,7 +295,7 @@ class BuiltLint {
   }
 
   static std::source_location line_of(ItemRef item, NodeRef node, std::source_location line) {
-    if (where_built(item).line() != 0) line = where_built(item);
+    if (is_known(where_built(item))) line = where_built(item);
     for (const ItemRef inner : item.as_block() ? item.as_block().items() : Items())
       if (inner.contains(node)) return line_of(inner, node, line);
     return line;

@@ -27,12 +27,12 @@ class InsertedReferences {
     const ArgumentRef argument = argument_around(block, value);
     if (!argument) return false;
     for (const MemberRef note : block.notes())
-      if (note.key.text() == rendered_note && argument.where().line() == 0) return false;
+      if (note.key.text() == rendered_note && !argument.is_built()) return false;
     // `merge` and `set_in` keep a part of what the file had.
     const bool may_be_extended = argument.value() != value || value.text().starts_with("merge(");
-    if (argument.where().line() != 0 && !may_be_extended) return true;
+    if (argument.is_built() && !may_be_extended) return true;
     const std::string_view source = spans_.find(document, entry, argument).text;
-    if (source.empty()) return argument.where().line() != 0;
+    if (source.empty()) return argument.is_built();
     std::size_t written = 0;
     for (const auto [used, other] : block.notes())
       if (used.text() == address && !other.empty()) written += count(source, other.text());

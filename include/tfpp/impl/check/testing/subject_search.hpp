@@ -222,7 +222,7 @@ class SubjectSearch {
         called_.insert(child == module.called.end() ? nullptr : child->second->document);
       }
       if (check_.kind || block.row() == grammar::provider_block) found.type = block.label(0);
-      if (block.where().line() != 0) found.origin = joined({" (", to_text(block.where()), ")"});
+      if (block.node().is_built()) found.origin = joined({" (", to_text(block.where()), ")"});
     }
   }
 

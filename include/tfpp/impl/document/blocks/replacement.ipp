@@ -82,7 +82,7 @@ TFPP_NOINLINE inline void replace_collection(BodyStore& body, const Name& name,
   const Value before(Stored{body.find_value(name)});
   body.set(name, value, where);
   const ArgumentRef after = body.items().argument(name.view());
-  if (!after || (body.is_block() && body.where().line() == 0)) return;
+  if (!after || (body.is_block() && !body.node().is_built())) return;
   const bool takes_all = after.reading() == grammar::Reading::all_or_relative_traversals;
   if (takes_all && after.value().is_text()) return;
   if (!(takes_all && before.node().is_text()) && !loses_elements(before.node(), after.value()))

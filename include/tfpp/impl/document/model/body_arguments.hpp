@@ -57,8 +57,8 @@ inline void replace_argument(BodyStorage& body, ArgumentRef existing, const Name
   const std::size_t last = tape.size();
   if (name.is_listed()) body.require_validation();
   // Editing part of a value that was loaded from JSON does not decide that it is an argument.
-  const bool stays_undecided = where.line() == 0 && !existing.is_decided();
-  const bool stays_data = where.line() == 0 && existing.is_from_data();
+  const bool stays_undecided = !is_known(where) && !existing.is_decided();
+  const bool stays_data = !is_known(where) && existing.is_from_data();
   body.note_depth(append_checked_argument(tape, body.row(), name.key(), name.is_listed(), value,
                                           body.items_offset(), stays_undecided ? nullptr : &where));
   if (stays_data) TapeBuilder(tape).mark_may_be_blocks(last);

@@ -112,7 +112,7 @@ inline bool replace_loaded_blocks(BodyStorage& body, const Name& type, const Sto
                                   ValueRef part, const std::source_location& where) {
   if (!part.is_compound() || !body.index().may_be_block(type.key())) return false;
   const BlockRef first = body.first_block(type.view());
-  if (!first || first.where().line() != 0 || first.label_count() != 0 || !may_be_blocks(part, 1))
+  if (!first || first.is_built() || first.label_count() != 0 || !may_be_blocks(part, 1))
     return false;
   BodyStorage added(body.row());
   nest_objects(added, type, {}, value, part, no_location);
@@ -288,7 +288,7 @@ TFPP_INLINE void BodyStore::edit_block(const Name& type, const std::source_locat
     const auto before = tape().cursor<BlockRef>(at);
     BodyStorage single(row());
     nest_body(single, type, {}, body.storage_, before.where());
-    set_loaded_file(single.open_tape(), 0, loaded_file_of(before));
+    mark_loaded_like(single.open_tape(), 0, before);
     storage_.splice(at, before.byte_size(), single.tape());
     storage_.note_depth(single.depth());
     storage_.note_comments(single.comment_code());

@@ -27,7 +27,7 @@ inline const char* repeat_advice(BlockRef block) noexcept {
       (block.label_count() != 0 && block.row() != grammar::provider_block);
   if (!is_renamed_by_scope)
     return "; add it once, and keep it out of a part that is added repeatedly";
-  if (block.where().line() == 0)
+  if (!block.is_built())
     return "; to add a file more than once, use a Scope with another name each time";
   return "; if that line runs twice, look for a repeat in your data, give each block its own name, "
          "or use a Scope";

@@ -240,7 +240,8 @@ class ArgumentRef : public ItemRef {
   [[nodiscard]] grammar::Reading reading() const noexcept {
     return static_cast<grammar::Reading>(read_node(at_).aux & 0xFFU);
   }
-  /// Returns the C++ location of the call that set the argument. Its line is 0 if unknown.
+  /// Returns whether a call in the program set the whole argument, and `where` is that call.
+  [[nodiscard]] bool is_built() const noexcept { return detail::is_known(where()); }
   [[nodiscard]] std::source_location where() const noexcept {
     std::source_location out;
     if (has(ArgumentFlag::has_location))
@@ -337,9 +338,15 @@ class BlockRef : public ItemRef {
     return text_of(word);
   }
   [[nodiscard]] const grammar::BlockType& row() const noexcept { return *read_head(at_).row; }
-  /// Returns the C++ location that created the block. Its line is 0 for a loaded block.
+  [[nodiscard]] Origin origin() const noexcept {
+    if (has(BlockFlag::is_loaded)) return Origin::loaded;
+    return detail::is_known(read_head(at_).where) ? Origin::built : Origin::derived;
+  }
+  [[nodiscard]] bool is_built() const noexcept { return origin() == Origin::built; }
+  /// Returns the call that made a built block. Use it only for messages: one function gives the
+  /// same location to all its blocks.
   [[nodiscard]] std::source_location where() const noexcept {
-    return has(BlockFlag::has_file) ? std::source_location() : read_head(at_).where;
+    return has(BlockFlag::is_loaded) ? std::source_location() : read_head(at_).where;
   }
   [[nodiscard]] Items items() const noexcept;
 

@@ -85,8 +85,8 @@ struct ArgumentFlag {
   static constexpr std::uint8_t never_blocks = 64;
 };
 struct BlockFlag {
-  /// `BlockHead::where` holds the name of a file instead; see loaded_file.hpp.
-  static constexpr std::uint8_t has_file = 1;
+  /// The origin is `Origin::loaded`, and `BlockHead::where` holds the name of a file instead.
+  static constexpr std::uint8_t is_loaded = 1;
   /// Notes follow the labels.
   static constexpr std::uint8_t has_notes = 4;
   /// The block replaced another, and lacks some of its items.
@@ -105,6 +105,16 @@ struct CommentFlag {
   static constexpr std::uint8_t attachment = 0x70;
   /// `CommentNumbers` precede the characters.
   static constexpr std::uint8_t has_numbers = 128;
+};
+
+/// Where a block came from. Copies and edits keep the origin.
+enum class Origin : std::uint8_t {
+  /// A call in the program made the block, and `BlockRef::where` is that call.
+  built,
+  /// A loader read the block from a text.
+  loaded,
+  /// tfpp made the block, for example from an object in JSON. No call is known for it.
+  derived,
 };
 
 /// What the text that a comment was loaded from said about its layout. That never decides which

@@ -124,7 +124,7 @@ class TapeBuilder {
   void copy_flags(std::size_t at, BlockRef model) {
     for (const auto [key, value] : model.notes()) note(at, key.text(), value.text());
     add_flag(tape_.bytes_at(at), read_node(model.first_byte()).flags);
-    set_loaded_file(tape_, at, loaded_file_of(model));
+    mark_loaded_like(tape_, at, model);
   }
   /// See `BlockRef::is_known`.
   void mark_known_block(std::size_t at) noexcept {

@@ -45,7 +45,7 @@ TFPP_INLINE LoadedSpan LoadedSpans::find(const Document& document, const BlockTr
   return best;
 }
 
-/// Returns the C++ location of the innermost item around `node` that has one. Its line may be 0.
+/// Returns the C++ location of the innermost item around `node` that has one, if any has.
 inline std::source_location innermost_location(BlockRef block, NodeRef node) {
   std::source_location inner;
   for (const ItemRef item : block.items()) {
@@ -53,12 +53,12 @@ inline std::source_location innermost_location(BlockRef block, NodeRef node) {
     if (item.as_argument()) inner = item.as_argument().where();
     if (item.as_block()) inner = innermost_location(item.as_block(), node);
   }
-  return inner.line() != 0 ? inner : block.where();
+  return is_known(inner) ? inner : block.where();
 }
 
 TFPP_INLINE std::string place_text(const Document& document, BlockRef block, NodeRef node) {
   if (!block) return {};
-  if (const std::source_location built = innermost_location(block, node); built.line() != 0)
+  if (const std::source_location built = innermost_location(block, node); is_known(built))
     return to_text(built);
   for (const BlockTree::Entry& entry : document.tree().entries()) {
     if (block_of(document, entry) != block) continue;

@@ -15,8 +15,7 @@ namespace detail {
 /// Returns whether only a provider's schema can say that `argument` of `block` is not a
 /// nested block.
 inline bool is_undecided(BlockRef block, ArgumentRef argument) noexcept {
-  return !argument.is_decided() && block && block.where().line() == 0 &&
-         needs_schema(block, argument);
+  return !argument.is_decided() && block && !block.is_built() && needs_schema(block, argument);
 }
 
 /// Makes blocks as `BlocksOfValue` does, and gives the lines of each `"//"` to their items.

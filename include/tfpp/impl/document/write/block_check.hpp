@@ -21,8 +21,7 @@ namespace detail {
 [[noreturn]] TFPP_NOINLINE inline void fail_to_write(BlockRef block, std::string_view argument,
                                                      std::initializer_list<std::string_view> why) {
   if (!block) fail({argument, ": ", joined(why)});
-  const bool is_built = block.where().line() != 0;
-  fail({is_built ? describe_with_place(block) : describe_block(block), ", ", argument, ": ",
+  fail({block.is_built() ? describe_with_place(block) : describe_block(block), ", ", argument, ": ",
         joined(why)});
 }
 
@@ -48,7 +47,7 @@ namespace detail {
 /// @param outer The parent of `block`, or null.
 /// @param around The parent of `outer`, or null.
 inline void check_complete(BlockRef block, BlockRef outer, BlockRef around) {
-  if (block.where().line() == 0) return;
+  if (!block.is_built()) return;
   // Terraform merges a provisioner's connection block into that of its resource.
   if (around && block.row() == grammar::connection_block &&
       outer.type() == grammar::provisioner_block.name &&
@@ -74,7 +73,7 @@ inline void check_complete(BlockRef block, BlockRef outer, BlockRef around) {
 
 /// Throws if the default of a variable cannot be converted to the variable's type.
 inline void check_default(BlockRef block) {
-  if (block.where().line() == 0) return;
+  if (!block.is_built()) return;
   const ValueRef type = block.items().value("type");
   const ValueRef value = block.items().value("default");
   if (!type || !value) return;

@@ -100,10 +100,10 @@ class DataBlocks {
       if (const BlockRef nested = next.item.as_block()) {
         append(out, nested, attributes_of(nested, at));
       } else if (argument && converts(block, argument, at)) {
-        // In a block without a location, native syntax guesses which other arguments are blocks.
+        // In a derived block, native syntax guesses which other arguments are blocks.
         std::source_location where;
         if (at[argument.name()].is_attribute())
-          where = argument.where().line() != 0 ? argument.where() : block.where();
+          where = argument.is_built() ? argument.where() : block.where();
         Tape blocks;
         BlocksOfValue(blocks, where, finish_).append(block.row(), next);
         append_items(out, block, blocks.items(), at);

@@ -47,7 +47,7 @@ class BlockLoader {
     Tape& tape = state_.tape();
     const std::size_t at = tape.size();
     append_block_head(tape, row, key_of_type(row, type), {views, labels}, std::source_location());
-    set_loaded_file(tape, at, state_.context().file_name);
+    mark_loaded(tape, at, state_.context().file_name);
     for (std::size_t i = 0; i < listed.labels.size(); ++i)
       stored[i].check(listed, i, state_.context(), reporter_);
     OpenBody& body = push_body(row, token);

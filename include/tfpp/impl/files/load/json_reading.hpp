@@ -50,7 +50,7 @@ class JsonReading {
     const std::size_t start =
         content ? builder.open_block(grammar::provider_nested_block, at.name(), {}, no_location)
                 : builder.open_like(block);
-    set_loaded_file(out_, start, loaded_file_of(block));
+    mark_loaded_like(out_, start, block);
     const std::size_t items = out_.size();
     for (const ItemRef item : body.items()) {
       if (const BlockRef nested = item.as_block()) {
@@ -74,7 +74,7 @@ class JsonReading {
     for (const BlockRef block : expansion.items().blocks()) {
       const std::size_t start = out_.size();
       append(block, at);
-      set_loaded_file(out_, start, loaded_file_of(parent));
+      mark_loaded_like(out_, start, parent);
       TapeBuilder(out_).set_in_array(start, argument.value().is_list());
       if (at.is_attribute()) TapeBuilder(out_).mark_known_block(start);
     }

@@ -15,7 +15,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns the C++ location of a block or an argument. Its line is 0 if unknown, or for a comment.
+/// Returns the C++ location of a built block or argument, and `no_location` for any other item.
 inline std::source_location where_built(ItemRef item) noexcept {
   if (const BlockRef block = item.as_block()) return block.where();
   const ArgumentRef argument = item.as_argument();
@@ -23,7 +23,7 @@ inline std::source_location where_built(ItemRef item) noexcept {
 }
 
 inline std::optional<SourceRange> range_of_line(const std::source_location& where) {
-  if (where.line() == 0) return std::nullopt;
+  if (!is_known(where)) return std::nullopt;
   const SourcePosition position{0, where.line(), 0};
   return SourceRange{where.file_name(), position, position};
 }

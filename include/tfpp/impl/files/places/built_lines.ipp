@@ -58,7 +58,7 @@ TFPP_INLINE std::optional<SourceRange> BuiltLines::at(std::uint32_t entry,
   Id value = places_.layout().at_token(loaded_.tree().entry(entry).origin);
   BlockRef loaded = block_of(loaded_, entry);
   for (ItemRef item = built_[entry]; item;) {
-    if (const std::source_location own = where_built(item); own.line() != 0) line = own;
+    if (const std::source_location own = where_built(item); is_known(own)) line = own;
     const BlockRef block = item.as_block();
     if (!block) break;
     item = places_.native() ? descend_native(block, loaded, offset) : descend(block, value, offset);
@@ -67,7 +67,7 @@ TFPP_INLINE std::optional<SourceRange> BuiltLines::at(std::uint32_t entry,
 }
 
 TFPP_INLINE bool BuiltLines::has_line(ItemRef item) {
-  if (where_built(item).line() != 0) return true;
+  if (is_known(where_built(item))) return true;
   const Items items = item.as_block() ? item.as_block().items() : Items();
   return std::any_of(items.begin(), items.end(), has_line);
 }

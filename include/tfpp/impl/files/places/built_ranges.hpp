@@ -48,7 +48,7 @@ class BuiltRanges {
 
   void add(ItemRef item, TextSpan span) {
     const std::source_location where = where_built(item);
-    if (where.line() != 0) ranges_.push_back({span, where, top_});
+    if (is_known(where)) ranges_.push_back({span, where, top_});
   }
 
   static ItemsByName items_by_name(BlockRef block) {

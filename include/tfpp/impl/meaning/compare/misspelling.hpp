@@ -27,7 +27,7 @@ inline bool is_misspelled(BlockRef block, BlockRef conformed) {
     const BlockRef nested = part.at.as_block();
     if (!is_kept || !nested) continue;
     // JSON tolerates the mistake, and a block that was built may be meant for JSON.
-    if (is_value && match->is_data && nested.where().line() == 0) return true;
+    if (is_value && match->is_data && !nested.is_built()) return true;
     const BodyPart& own = *match++;
     if (own.kind == part.kind && is_misspelled(nested, own.at.as_block())) return true;
   }

@@ -281,7 +281,7 @@ class MockTable {
       for (const std::string& warning : entry.warnings) out.add(error(entry.mock, warning, true));
       if (!has_seen_all || entry.mock.shipped != nullptr) continue;
       // Terraform goes on after these, and the user may not own the file.
-      const bool is_loaded = entry.is_block() && entry.mock.where.line() == 0;
+      const bool is_loaded = entry.mock.is_from_loaded_block;
       // One test file serves runs with different instances.
       const bool is_tolerated = is_loaded || (entry.is_block() && is_declared(entry));
       if (!entry.is_matched && !entry.mock.is_optional && !is_excused(entry))
@@ -664,7 +664,7 @@ class MockTable {
     Diagnostic diagnostic = to_diagnostic(
         {rules::invalid_mock, text::printable(joined({"The mock of ", mock.pattern, " ", rest}))});
     if (is_warning) diagnostic.severity = Severity::warning;
-    if (mock.where.line() != 0) {
+    if (is_known(mock.where)) {
       const SourcePosition position{0, mock.where.line(), 1};
       diagnostic.range = {mock.where.file_name(), position, position};
     }

@@ -31,7 +31,7 @@ inline std::string place_of_block(const Plan& plan, const ResourceChange& object
     for (std::size_t i = module->second.first; i < module->second.second; ++i) {
       const PlanOrigin::Source& source = origin->sources[i];
       const BlockView built = source.built ? block_in(*source.built) : BlockView();
-      if (built && built.where().line() != 0) return joined({" (", to_text(built.where()), ")"});
+      if (built && built.node().is_built()) return joined({" (", to_text(built.where()), ")"});
       const BlockView block = block_in(origin->files[i]);
       if (!block || source.path.empty()) continue;
       // The program's version has other lines, once it is written again.

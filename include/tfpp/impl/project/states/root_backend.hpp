@@ -87,7 +87,7 @@ class RootBackend {
     return block_ ? path_in(root_->path, file_) : root_->path;
   }
   [[nodiscard]] std::source_location where() const noexcept {
-    return block_.where().line() != 0 ? block_.where() : root_->where;
+    return block_ && block_.node().is_built() ? block_.where() : root_->where;
   }
 
   /// Returns whether `-backend-config` applies, which it does not to `cloud`.

@@ -28,7 +28,7 @@ struct SharedState {
   static std::string name_of(const StateLocation& location) {
     const RootBackend& backend = location.backend();
     const std::string& file = location.settings_file();
-    const bool is_built = backend.where().line() != 0;
+    const bool is_built = is_known(backend.where());
     return joined({backend.root().path, file.empty() ? "" : " with ", file, " (",
                    is_built ? to_text(backend.where()) : "hand-written", ")"});
   }
