@@ -2,13 +2,15 @@
 #pragma once
 
 #include <tfpp/document.hpp>
-#include <tfpp/impl/document/model/block_place.hpp>
+#include <tfpp/impl/document/model/block_notes.hpp>
 
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <map>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace tfpp {
@@ -41,11 +43,12 @@ class SpreadSettings {
   [[nodiscard]] std::size_t size() const noexcept { return blocks_.size(); }
   [[nodiscard]] std::size_t serial(std::size_t index) const { return serials_[index]; }
 
-  /// Returns the first block, followed by the settings of the others.
+  /// Returns the first block, followed by the settings of the others. It has a note, by which
+  /// `share_of` distinguishes it from a block that the callback has assigned instead.
   [[nodiscard]] BodyStore combined() const {
     Tape items;
     for (std::size_t index = 0; index < size(); ++index) append_owned(items, blocks_[index], index);
-    return blocks_[0].with_items(items.items());
+    return with_note(blocks_[0].with_items(items.items()), combined_note, mark_);
   }
 
   /// Returns the block at `index` with its share of `edited`, a changed copy of `combined()`.
@@ -55,17 +58,24 @@ class SpreadSettings {
       // The caller reports a block that was moved from.
       if (!edited.is_block()) return edited;
       append_owned(items, edited, 0);
-      return edited.with_items(items.items());
+      return with_note(edited.with_items(items.items()), combined_note, {});
     }
+    // A block that the callback assigns replaces only the first block. The others keep the settings
+    // that it lacks, such as their backend.
+    const bool is_assigned = !edited.is_block() || note_of(edited.node(), combined_note) != mark_;
     std::set<std::string> replaced;
     for (Items rest = blocks_[index].items(); !rest.empty();) {
       const CommentedItem old = take_item(rest);
       const std::string setting = setting_of(old.item);
-      const bool is_own = owner_of(old.item) == index;
-      if (is_own && (replaced.contains(setting) || append_setting(items, edited, setting))) {
+      if (owner_of(old.item) != index) {
+        items.append(old.items);
+      } else if (replaced.contains(setting)) {
+        continue;
+      } else if (is_assigned && is_block_of(old.item, grammar::required_providers_block.name)) {
+        append_joined(items, old.item.as_block(), edited.items().block(old.item.name()));
+      } else if (append_setting(items, edited, setting)) {
         replaced.insert(setting);
-      } else if (!is_own || is_assigned(edited)) {
-        // Assigning a new block replaces only the first, so it must not remove another's backend.
+      } else if (is_assigned) {
         items.append(old.items);
       }
     }
@@ -73,6 +83,8 @@ class SpreadSettings {
   }
 
  private:
+  static constexpr std::string_view combined_note = "combined";
+
   /// Returns what `item` configures. All ways to store the state are one setting.
   static std::string setting_of(ItemRef item) {
     const BlockRef block = item.as_block();
@@ -86,9 +98,24 @@ class SpreadSettings {
     return found == owners_.end() ? 0 : found->second;
   }
 
-  [[nodiscard]] bool is_assigned(const BodyStore& edited) const {
-    return edited.where().column() != blocks_[0].where().column() ||
-           block_place(edited.node()) != block_place(blocks_[0].node());
+  /// Returns a number that no other edit has. A program may keep the block of an earlier edit.
+  static std::string new_mark() {
+    static std::atomic<std::size_t> count = 0;
+    return std::to_string(++count);
+  }
+
+  /// Appends the `required_providers` block `old` with the providers of `added`, which may be null.
+  static void append_joined(Tape& out, BlockRef old, BlockRef added) {
+    if (!added) return out.append(old);
+    TapeBuilder builder(out);
+    const std::size_t at = builder.open_like(old);
+    for (Items rest = old.items(); !rest.empty();) {
+      const CommentedItem next = take_item(rest);
+      if (!next.item.as_argument() || !added.items().argument(next.item.name()))
+        out.append(next.items);
+    }
+    out.append(added.items());
+    builder.close_block(at);
   }
 
   void append_owned(Tape& out, const BodyStore& block, std::size_t owner) const {
@@ -108,6 +135,7 @@ class SpreadSettings {
     return out.size() != before;
   }
 
+  std::string mark_ = new_mark();
   std::vector<BodyStore> blocks_{};
   std::vector<std::size_t> serials_{};
   /// The index of the block for each setting.
