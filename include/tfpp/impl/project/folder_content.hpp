@@ -45,7 +45,14 @@ struct FolderLink {
   std::source_location where{};
   /// The name of the `module` block, for a call.
   std::string name{};
+
+  /// Returns the `call_note` of that block. The quotes keep a rename from taking it for a
+  /// reference.
+  [[nodiscard]] std::string note() const { return joined({"\"", name, "\""}); }
 };
+
+/// The key of the note that identifies the block of a call after a scope or a rename.
+inline constexpr std::string_view call_note = "call";
 
 /// The names of a scope before and after `Project::move_scope`.
 struct MovedScope {

@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/empty.hpp>
 #include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/block_notes.hpp>
 #include <tfpp/impl/project/copied_files.hpp>
 #include <tfpp/impl/project/folder_content.hpp>
 #include <tfpp/impl/project/folder_edit.hpp>
@@ -57,6 +58,7 @@ TFPP_INLINE Module FolderBuilder::call(std::string_view name, const std::string&
   Module block(name, from);
   block.source(relative_path(path(), module), from);
   content().calls.push_back({module, from, std::string(name)});
+  store_of(block) = with_note(store_of(block), call_note, content().calls.back().note());
   return block;
 }
 

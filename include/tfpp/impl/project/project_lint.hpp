@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/check/built_document.hpp>
 #include <tfpp/impl/check/built_lint.hpp>
+#include <tfpp/impl/document/model/block_notes.hpp>
 #include <tfpp/impl/project/staging.hpp>
 
 #include <map>
@@ -17,24 +18,24 @@ inline namespace v1 {
 namespace detail {
 
 /// Calls `f(link, is_added)` for each `call` of the folder. Its block is recognized by its name or,
-/// after a scope or a rename, by its C++ line.
+/// after a scope or a rename, by its note.
 template <class F>
 void for_each_call(const FolderContent& folder, const F& f) {
   std::map<std::string_view, bool> has_block;
   for (const FolderLink& call : folder.calls) has_block.emplace(call.name, false);
-  std::multiset<std::pair<unsigned, std::string_view>> renamed;
+  std::multiset<std::pair<std::string_view, std::string_view>> renamed;
   for (const auto& [name, document] : folder.documents) {
     for (const BlockView& block : document.modules()) {
       if (const auto named = has_block.find(block.label(0)); named != has_block.end()) {
         named->second = true;
       } else {
-        renamed.emplace(block.where().line(), argument_text_of(block.node(), "source"));
+        renamed.emplace(note_of(block.node(), call_note), argument_text_of(block.node(), "source"));
       }
     }
   }
   for (const FolderLink& call : folder.calls) {
     const std::string source = relative_path(folder.path, call.path);
-    f(call, has_block.at(call.name) || renamed.extract({call.where.line(), source}));
+    f(call, has_block.at(call.name) || renamed.extract({call.note(), source}));
   }
 }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/model/block_origins.hpp>
 #include <tfpp/impl/document/model/file_comments.hpp>
-#include <tfpp/impl/document/tape/loaded_file.hpp>
 #include <tfpp/impl/document/view/block_finder.hpp>
 #include <tfpp/impl/meaning/edit/checkpoint.hpp>
 #include <tfpp/impl/meaning/edit/rewriter.hpp>
@@ -27,7 +27,7 @@ class RemainingBlocks {
         [&](std::size_t comment) { items_.push_back({model.tape().cursor<ItemRef>(comment)}); },
         [&](std::uint32_t entry) {
           const BlockRef block = block_of(model, entry);
-          items_.push_back({block, rendered(block), entry});
+          items_.push_back({block, rendered(block), entry, text_of_block(model, entry)});
         });
   }
 
@@ -40,7 +40,7 @@ class RemainingBlocks {
         if (!is_left_over(comment, i + 1, file)) blocks.tape.append(comment);
         continue;
       }
-      file = loaded_file_of(item.model.as_block());
+      file = item.file;
       if (item.rendered.empty()) continue;
       append_noted(blocks.tape, item.rendered.front().as_block());
       blocks.entries.push_back(model_.tree().entry(item.entry));
@@ -58,7 +58,15 @@ class RemainingBlocks {
     ItemRef model;
     Items rendered{};
     std::uint32_t entry = 0;
+    /// Identifies the file of a block. It is null for a built block.
+    const char* file = nullptr;
   };
+
+  /// Returns the start of the text that a block was loaded from, or null.
+  static const char* text_of_block(const Document& model, std::uint32_t entry) {
+    const PlainArray<BlockOrigin> origins = BlockOrigins::of(model, model.tree().entry(entry));
+    return origins.empty() ? nullptr : origins[origins.size() - 1].text.data();
+  }
 
   /// Tells lint that the references in the block are not ambiguous, or rendering would have thrown.
   static void append_noted(Tape& out, BlockRef block) {
@@ -76,22 +84,21 @@ class RemainingBlocks {
       return false;
     const BlockRef block = items_[next].model.as_block();
     const bool is_header = comment.attachment() == Attachment::block;
-    const bool ends_file =
-        block && loaded_file_of(block) != file && !is_header && !is_ruled(comment);
+    const bool ends_file = block && items_[next].file != file && !is_header && !is_ruled(comment);
     return !ends_file && are_dropped_from(next, is_header);
   }
 
   /// Returns whether a section that starts at item `i` has blocks, and loses them all.
   [[nodiscard]] bool are_dropped_from(std::size_t i, bool to_end_of_file) const {
-    BlockRef first;
+    const Item* first = nullptr;
     for (; i < items_.size(); ++i) {
       const BlockRef block = items_[i].model.as_block();
       if (!block && to_end_of_file && !is_comment_on(items_[i].model, Attachment::block)) continue;
-      if (!block || (first && loaded_file_of(block) != loaded_file_of(first))) break;
+      if (!block || (first != nullptr && items_[i].file != first->file)) break;
       if (!items_[i].rendered.empty()) return false;
-      if (!first) first = block;
+      if (first == nullptr) first = &items_[i];
     }
-    return static_cast<bool>(first);
+    return first != nullptr;
   }
 
   const Document& model_;
