@@ -73,6 +73,28 @@ struct Printing<T> {
   }
 };
 
+template <class Char, class Traits>
+void accept_standard_stream(std::basic_ostream<Char, Traits>& stream);
+
+/// Matches `std::ostream` and the classes that derive from it.
+template <class Stream>
+concept StandardStream = requires(Stream& stream) {
+  detail::accept_standard_stream(stream);
+};
+
+/// The text of a `BlockView`. A view needs a conversion to become this, so any `<<` that a program
+/// defines for views is a better match than ours.
+class BlockViewText {
+ public:
+  template <std::same_as<BlockView> T>
+  BlockViewText(const T& view)  // NOLINT(google-explicit-constructor)
+      : text_(view ? body_text(view.store()) : "no block") {}
+  [[nodiscard]] const std::string& text() const noexcept { return text_; }
+
+ private:
+  std::string text_;
+};
+
 }  // namespace detail
 
 /// Prints a description such as `a list`.
@@ -90,10 +112,17 @@ template <detail::TextStream Stream>
 Stream& operator<<(Stream& stream, const Address& address) {
   return detail::write_text(stream, address.text());
 }
-/// Prints a block as JSON, or `no block` if the view is absent.
+/// Prints a `BlockView` as JSON, or `no block` if the view is absent. If your program has its own
+/// `<<` for `BlockView`, the compiler chooses yours.
+template <class Char, class Traits>
+requires detail::TextStream<std::basic_ostream<Char, Traits>> std::basic_ostream<Char, Traits>
+&operator<<(std::basic_ostream<Char, Traits>& stream, const detail::BlockViewText& view) {
+  return detail::write_text(stream, view.text());
+}
+/// Prints a `BlockView` in the same way to a stream that does not derive from `std::ostream`.
 template <detail::TextStream Stream, std::same_as<BlockView> T>
-Stream& operator<<(Stream& stream, const T& view) {
-  return detail::write_text(stream, view ? detail::body_text(view.store()) : "no block");
+requires(!detail::StandardStream<Stream>) Stream& operator<<(Stream& stream, const T& view) {
+  return detail::write_text(stream, detail::BlockViewText(view).text());
 }
 /// Prints the source and target of a reference, such as `aws_instance.web, tags.Name: var.env`.
 template <detail::TextStream Stream, std::same_as<BlockReference> T>
