@@ -193,9 +193,10 @@ class Attribute {
   std::string text_;
 };
 
-/// An attribute of an object type: `{"port", types::number}`. The name may be a temporary string,
-/// because the type is made from a copy.
+/// An attribute of an object type: `{"port", types::number}`.
 struct NamedAttribute {
+  /// Does not own its text, so read it only while the string that it came from exists. `object` and
+  /// `object_from` read a copy, so they also work after that string is gone.
   std::string_view name;
   Attribute attribute;
   /// Internal. Holds that copy.
