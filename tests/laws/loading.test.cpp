@@ -131,6 +131,13 @@ class RandomEdits {
       body.erase_comments(chance(2) ? name + ":" : "");
     } else if (kind == 3 && old) {
       body.comment_above(text(), old.is_list() && !old.empty() ? name + "[0]" : name);
+    } else if (kind == 4 && old.is_list() && !old.empty()) {
+      const std::string path =
+          name + "[" + std::to_string(random_.between<std::size_t>(0, old.size() - 1)) + "]";
+      // Copying the first element makes two elements equal.
+      chance(2) ? body.set_in(path, old[0].to_value()) : body.set_in(path, std::optional<int>());
+    } else if (kind == 4 && old.is_object()) {
+      body.set_in(name + (chance(2) ? ".k" : ".kk"), std::optional<int>());
     } else if (kind < 7 && old.is_list()) {
       List others;
       for (std::size_t i = old.size(); i-- != 0;)

@@ -88,6 +88,14 @@ inline void append_commented(Tape& out, ArgumentRef argument, const ValueComment
   comments.empty() ? out.append(argument) : CommentSlots::for_each(argument, append_slot, sorts);
 }
 
+/// Appends an argument with its own comments, and with those of `older` where it has none.
+inline void append_with_older(Tape& out, const CommentedItem& argument,
+                              const ValueComments& older) {
+  ValueComments comments = comments_of(argument);
+  comments.add_missing(older);
+  append_commented(out, argument.item.as_argument(), comments);
+}
+
 /// Replaces the comments of the argument that starts at the offset `at` and ends the tape.
 inline void attach_comments(Tape& tape, std::size_t at, const ValueComments& comments) {
   if (comments.empty()) return;

@@ -20,16 +20,6 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns `a` for the key `${"a"}`, which `node_to_mark` explains. Otherwise returns nothing.
-inline std::string_view marked_name(ValueRef key) noexcept {
-  const std::string_view source = key.text();
-  if (!key.is_expression() || source.size() <= 5 || !source.starts_with("${\"") ||
-      !source.ends_with("\"}"))
-    return {};
-  const std::string_view name = source.substr(3, source.size() - 5);
-  return text::is_identifier(name) || name == comment_property ? name : std::string_view();
-}
-
 /// Appends the name of an argument, or a key that is a string, to the path of a comment.
 inline void append_to_path(std::string& path, std::string_view key, bool is_expression = false) {
   if (!is_expression && text::is_identifier(key)) {

@@ -6,6 +6,7 @@
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/base/string_arena.hpp>
 #include <tfpp/impl/document/expr/comment_code.hpp>
+#include <tfpp/impl/document/tape/content_key.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
 
 #include <cstddef>
@@ -109,6 +110,17 @@ class ValueComments {
     return out;
   }
 
+  /// Like `moved_to`, for a copy of `root` whose parts have kept their order. Only the part
+  /// `replaced` has another value, and only `removed` is gone. Either may be null.
+  [[nodiscard]] ValueComments kept_in(ValueRef root, ValueRef copy, ValueRef replaced = {},
+                                      ValueRef removed = {}) const {
+    ValueComments out;
+    out.code = code;
+    Move{*this, root, out, copy, /*keeps_order=*/true, replaced, removed}.follow(root, copy);
+    out.finish();
+    return out;
+  }
+
  private:
   struct Note {
     std::size_t at;
@@ -120,13 +132,6 @@ class ValueComments {
     CommentOrigin origin;
   };
 
-  /// An element or a member's value, and what identifies it: its own text, or that of its key.
-  struct Part {
-    std::string_view identity;
-    ValueRef value;
-    std::size_t index;
-  };
-
   /// Finds the item of each comment in a new value. A member is found by its key. An element is
   /// found by its content, or by its index if the list has kept its length. If an item is gone, so
   /// are its comments.
@@ -135,6 +140,10 @@ class ValueComments {
     ValueRef from_root;
     ValueComments& to;
     ValueRef to_root;
+    /// See `kept_in`.
+    bool keeps_order = false;
+    ValueRef replaced{};
+    ValueRef removed{};
 
     void copy(ValueRef item, CommentPlace place, ValueRef target, CommentPlace new_place) const {
       from.for_each(from_root, item, place, [&](std::string_view text, CommentOrigin origin) {
@@ -145,6 +154,7 @@ class ValueComments {
     }
 
     void follow(ValueRef before, ValueRef after) const {
+      if (before == replaced) return Move{from, from_root, to, to_root}.follow(before, after);
       for (const CommentPlace place : {CommentPlace::above, CommentPlace::after})
         copy(before, place, after, place);
       if (!from.are_inside(from_root, before)) return;
@@ -155,12 +165,13 @@ class ValueComments {
       if (before.tag() != after.tag()) return;
       for (const CommentPlace place : {CommentPlace::opening, CommentPlace::closing})
         copy(before, place, after, place);
-      follow_parts(before, after);
+      keeps_order ? follow_in_order(before, after) : follow_by_content(before, after);
     }
 
     void gather(ValueRef compound, ValueRef target) const {
       copy(compound, CommentPlace::opening, target, CommentPlace::above);
       for (const ValueRef part : compound.parts()) {
+        if (part == removed) continue;
         for (const CommentPlace place : {CommentPlace::above, CommentPlace::after})
           copy(part, place, target, CommentPlace::above);
         gather(part, target);
@@ -168,46 +179,39 @@ class ValueComments {
       copy(compound, CommentPlace::closing, target, CommentPlace::above);
     }
 
-    void follow_parts(ValueRef before, ValueRef after) const {
+    void follow_in_order(ValueRef before, ValueRef after) const {
+      const PlainArray<ValueRef> now = values_in(after);
+      const ValueRef* next = now.begin();
+      for (const ValueRef value : values_in(before))
+        if (value != removed && next != now.end()) follow(value, *next++);
+    }
+
+    void follow_by_content(ValueRef before, ValueRef after) const {
       StringArena strings;
-      const PlainArray<Part> old = sorted_parts(before, strings);
-      const PlainArray<Part> now = sorted_parts(after, strings);
-      // The parts without an equal, by index.
-      PlainArray<ValueRef> gone(old.size(), ValueRef());
-      PlainArray<ValueRef> added(now.size(), ValueRef());
-      for (std::size_t i = 0, j = 0; i < old.size() || j < now.size();) {
-        const int order = i == old.size()   ? 1
-                          : j == now.size() ? -1
-                                            : old[i].identity.compare(now[j].identity);
-        if (order == 0) follow(old[i].value, now[j].value);
-        if (order < 0) gone[old[i].index] = old[i].value;
-        if (order > 0) added[now[j].index] = now[j].value;
-        if (order <= 0) ++i;
-        if (order >= 0) ++j;
-      }
-      for (std::size_t i = 0; before.is_list() && old.size() == now.size() && i < old.size(); ++i)
-        if (gone[i] && added[i]) follow(gone[i], added[i]);
+      const PlainArray<ValueRef> old = values_in(before);
+      const PlainArray<ValueRef> now = values_in(after);
+      const PlainArray<std::size_t> pairs =
+          predecessors(keys_in(before, strings), keys_in(after, strings), before.is_list());
+      for (std::size_t j = 0; j < now.size(); ++j)
+        if (pairs[j] != no_predecessor) follow(old[pairs[j]], now[j]);
     }
   };
 
-  static PlainArray<Part> sorted_parts(ValueRef compound, StringArena& strings) {
-    PlainArray<Part> parts;
-    for (const auto [key, value] : compound.members())
-      parts.push_back({key.text(), value, parts.size()});
-    for (const ValueRef element : compound.elements())
-      parts.push_back({strings.keep(identity_of(element)), element, parts.size()});
-    sort(parts, [](const Part& a, const Part& b) { return a.identity < b.identity; });
-    return parts;
+  /// Returns the elements of a list, or the values of an object's members.
+  static PlainArray<ValueRef> values_in(ValueRef compound) {
+    PlainArray<ValueRef> values;
+    for (const MemberRef member : compound.members()) values.push_back(member.value);
+    for (const ValueRef element : compound.elements()) values.push_back(element);
+    return values;
   }
 
-  static std::string identity_of(ValueRef value) {
-    std::string out(1, static_cast<char>(value.tag()));
-    // JSON has loaded an expression as a template.
-    if (value.is_expression() && !value.is_template())
-      return ((out += "${") += value.text()) += '}';
-    if (!value.is_compound()) return out.append(value.is_true() ? "true" : value.text());
-    for (const ValueRef part : value.parts()) (out += identity_of(part)) += '\xff';
-    return out;
+  /// Returns what identifies each of `values_in(compound)`.
+  static PlainArray<std::string_view> keys_in(ValueRef compound, StringArena& strings) {
+    PlainArray<std::string_view> keys;
+    for (const MemberRef member : compound.members()) keys.push_back(unmarked_text(member.key));
+    for (const ValueRef element : compound.elements())
+      keys.push_back(strings.keep(content_key(element)));
+    return keys;
   }
 
   static bool closes_root(const Note& note) noexcept {

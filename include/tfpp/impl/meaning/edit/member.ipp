@@ -34,6 +34,19 @@ class MemberSetter {
     return step.is_index ? Value(with_element(before, depth)) : with_member(before, depth);
   }
 
+  /// Returns the part of the argument's `value` that the path selects. It is absent if it is new.
+  [[nodiscard]] ValueReader selected_in(ValueReader value) const {
+    for (std::size_t depth = 1; depth < steps_.size() && value; ++depth) {
+      const PathStep& step = steps_[depth];
+      if (step.is_position) {
+        value = value.members()[step.index].value;
+      } else {
+        value = step.is_index ? value[step.index] : find_member(value, step.name).value;
+      }
+    }
+    return value;
+  }
+
  private:
   [[nodiscard]] Value with_member(const ValueReader& before, std::size_t depth) const {
     const bool was_marked_empty = is_marked_empty(before);
@@ -299,8 +312,7 @@ class PathSetter {
       return set_in_only_argument(body, steps);
     // Other items of that name must stay as they are.
     Items after = all;
-    CommentedItem own = take_item(after);
-    while (own.item != argument) own = take_item(after);
+    const CommentedItem own = take_through(after, argument);
     BodyStore alone = body.with_items(own.items);
     set_in_only_argument(alone, steps);
     splice(body, all.before(own.items.front()), alone.items(), after);
@@ -311,7 +323,7 @@ class PathSetter {
     const ValueReader before = body.get(name);
     if (!passes_comment(before, steps) || body.blocks(name).empty() ||
         (body.node() && is_built_in_resource(body.node())))
-      return body.set(name, MemberSetter(path_, steps, value_).apply(before, 1));
+      return set_in_value(body, steps);
     const std::vector<PathStep> inner(steps.begin() + (steps[1].is_index ? 2 : 1), steps.end());
     std::size_t index = 0;
     edit_nested(body, name, [&](Body& block) {
@@ -319,6 +331,41 @@ class PathSetter {
       if (index++ == steps[1].index)
         set_in_argument(store, store.items().argument(inner.front().name), inner);
     });
+  }
+
+  /// `BodyStore::set` would search for the item of each comment, and could take an equal neighbor.
+  /// The steps say which item has changed, so this places the comments itself.
+  void set_in_value(BodyStore& body, const std::vector<PathStep>& steps) const {
+    const std::string& name = steps.front().name;
+    const MemberSetter setter(path_, steps, value_);
+    const ValueReader before = body.get(name);
+    const Value changed = setter.apply(before, 1);
+    const Items all = body.items();
+    const ArgumentRef argument = all.argument(name);
+    if (!argument) return body.set(name, changed);
+    Items after = all;
+    const CommentedItem old = take_through(after, argument);
+    if (old.items.comments().empty()) return body.set(name, changed);
+
+    BodyStore alone = body.with_items(all.from(argument).before(all.after(argument).front()));
+    alone.set(name, changed);
+    Items stored = alone.items();
+    const CommentedItem now = take_item(stored);
+    const ValueRef selected = setter.selected_in(before).node();
+    const ValueRef replaced = value_.is_absent() ? ValueRef() : selected;
+    const ValueRef removed = value_.is_absent() ? selected : ValueRef();
+    Tape commented;
+    append_with_older(commented, now,
+                      comments_of(old).kept_in(argument.value(), now.item.as_argument().value(),
+                                               replaced, removed));
+    splice(body, all.before(old.items.front()), commented.items(), after);
+  }
+
+  /// Removes the items up to `argument` and its comments from `items`, and returns the latter.
+  static CommentedItem take_through(Items& items, ArgumentRef argument) noexcept {
+    CommentedItem next = take_item(items);
+    while (next.item != argument) next = take_item(items);
+    return next;
   }
 
   static void splice(BodyStore& body, Items before, Items changed, Items after) {

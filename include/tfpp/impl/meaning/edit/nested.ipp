@@ -228,8 +228,7 @@ class BodyReplacer {
       }
     }
     if (is_list) builder_.close_value(at);
-    comments.add_missing(
-        kept.moved_to(argument.value(), argument.value(), tape_.cursor<ValueRef>(root)));
+    comments.add_missing(kept.kept_in(argument.value(), tape_.cursor<ValueRef>(root)));
     attach_comments(tape_, start, comments);
   }
 
