@@ -35,7 +35,8 @@ std::optional<std::string> set_inside(BodyStore& body, std::string_view path,
 ///     settings.set_in("backend.s3.key", "prod");
 ///
 /// @throws Error if the path is malformed, or leads through an expression, a missing block or a
-///   missing list element. Also if a digit after a dot could be an index, as in `rules.0.id`.
+///   missing list element. Also if a digit after a dot could be an index, as in `rules.0.id`, or
+///   if the path `tags.a.b` would add the member `a` next to an existing key `a.b`.
 template <class Derived>
 template <detail::Included>
 Derived& FluentBody<Derived>::set_in(std::string_view path, const ValueView& value) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/expr/native.hpp>
+#include <tfpp/impl/base/function_ref.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -32,11 +33,20 @@ struct PathStep {
   bool may_be_index = false;
   /// Whether `index` is the position of a member whose key is computed or repeated.
   bool is_position = false;
+  /// Whether it is a name that is written without brackets.
+  bool is_bare = false;
 };
 
 /// Splits a path into steps. An empty path has no steps.
 /// @throws Error if the path is malformed.
 std::vector<PathStep> read_path(std::string_view path);
+
+/// Finds a key with dots that a path spells without brackets, as `config.a.b` spells the key `a.b`.
+/// Returns the path with those brackets, or an empty string if there is no such key.
+/// @param first the index of the step that names a member of the object
+/// @param has_key returns whether the object has a key
+std::string with_dotted_key(const std::vector<PathStep>& steps, std::size_t first,
+                            FunctionRef<bool(std::string_view)> has_key);
 
 }  // namespace detail
 }  // namespace v1

@@ -7,6 +7,7 @@
 #include <tfpp/impl/language/syntax/address/step_scanner.hpp>
 
 #include <charconv>
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -46,7 +47,9 @@ inline PathStep read_path_step(std::string_view path, const TextStep& step) {
     if (!step.is_delimited) fail_path(path, "expected a dot between names");
     if (step.text.empty()) fail_path(path, "a name is missing");
     const bool is_digit = step.text.size() == 1 && step.text[0] >= '0' && step.text[0] <= '9';
-    return {.name = std::string(step.text), .may_be_index = is_digit || step.text == "*"};
+    return {.name = std::string(step.text),
+            .may_be_index = is_digit || step.text == "*",
+            .is_bare = true};
   }
   PathStep key{.is_index = !step.text.starts_with('"')};
   if (key.is_index) {
@@ -67,6 +70,26 @@ TFPP_INLINE std::vector<PathStep> read_path(std::string_view path) {
   for (StepScanner scanner(path); !scanner.at_end();)
     steps.push_back(read_path_step(path, scanner.next()));
   return steps;
+}
+
+TFPP_INLINE std::string with_dotted_key(const std::vector<PathStep>& steps, std::size_t first,
+                                        FunctionRef<bool(std::string_view)> has_key) {
+  if (!steps[first].is_bare) return {};
+  std::string key = steps[first].name;
+  for (std::size_t last = first + 1; last < steps.size() && steps[last].is_bare; ++last) {
+    (key += '.') += steps[last].name;
+    if (!has_key(key)) continue;
+    std::string path;
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+      if (steps[i].is_index) {
+        path += joined({"[", std::to_string(steps[i].index), "]"});
+      } else if (i <= first || i > last) {
+        append_step(path, i == first ? key : steps[i].name);
+      }
+    }
+    return path;
+  }
+  return {};
 }
 
 }  // namespace detail

@@ -8,7 +8,7 @@
 #include <tfpp/impl/document/model/body_object.hpp>
 #include <tfpp/impl/document/model/item_paths.hpp>
 #include <tfpp/impl/document/view/path.hpp>
-#include <tfpp/impl/meaning/edit/marked_keys.hpp>
+#include <tfpp/impl/meaning/edit/member_setter.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -19,116 +19,6 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-/// Copies a value and replaces the part that a path selects.
-class MemberSetter {
- public:
-  MemberSetter(std::string_view path, const std::vector<PathStep>& steps, const ValueView& value)
-      : path_(path), steps_(steps), value_(value) {}
-
-  /// Returns the updated copy of `before`, the value selected by the first `depth` steps.
-  /// @throws Error if the remaining steps cannot be followed.
-  [[nodiscard]] Value apply(const ValueReader& before, std::size_t depth) const {
-    const PathStep& step = steps_[depth];
-    if (step.is_position) return with_member_at(before, depth);
-    return step.is_index ? Value(with_element(before, depth)) : with_member(before, depth);
-  }
-
-  /// Returns the part of the argument's `value` that the path selects. It is absent if it is new.
-  [[nodiscard]] ValueReader selected_in(ValueReader value) const {
-    for (std::size_t depth = 1; depth < steps_.size() && value; ++depth) {
-      const PathStep& step = steps_[depth];
-      if (step.is_position) {
-        value = value.members()[step.index].value;
-      } else {
-        value = step.is_index ? value[step.index] : find_member(value, step.name).value;
-      }
-    }
-    return value;
-  }
-
- private:
-  [[nodiscard]] Value with_member(const ValueReader& before, std::size_t depth) const {
-    const bool was_marked_empty = is_marked_empty(before);
-    const std::string& name = steps_[depth].name;
-    if (steps_[depth].may_be_index && !takes_number_as_key(before, depth)) {
-      fail({"cannot set ", path_, ": .", name,
-            " could be an index or a key; write an index into a "
-            "list as [0], and a key as [\"",
-            name, "\"]"});
-    }
-    if (!before.is_null() && !before.is_object() && !was_marked_empty)
-      fail_kind("an object", before);
-    Object object = before.is_object() ? Object(before) : Object();
-    const ObjectMember member = find_member(before, name);
-    if (is_last(depth)) {
-      set_named(object, name, value_);
-    } else if (member.value || !value_.is_absent()) {
-      set_named(object, name, apply(member.value, depth + 1));
-    }
-    const bool loses_mark = member.key.is_expr() && is_last(depth) && value_.is_absent();
-    return was_marked_empty || loses_mark ? with_mark(object) : Value(object);
-  }
-
-  /// Edits the tape, because `Object::set` would simplify a computed key.
-  [[nodiscard]] Value with_member_at(const ValueReader& before, std::size_t depth) const {
-    Tape tape;
-    TapeBuilder builder(tape);
-    const std::size_t at = builder.open_like(before.node());
-    std::size_t position = 0;
-    for (const ObjectMember& member : before.members()) {
-      const bool is_selected = position++ == steps_[depth].index;
-      if (is_selected && is_last(depth) && value_.is_absent()) continue;
-      const Value value = !is_selected     ? member.value.to_value()
-                          : is_last(depth) ? Value(value_)
-                                           : apply(member.value, depth + 1);
-      tape.append(member.key.node());
-      tape.append(value.node());
-    }
-    return Stored{builder.close_value(at)};
-  }
-
-  [[nodiscard]] List<> with_element(const ValueReader& before, std::size_t depth) const {
-    if (!before.is_list()) fail_kind("a list", before);
-    const std::size_t index = steps_[depth].index;
-    if (index >= before.size()) {
-      fail({"cannot set ", path_, ": the list has no element [", std::to_string(index), "]"});
-    }
-    List<> list;
-    std::size_t at = 0;
-    for (const ValueReader element : before) {
-      if (at++ != index) {
-        list.add(element);
-      } else if (!is_last(depth)) {
-        list.add(apply(element, depth + 1));
-      } else if (!value_.is_absent()) {
-        list.add(value_);
-      }
-    }
-    return list;
-  }
-
-  /// An object with only names as keys may be a single block, which `disk.0.size` means to enter.
-  [[nodiscard]] bool takes_number_as_key(const ValueReader& before, std::size_t depth) const {
-    if (is_marked_empty(before)) return true;
-    for (const ObjectMember& member : before.members())
-      if (!text::is_identifier(member.name) && member.name != comment_property) return true;
-    return before.is_object() && (before.empty() || is_last(depth));
-  }
-
-  [[nodiscard]] bool is_last(std::size_t depth) const noexcept {
-    return depth + 1 == steps_.size();
-  }
-
-  [[noreturn]] void fail_kind(std::string_view expected, const ValueReader& found) const {
-    fail({"cannot set ", path_, ": expected ", expected, " along the path, but found ",
-          found ? name_of(found.kind()) : "nothing"});
-  }
-
-  std::string_view path_;
-  const std::vector<PathStep>& steps_;
-  const ValueView& value_;
-};
 
 /// Follows a path through nested blocks to an argument, and sets the value there.
 ///
