@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/body_blocks.hpp>
 #include <tfpp/impl/document/model/body_store.hpp>
+#include <tfpp/impl/document/model/data_for_blocks.hpp>
 #include <tfpp/impl/document/tape/loaded_file.hpp>
 
 #include <cstddef>
@@ -106,30 +107,6 @@ inline bool is_meta_argument(const grammar::BlockType& row, std::string_view nam
   return false;
 }
 
-/// Data that was written as nested blocks comes back as such, and new data must replace it all the
-/// same. Returns whether `part` of `value` has replaced loaded blocks of `type`.
-inline bool replace_loaded_blocks(BodyStorage& body, const Name& type, const StoredValue& value,
-                                  ValueRef part, const std::source_location& where) {
-  if (!part.is_compound() || !body.index().may_be_block(type.key())) return false;
-  const BlockRef first = body.first_block(type.view());
-  if (!first || first.is_built() || first.label_count() != 0 || !may_be_blocks(part, 1))
-    return false;
-  BodyStorage added(body.row());
-  nest_objects(added, type, {}, value, part, no_location);
-  if (added.items().empty() && attributes_of(body.block())[type.view()].is_attribute_today())
-    set_from_data(added, type, part, where);
-  Tape items;
-  for (const ItemRef item : body.items()) {
-    if (item == first) items.append(added.items());
-    if (!is_block_of(item, type.view())) items.append(item);
-  }
-  body.assign(items.items());
-  body.note_depth(added.depth());
-  body.note_comments(added.comment_code());
-  body.require_validation();
-  return true;
-}
-
 TFPP_INLINE void BodyStore::set_data(const Name& name, ValueRef value) {
   set_from_data(storage_, name, value, no_location);
 }
@@ -156,7 +133,8 @@ TFPP_INLINE void BodyStore::set_ordinary(const ValueView& members, std::source_l
   const CommentCode* const code = code_of(comments_of(object));
   change_or_restore([&] {
     for (const auto [key, value] : object.node().members()) {
-      if (replace_loaded_blocks(storage_, Name(key.text()), object, value, where)) continue;
+      // Data that was written as nested blocks is loaded as such, and new data must replace it.
+      if (DataForBlocks(object).replace_in(storage_, Name(key.text()), value, where)) continue;
       set_from_data(storage_, Name(key.text()), value, where);
       if (code != nullptr) code->place(storage_, key.text(), object, value);
     }

@@ -100,9 +100,9 @@ inline PlainArray<std::size_t> predecessors(const PlainArray<std::string_view>& 
   PlainArray<std::size_t> out(now.size(), no_predecessor);
   PlainArray<std::size_t> successors(old.size(), no_predecessor);
   const bool keeps_indexes = pairs_by_index && old.size() == now.size();
-  // A key that has not changed stays where it is, even if an equal one has appeared before it.
-  for (std::size_t i = 0; keeps_indexes && i < old.size(); ++i)
-    if (old[i] == now[i]) out[i] = successors[i] = i;
+  // If `[a, a]` becomes `[b, a]`, the first key has changed, and the second has not.
+  for (std::size_t i = old.size(); keeps_indexes && i != 0 && old[i - 1] == now[i - 1]; --i)
+    out[i - 1] = successors[i - 1] = i - 1;
   const PlainArray<std::size_t> candidates = sorted_indexes(old);
   const std::size_t* next = candidates.begin();
   for (const std::size_t j : sorted_indexes(now)) {

@@ -4,10 +4,10 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/nearest_double.hpp>
 #include <tfpp/impl/document/expr/native_printer.hpp>
+#include <tfpp/impl/document/model/block_likeness.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/impl/document/view/text_role.hpp>
-#include <tfpp/impl/document/write/block_likeness.hpp>
 #include <tfpp/impl/document/write/json_value_writer.hpp>
 #include <tfpp/view/value_reader.hpp>
 

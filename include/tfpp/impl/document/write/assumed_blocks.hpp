@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/model/block_likeness.hpp>
 #include <tfpp/impl/document/model/generated_order.hpp>
-#include <tfpp/impl/document/write/block_likeness.hpp>
 
 #include <string_view>
 

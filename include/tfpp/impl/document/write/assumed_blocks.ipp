@@ -2,9 +2,9 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/blocks_of_value.hpp>
 #include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/write/assumed_blocks.hpp>
-#include <tfpp/impl/document/write/blocks_of_value.hpp>
 
 #include <string_view>
 

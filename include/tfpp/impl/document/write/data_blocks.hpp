@@ -3,7 +3,7 @@
 
 #include <tfpp/file_kind.hpp>
 #include <tfpp/impl/document/model/attribute_positions.hpp>
-#include <tfpp/impl/document/write/blocks_of_value.hpp>
+#include <tfpp/impl/document/model/blocks_of_value.hpp>
 
 #include <cstddef>
 #include <source_location>

@@ -4,9 +4,9 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/document/model/argument_comments.hpp>
+#include <tfpp/impl/document/model/block_likeness.hpp>
 #include <tfpp/impl/document/tape/sorted_members.hpp>
 #include <tfpp/impl/document/write/block_check.hpp>
-#include <tfpp/impl/document/write/block_likeness.hpp>
 #include <tfpp/impl/document/write/hcl_value_writer.hpp>
 #include <tfpp/impl/language/hcl/line_breaker.hpp>
 #include <tfpp/impl/language/syntax/native_text.hpp>

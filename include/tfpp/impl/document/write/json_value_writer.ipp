@@ -4,10 +4,10 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/base/text/short_text.hpp>
+#include <tfpp/impl/document/model/block_likeness.hpp>
 #include <tfpp/impl/document/model/generated_order.hpp>
 #include <tfpp/impl/document/tape/sorted_members.hpp>
 #include <tfpp/impl/document/write/block_check.hpp>
-#include <tfpp/impl/document/write/block_likeness.hpp>
 #include <tfpp/impl/document/write/json_value_writer.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/model/block_likeness.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
-#include <tfpp/impl/document/write/block_likeness.hpp>
 #include <tfpp/value.hpp>
 #include <tfpp/view/value_reader.hpp>
 

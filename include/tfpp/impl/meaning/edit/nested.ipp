@@ -4,13 +4,13 @@
 #include <tfpp/edit/nested.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/attribute_positions.hpp>
+#include <tfpp/impl/document/model/blocks_of_value.hpp>
 #include <tfpp/impl/document/model/body_object.hpp>
 #include <tfpp/impl/document/model/comment_functions.hpp>
 #include <tfpp/impl/document/model/generated_content.hpp>
 #include <tfpp/impl/document/model/item_paths.hpp>
 #include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
-#include <tfpp/impl/document/write/blocks_of_value.hpp>
 #include <tfpp/view/walk.hpp>
 
 #include <cstddef>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/model/block_likeness.hpp>
 #include <tfpp/impl/document/model/comment_slots.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
-#include <tfpp/impl/document/write/block_likeness.hpp>
 #include <tfpp/impl/language/syntax/address/step_scanner.hpp>
 
 #include <cstddef>

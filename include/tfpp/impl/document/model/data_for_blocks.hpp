@@ -1,0 +1,261 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/base/string_arena.hpp>
+#include <tfpp/impl/document/model/argument_comments.hpp>
+#include <tfpp/impl/document/model/blocks_of_value.hpp>
+#include <tfpp/impl/document/model/body_blocks.hpp>
+#include <tfpp/impl/document/model/comment_functions.hpp>
+#include <tfpp/impl/document/model/item_paths.hpp>
+#include <tfpp/impl/document/model/json_comments.hpp>
+#include <tfpp/impl/document/tape/content_key.hpp>
+
+#include <cstddef>
+#include <source_location>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Like `content_key` of the object that stands for a body in JSON.
+inline std::string content_key(Items items) {
+  StringArena keys;
+  PlainArray<NamedContent> parts;
+  for (const ItemRef item : items) {
+    if (const BlockRef block = item.as_block()) {
+      parts.push_back({item.name(), keys.keep(content_key(block.items()))});
+    } else if (item.as_argument() && !item.as_argument().value().is_null()) {
+      parts.push_back({item.name(), keys.keep(content_key(item.as_argument().value()))});
+    }
+  }
+  return joined_content(parts);
+}
+
+/// Returns whether `value` has a member `"//"` at any depth.
+inline bool has_comment_member(ValueRef value) noexcept {
+  if (value.member(comment_property)) return true;
+  for (const ValueRef part : value.parts())
+    if (has_comment_member(part)) return true;
+  return false;
+}
+
+/// The items of an old body that a new body has too, by their names. A comment that stands alone is
+/// listed with the next of those items.
+class OldItems {
+ public:
+  OldItems(Items old, Items now) {
+    for (const ItemRef item : now.arguments()) {
+      names_.add(item.name());
+      items_.emplace_back();
+    }
+    while (!old.empty()) {
+      const CommentedItem next = take_item(old);
+      if (is_comment_on(next.item, Attachment::none)) {
+        waiting_.append(next.item);
+      } else if (!next.item.as_comment() && names_.contains(next.item.name())) {
+        Tape& own = items_[names_.add(next.item.name())];
+        own.append(waiting_.items());
+        own.append(next.items);
+        waiting_.truncate(0);
+      }
+    }
+  }
+
+  /// @param name the name of an argument of the new body
+  [[nodiscard]] Items named(std::string_view name) { return items_[names_.add(name)].items(); }
+  /// Returns the comments that stand alone below all those items.
+  [[nodiscard]] Items last_comments() const noexcept { return waiting_.items(); }
+
+ private:
+  NameNumbers names_{};
+  std::vector<Tape> items_{};
+  Tape waiting_{};
+};
+
+/// Replaces nested blocks with the objects of `data`, and keeps the comments of the old blocks.
+///
+///     # For the bastion.
+///     ingress { from_port = 22 }      and the data {"ingress": [{"from_port": 22}, {...}]}
+///
+/// Here the first object continues the old block, so the comment stays above it. `predecessors`
+/// pairs blocks and objects by the rule for the elements of a list.
+class DataForBlocks {
+ public:
+  explicit DataForBlocks(const StoredValue& data) noexcept : data_(data) {}
+
+  /// Returns whether `objects`, a part of the data, have replaced blocks of `type` in `body`.
+  /// Blocks that the program has built are not replaced.
+  bool replace_in(BodyStorage& body, const Name& type, ValueRef objects,
+                  const std::source_location& where) {
+    if (!objects.is_compound() || !may_be_blocks(objects, 1)) return false;
+    Tape items;
+    if (const ArgumentRef argument = body.argument(type.key())) {
+      const bool is_for_provider = !body.block() || needs_schema(body.block(), argument);
+      if (!is_for_provider || !hides_comments(body.row(), argument, objects)) return false;
+      replace_argument(items, body, argument, objects);
+    } else {
+      const BlockRef first =
+          body.index().may_be_block(type.key()) ? body.first_block(type.view()) : BlockRef();
+      if (!first || first.is_built() || first.label_count() != 0) return false;
+      replace_blocks(items, body, type, objects, where);
+    }
+    body.assign(items.items());
+    body.note_depth(depth_of(items.items()));
+    body.note_comments(&comment_code());
+    body.require_validation();
+    return true;
+  }
+
+ private:
+  /// Returns whether `argument` stands for blocks whose comments are `"//"` members, as in loaded
+  /// JSON, and `objects` would drop those comments.
+  static bool hides_comments(const grammar::BlockType& row, ArgumentRef argument,
+                             ValueRef objects) {
+    return grammar::unlisted_block(row) != nullptr && is_open_to_blocks(argument) &&
+           has_comment_member(argument.value()) && is_assumed_blocks(argument) &&
+           likeness_of(objects) != BlockLikeness::impossible && !has_comment_member(objects);
+  }
+
+  void replace_argument(Tape& out, const BodyStorage& body, ArgumentRef argument,
+                        ValueRef objects) {
+    for (Items rest = body.items(); !rest.empty();) {
+      const CommentedItem next = take_item(rest);
+      if (next.item == argument) {
+        append_for_argument(out, body.row(), next, objects);
+      } else if (!next.item.as_argument() || next.item.name() != argument.name()) {
+        out.append(next.items);
+      }
+    }
+  }
+
+  void replace_blocks(Tape& out, const BodyStorage& body, const Name& type, ValueRef objects,
+                      const std::source_location& where) {
+    if (!objects.is_list() || !objects.empty() ||
+        !attributes_of(body.block())[type.view()].is_attribute_today())
+      return append_replaced(out, body.row(), body.items(), type.view(), objects);
+    // Without the empty list, the provider would keep the old rules.
+    BodyStorage empty(body.row());
+    set_from_data(empty, type, objects, where);
+    const BlockRef first = body.first_block(type.view());
+    for (const ItemRef item : body.items()) {
+      if (item == first) out.append(empty.items());
+      if (!is_block_of(item, type.view())) out.append(item);
+    }
+  }
+
+  void append_for_argument(Tape& out, const grammar::BlockType& row, const CommentedItem& old,
+                           ValueRef objects) {
+    Tape blocks;
+    BlocksOfValue(blocks, no_location, JsonComments::attach).append(row, old);
+    const std::size_t start = out.size();
+    append_replaced(out, row, blocks.items(), old.item.name(), objects);
+    for (const BlockRef block : out.items(start).blocks())
+      TapeBuilder(out).set_in_array(out.offset_of(block), objects.is_list());
+  }
+
+  /// Appends `items` with `objects` in place of the blocks of `type`. An object that continues a
+  /// block takes its place, so a heading between two blocks stays between them.
+  void append_replaced(Tape& out, const grammar::BlockType& row, Items items, std::string_view type,
+                       ValueRef objects) {
+    BodyStorage fresh(row);
+    nest_objects(fresh, Name(type), {}, data_, objects, no_location);
+    const PlainArray<BlockRef> old = blocks_among(items, type);
+    const PlainArray<BlockRef> now = blocks_among(fresh.items(), type);
+    StringArena strings;
+    const PlainArray<std::size_t> pairs =
+        predecessors(keys_of(old, strings), keys_of(now, strings), /*pairs_by_index=*/true);
+    auto object = objects.elements_or_self().begin();
+    std::size_t passed = 0;
+    std::size_t next = 0;
+    for (const ItemRef item : items) {
+      if (!is_block_of(item, type)) {
+        out.append(item);
+        continue;
+      }
+      ++passed;
+      for (; next < now.size(); ++next, ++object) {
+        if (pairs[next] == no_predecessor) {
+          out.append(now[next]);
+        } else if (pairs[next] < passed) {
+          append_continued(out, old[pairs[next]], now[next], *object);
+        } else {
+          break;
+        }
+      }
+    }
+  }
+
+  static PlainArray<BlockRef> blocks_among(Items items, std::string_view type) {
+    PlainArray<BlockRef> blocks;
+    for (const BlockRef block : items.blocks())
+      if (block.type() == type) blocks.push_back(block);
+    return blocks;
+  }
+
+  static PlainArray<std::string_view> keys_of(const PlainArray<BlockRef>& blocks,
+                                              StringArena& strings) {
+    PlainArray<std::string_view> keys;
+    for (const BlockRef block : blocks) keys.push_back(strings.keep(content_key(block.items())));
+    return keys;
+  }
+
+  /// Appends the block `now`, which was made from `object`, with the comments of `old`.
+  void append_continued(Tape& out, BlockRef old, BlockRef now, ValueRef object) {
+    OldItems older(old.items(), now.items());
+    const std::size_t at = TapeBuilder(out).open_like(now);
+    append_own_comments(out, old, now, Attachment::block);
+    append_own_comments(out, old, now, Attachment::opening_brace);
+    auto member = object.members().begin();
+    for (Items rest = now.items(); !rest.empty();) {
+      const CommentedItem next = take_item(rest);
+      if (is_comment_on(next.item, Attachment::none)) out.append(next.item);
+      if (!next.item.as_argument()) continue;
+      while ((*member).key.text() != next.item.name()) ++member;
+      append_member(out, now.row(), older.named(next.item.name()), next, (*member).value);
+    }
+    out.append(older.last_comments());
+    append_own_comments(out, old, now, Attachment::closing_brace);
+    TapeBuilder(out).close_block(at);
+  }
+
+  /// A comment in the data replaces the old comment in the same place.
+  static void append_own_comments(Tape& out, BlockRef old, BlockRef now, Attachment place) {
+    const std::size_t start = out.size();
+    for (const BlockRef block : {now, old}) {
+      if (out.size() != start) return;
+      for (const CommentRef comment : block.items().comments())
+        if (comment.attachment() == place) out.append(comment);
+    }
+  }
+
+  /// Appends the argument `now`, whose value is `value`, in place of the items `old` of its name.
+  void append_member(Tape& out, const grammar::BlockType& row, Items old, const CommentedItem& now,
+                     ValueRef value) {
+    const BlockRef nested = old.block(now.item.name());
+    if (nested && nested.label_count() == 0 && likeness_of(value) != BlockLikeness::impossible &&
+        may_be_blocks(value, 1) && !has_comment_member(value))
+      return append_replaced(out, row, old, now.item.name(), value);
+    CommentedItem before;
+    while (!old.empty()) {
+      const CommentedItem next = take_item(old);
+      if (next.item.as_comment()) out.append(next.item);
+      if (next.item.as_argument()) before = next;
+    }
+    const ArgumentRef argument = before.item.as_argument();
+    if (!argument) return out.append(now.items);
+    if (may_be_blocks(value, 1) && hides_comments(row, argument, value))
+      return append_for_argument(out, row, before, value);
+    append_with_older(out, now,
+                      comments_of(before).moved_to(argument.value(), argument.value(),
+                                                   now.item.as_argument().value()));
+  }
+
+  const StoredValue& data_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
