@@ -140,8 +140,8 @@ class HclEditor {
 
   /// Returns the line that will follow those inserted at `at`, once the removed ones are gone.
   [[nodiscard]] std::string_view line_kept_from(std::size_t at) const {
-    for (auto run = removed_.find(at); run != removed_.end(); run = removed_.find(at))
-      at = run->second;
+    if (auto next = removed_.upper_bound(at); next != removed_.begin())
+      at = (std::max)(at, take_joined_runs(--next).end);
     std::string_view rest = text_.substr(at);
     return without_outer_space(take_line(rest));
   }
@@ -222,14 +222,18 @@ class HclEditor {
     return std::string_view("{[(").find(line.back()) == npos ? equals - 1 : npos;
   }
 
-  /// Joins the runs that only blank lines separate, and removes them.
+  /// Joins the run at `next` with the later ones that only blank lines separate from it, and moves
+  /// `next` past them.
+  TextSpan take_joined_runs(Runs::const_iterator& next) const {
+    TextSpan run{next->first, next->second};
+    for (; next != removed_.end() && next->first <= text_.find_first_not_of(space, run.end); ++next)
+      run.end = (std::max)(run.end, next->second);
+    return run;
+  }
+
   void apply_removals() {
-    for (auto next = removed_.begin(); next != removed_.end();) {
-      TextSpan run{next->first, next->second};
-      for (; next != removed_.end() && next->first <= text_.find_first_not_of(space, run.end);
-           ++next)
-        run.end = (std::max)(run.end, next->second);
-      run = with_spare_blank_lines(run);
+    for (auto next = removed_.cbegin(); next != removed_.cend();) {
+      const TextSpan run = with_spare_blank_lines(take_joined_runs(next));
       changes_.replace(run.begin, run.end, {});
     }
   }
