@@ -240,10 +240,12 @@ class HclEditor {
 
   /// Extends a removed run over the blank lines that would no longer separate anything.
   [[nodiscard]] TextSpan with_spare_blank_lines(TextSpan run) const {
-    const std::size_t before = text_.substr(0, run.begin).find_last_not_of(space);
+    const std::size_t start = text::byte_order_mark_length(text_);
+    std::size_t before = text_.substr(0, run.begin).find_last_not_of(space);
+    if (before < start) before = npos;
     const std::size_t after = text_.find_first_not_of(space, run.end);
     const std::size_t first =
-        before == npos ? 0 : (std::min)(run.begin - 1, text_.find('\n', before)) + 1;
+        before == npos ? start : (std::min)(run.begin - 1, text_.find('\n', before)) + 1;
     const std::size_t last = after == npos ? text_.size() : line_begin(after);
     const auto has_insertion = [this](std::size_t from, std::size_t to) {
       const auto found = insertions_.lower_bound(from);
