@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/document/tape/cursor.hpp>
 #include <tfpp/impl/language/hcl/text.hpp>
 
@@ -18,32 +19,25 @@ inline bool opens_block(std::string_view line) noexcept {
 }
 
 /// Counts how a text in native syntax sets off its nested blocks, so that a new one can do the
-/// same.
+/// same. If nothing is counted, each block gets its blank line.
 class BlockSpacing {
  public:
-  /// Counts nothing, so each block gets its blank line.
-  BlockSpacing() = default;
-
-  /// @param text the inside of a block, or a file
-  explicit BlockSpacing(std::string_view text) {
-    std::string_view previous;
-    bool follows_blank_line = false;
-    while (!text.empty()) {
-      const std::string_view indented = take_line(text);
-      const std::string_view line = without_outer_space(indented);
-      if (line.empty()) {
-        follows_blank_line = true;
-        continue;
+  /// Counts the blocks among `items`, and those inside them.
+  /// @param span_of returns where an item is in `text`, without its comments
+  void count(std::string_view text, Items items, FunctionRef<TextSpan(ItemRef)> span_of) {
+    ItemRef previous;
+    for (const ItemRef item : items) {
+      if (item.as_comment()) continue;
+      if (const BlockRef block = item.as_block()) {
+        count(text, block.items(), span_of);
+        if (previous) {
+          Count& own = previous.as_block() ? after_block_ : after_argument_;
+          ++own.all;
+          if (!has_blank_line(TextSpan{span_of(previous).end, span_of(item).begin}.in(text)))
+            ++own.touching;
+        }
       }
-      if (line.starts_with('#') || line.starts_with("//")) continue;
-      const bool is_nested = indented[0] == ' ' || indented[0] == '\t';
-      if (is_nested && opens_block(line) && !previous.empty() && !previous.ends_with('{')) {
-        Count& count = previous == "}" ? after_block_ : after_argument_;
-        ++count.all;
-        if (!follows_blank_line) ++count.touching;
-      }
-      previous = line;
-      follows_blank_line = false;
+      previous = item;
     }
   }
 
@@ -57,8 +51,8 @@ class BlockSpacing {
   [[nodiscard]] bool separates(Tag above, Tag below) const noexcept {
     if (above == Tag::comment || below == Tag::comment) return true;
     if (above == Tag::argument && below == Tag::argument) return false;
-    const Count& count = above == below ? after_block_ : after_argument_;
-    return 2 * count.touching <= count.all;
+    const Count& own = above == below ? after_block_ : after_argument_;
+    return 2 * own.touching <= own.all;
   }
 
  private:
@@ -67,6 +61,14 @@ class BlockSpacing {
     /// Those without a blank line above them.
     std::size_t touching = 0;
   };
+
+  /// @param gap the text between two items, which starts and ends within their lines
+  static bool has_blank_line(std::string_view gap) noexcept {
+    take_line(gap);
+    while (has_line_break(gap))
+      if (without_outer_space(take_line(gap)).empty()) return true;
+    return false;
+  }
 
   Count after_block_{};
   Count after_argument_{};

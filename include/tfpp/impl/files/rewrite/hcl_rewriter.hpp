@@ -73,6 +73,8 @@ class HclRewriter {
     ItemList after{};
     /// The changed block, or null for the file.
     BlockRef block{};
+    /// The body of the old block.
+    Items old_items{};
     HclCommentRewriter::Anchors anchors{};
     /// Where a first item goes.
     std::size_t start = 0;
@@ -308,7 +310,7 @@ class HclRewriter {
     }
     if (!parent) after = with_data_as_blocks(before, after);
     const HclPlace own = place(before);
-    BodyPair body{.before = list_of(before.items()), .block = after};
+    BodyPair body{.before = list_of(before.items()), .block = after, .old_items = before.items()};
     body.after = changed_items(after, body.before);
     writer_.enter(parent, editor_.indentation(own.whole.begin).size());
     if (!editor_.ends_line(own.core.begin + 1) && !fits_on_its_line(body)) {
@@ -404,8 +406,14 @@ class HclRewriter {
   /// The body's own blocks decide, or else those of the file.
   BlockSpacing spacing_of(const BodyPair& body) {
     if (!body.block) return {};
-    if (!file_spacing_) file_spacing_.emplace(editor_.text());
-    BlockSpacing spacing(body.anchors.brackets.in(editor_.text()));
+    const auto whole = [this](ItemRef item) { return place(item).whole; };
+    if (!file_spacing_) {
+      file_spacing_.emplace();
+      for (const BlockRef block : before_.document.tape().items().blocks())
+        file_spacing_->count(editor_.text(), block.items(), whole);
+    }
+    BlockSpacing spacing;
+    spacing.count(editor_.text(), body.old_items, whole);
     spacing.fall_back_on(*file_spacing_);
     return spacing;
   }
