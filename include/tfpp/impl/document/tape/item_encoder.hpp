@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <cstring>
 #include <source_location>
+#include <string>
 #include <string_view>
 
 /// Encodes comments and the heads of arguments and blocks as tape nodes. Nothing is validated here.
@@ -91,14 +92,31 @@ inline void append_block_head(Tape& tape, const grammar::BlockType& row, const t
   }
 }
 
-/// Appends a comment that holds text.
+/// Returns `text` without the carriage returns at the ends of its lines, which a comment in native
+/// syntax cannot hold.
+TFPP_COLD inline std::string with_plain_line_ends(std::string_view text) {
+  std::string out;
+  for (std::size_t i = 0; i <= text.size(); ++i) {
+    const bool ends_line = i == text.size() || text[i] == '\n';
+    while (ends_line && !out.empty() && out.back() == '\r') out.pop_back();
+    if (i != text.size()) out += text[i];
+  }
+  return out;
+}
+
+/// Appends a program's comment on a block.
 /// @throws Error if `text` is not valid UTF-8.
 inline void append_comment(Tape& tape, std::string_view text) {
+  std::string lines;
+  if (text.find('\r') != std::string_view::npos) text = lines = with_plain_line_ends(text);
   tape.append_scanned<text::json_escape>(Node{Tag::comment, 0, 0, node_size(text.size())}, text);
 }
 /// Appends a comment with an attachment. For `position`, see `CommentRef::elements_before`.
 inline void append_comment(Tape& tape, std::string_view text, Attachment attachment,
                            CommentOrigin origin = {}, std::size_t position = 0) {
+  std::string lines;
+  if (origin.kind == CommentOrigin::program && text.find('\r') != std::string_view::npos)
+    text = lines = with_plain_line_ends(text);
   const std::size_t at = tape.size();
   const auto flags = static_cast<std::uint8_t>(attachment);
   tape.append_scanned<text::json_escape>(
