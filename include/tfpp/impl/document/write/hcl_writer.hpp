@@ -60,8 +60,16 @@ class HclWriter {
   /// Takes a copy, because nested bodies grow `entries_`.
   void write_entry(Entry entry, std::size_t width);
 
-  /// Puts detached comments first, then arguments, and then blocks.
-  void reorder(std::size_t first);
+  /// Sorts the entries from `first` on: the comments that stand alone, the arguments, the blocks.
+  void sort_entries(std::size_t first);
+
+  /// The parts of a body in `Order::canonical`.
+  enum class Section : std::uint8_t { meta_arguments, arguments, blocks };
+  [[nodiscard]] Section section_of(const Entry& entry) const;
+  /// Returns the section of the comment that stands alone above the entry `next`.
+  /// @param follows_argument whether an ordinary argument precedes the comment
+  [[nodiscard]] Section section_of_heading(std::size_t next, bool follows_argument) const;
+  void put_in_canonical_order(std::size_t first);
 
   const WriteOptions& options_;
   HclValueWriter hcl_;

@@ -90,7 +90,8 @@ TFPP_INLINE bool HclWriter::write_items(Items items, CommentRef* closing) {
   const std::size_t first = entries_.size();
   push_entries(items, closing);
   const std::size_t last = entries_.size();
-  if (options_.order != Order::insertion) reorder(first);
+  if (options_.order == Order::sorted) sort_entries(first);
+  if (options_.order == Order::canonical) put_in_canonical_order(first);
   std::size_t width = 0;
   for (std::size_t i = first, aligned = first; i != last; ++i) {
     const Entry& entry = entries_[i];
@@ -183,12 +184,9 @@ TFPP_NOINLINE TFPP_INLINE void HclWriter::write_entry(Entry entry, std::size_t w
   hcl_.write_argument({entry.items, entry.item}, width);
 }
 
-TFPP_INLINE void HclWriter::reorder(std::size_t first) {
+TFPP_INLINE void HclWriter::sort_entries(std::size_t first) {
   PlainArray<Entry> own;
   own.append(entries_.data() + first, entries_.size() - first);
-  const auto is_meta = [this](const Entry& entry) {
-    return hcl_.block() && grammar::find_argument(hcl_.block().row(), entry.item.name()) != nullptr;
-  };
   const NameNumbers generated = generated_types(hcl_.block() ? hcl_.block().items() : Items());
   const auto key_of = [&](const Entry& entry) {
     std::string key;
@@ -196,12 +194,47 @@ TFPP_INLINE void HclWriter::reorder(std::size_t first) {
     return key;
   };
   sort(own, [&](const Entry& a, const Entry& b) {
-    if (options_.order == Order::sorted && a.tag == Tag::block && b.tag == Tag::block)
-      return key_of(a) < key_of(b);
-    if (a.tag != Tag::argument || b.tag != Tag::argument) return a.tag < b.tag;
-    return options_.order == Order::sorted ? a.item.name() < b.item.name()
-                                           : is_meta(a) && !is_meta(b);
+    if (a.tag != b.tag) return a.tag < b.tag;
+    return a.tag == Tag::block ? key_of(a) < key_of(b) : a.item.name() < b.item.name();
   });
+  entries_.truncate(first);
+  entries_.append(own.data(), own.size());
+}
+
+TFPP_INLINE HclWriter::Section HclWriter::section_of(const Entry& entry) const {
+  if (entry.tag == Tag::block) return Section::blocks;
+  const BlockRef block = hcl_.block();
+  const bool is_meta = block && grammar::find_argument(block.row(), entry.item.name()) != nullptr;
+  return is_meta ? Section::meta_arguments : Section::arguments;
+}
+
+TFPP_INLINE HclWriter::Section HclWriter::section_of_heading(std::size_t next,
+                                                             bool follows_argument) const {
+  if (next == entries_.size()) return Section::blocks;
+  const Section section = section_of(entries_[next]);
+  if (section != Section::meta_arguments || !follows_argument) return section;
+  // The meta-argument moves up, so the heading must stay with the rest of its group.
+  for (; next != entries_.size() && entries_[next].tag != Tag::comment; ++next)
+    if (section_of(entries_[next]) == Section::arguments) return Section::arguments;
+  return section;
+}
+
+TFPP_INLINE void HclWriter::put_in_canonical_order(std::size_t first) {
+  PlainArray<Entry> own;
+  own.append(entries_.data() + first, entries_.size() - first);
+  PlainArray<Section> sections;
+  bool follows_argument = false;
+  for (std::size_t i = 0; i <= own.size(); ++i) {
+    if (i != own.size() && own[i].tag == Tag::comment) continue;
+    if (sections.size() != i) {
+      const Section section = section_of_heading(first + i, follows_argument);
+      while (sections.size() != i) sections.push_back(section);
+    }
+    if (i == own.size()) break;
+    sections.push_back(section_of(own[i]));
+    if (sections.back() == Section::arguments) follows_argument = true;
+  }
+  own = sorted_copy(own, [&](std::size_t a, std::size_t b) { return sections[a] < sections[b]; });
   entries_.truncate(first);
   entries_.append(own.data(), own.size());
 }
