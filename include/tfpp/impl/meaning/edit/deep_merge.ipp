@@ -11,15 +11,34 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+/// Returns a value as an expression. JSON loads `"${f(x)}"` as a template, but Terraform reads a
+/// single interpolation as the expression inside it, so this returns `f(x)`.
+inline Expr unwrapped(const ValueReader& value) {
+  Expr whole = value.as_expr();
+  if (!whole.view().is_template) return whole;
+  const ParsedSyntax parsed = parse_template(whole.view().text);
+  if (!parsed.ok() || !parsed.tree().root().has(enclosed)) return whole;
+  std::string_view inner = whole.view().text.substr(2);
+  inner.remove_suffix(inner.ends_with("~}") ? 2 : 1);
+  if (inner.starts_with('~')) inner.remove_prefix(1);
+  inner = without_outer_space(inner);
+  text::ShortText out;
+  out += is_self_contained(inner) ? std::string(inner) : joined({"(\n", inner, "\n)"});
+  return Expr::from_native(std::move(out), operand_precedence(parsed.tree().root()));
+}
+
 /// Returns whether a value is an expression whose result might be an object.
 inline bool may_yield_object(const ValueReader& value) {
-  if (!value.is_expr() || value.as_expr().view().is_template) return false;
-  const ParsedSyntax parsed = parse_expression(value.as_expr().view().text);
+  if (!value.is_expr()) return false;
+  const Expr expression = unwrapped(value);
+  if (expression.view().is_template) return false;
+  const ParsedSyntax parsed = parse_expression(expression.view().text);
   if (!parsed.ok()) return true;
   using enum SyntaxKind;
   const SyntaxKind kind = parsed.tree().root().kind();
@@ -131,10 +150,13 @@ inline Value merge_expressions(const Expr& before, const Expr& added) {
 inline Value deep_merge(const ValueReader& before, const ValueReader& added) {
   if (before.is_object() && added.is_object()) return merged_members(before, added, nullptr);
   if (before.is_object() && may_yield_object(added))
-    return merge_expression(before, added.as_expr(), added.as_expr());
+    return merge_expression(before, unwrapped(added), unwrapped(added));
   if (!may_yield_object(before)) return added.to_value();
-  if (added.is_object()) return merge_into_expression(before.as_expr(), added);
-  const bool is_merged = added.is_expr() && MergeCall(before.as_expr()).ends_with(added.as_expr());
+  if (added.is_object() && is_marked_empty(before) && before.as_expr().view().is_template)
+    return with_mark(Object(added));
+  if (added.is_object()) return merge_into_expression(unwrapped(before), added);
+  const bool is_merged =
+      added.is_expr() && MergeCall(unwrapped(before)).ends_with(unwrapped(added));
   return is_merged ? before.to_value() : added.to_value();
 }
 
@@ -145,17 +167,17 @@ TFPP_INLINE void merge_into(BodyStore& body, const Name& name, const ValueView& 
   const ValueReader before = body.get(name.view());
   for (const ValueReader& side : {before, added}) {
     if (side.is_null() || side.is_object() || may_yield_object(side)) continue;
-    const bool is_text = side.is_expr() && side.as_expr().view().is_template;
+    const bool is_text = side.is_expr() && unwrapped(side).view().is_template;
     if (side.is_expr() && !is_text)
       fail({body.describe(), ", ", name.view(), ": cannot merge ",
-            excerpt(side.as_expr().view().text, 0), "; expected an object"});
+            excerpt(unwrapped(side).view().text, 0), "; expected an object"});
     fail({body.describe(), ", ", name.view(), ": cannot merge ",
           is_text ? "a string" : name_of(side.kind()), "; expected an object"});
   }
   if (added.is_null()) return;
   reject_nested(body, name.view(), "merge");
   const bool are_expressions = before.is_expr() && added.is_expr();
-  body.set(name, are_expressions ? merge_expressions(before.as_expr(), added.as_expr())
+  body.set(name, are_expressions ? merge_expressions(unwrapped(before), unwrapped(added))
                                  : deep_merge(before, added));
   body.take_comments(name, stored);
 }
