@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/blocks/lifecycle.hpp>
 #include <tfpp/blocks/meta_arguments.hpp>
 #include <tfpp/impl/document/blocks/replacement.hpp>
 
@@ -112,6 +113,14 @@ class Module : public FluentBody<Module>,  // Write ::Module for a type of your 
     detail::set_entry(*this, "providers", in_child, detail::provider_reference(in_caller).text());
     return *this;
   }
+
+  /// Adds the `lifecycle` block. A module call accepts only `enabled` there, and only in OpenTofu
+  /// 1.11 and later.
+  ///
+  ///     .lifecycle(Lifecycle().enabled(var("on")))  // "lifecycle": {"enabled": "${var.on}"}
+  ///
+  /// @throws Error if there is already a `lifecycle` block, or if it has another setting.
+  Module& lifecycle(const Lifecycle& settings) TFPP_LIFETIMEBOUND { return block(settings); }
 
   /// Adds the escape block `_`, whose arguments are always input variables. `set` is enough for
   /// today's Terraform, which does not let a variable have the name of a meta-argument.
