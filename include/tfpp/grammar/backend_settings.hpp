@@ -137,6 +137,11 @@ constexpr std::string_view settings_of_backend(std::string_view type) noexcept {
   return {};
 }
 
+/// Internal. Returns whether a backend is known to take `name` as an argument, and not as a block.
+constexpr bool is_backend_argument(std::string_view type, std::string_view name) noexcept {
+  return has_word(settings_of_backend(type), name) && !has_built_in_block(type, name);
+}
+
 /// Internal. The settings that the `s3` backend has only before `nested_role_since`.
 inline constexpr std::string_view flat_role_settings =
     "assume_role_duration_seconds assume_role_policy assume_role_policy_arns assume_role_tags "

@@ -67,8 +67,7 @@ class BackendSettingCheck : public RuleCheck {
         });
     const std::string_view type = backend.label(0);
     for (const BlockView& nested : backend.blocks()) {
-      if (grammar::has_word(grammar::settings_of_backend(type), nested.type()) &&
-          !grammar::has_built_in_block(type, nested.type()))
+      if (grammar::is_backend_argument(type, nested.type()))
         warn(type,
              joined({"takes ", nested.type(),
                      " as an argument, so native syntax refuses a block. Write ", nested.type(),

@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/write/assumed_blocks.hpp>
+#include <tfpp/impl/document/write/backend_arguments.hpp>
 #include <tfpp/impl/document/write/block_check.hpp>
 #include <tfpp/impl/document/write/data_blocks.hpp>
 #include <tfpp/impl/document/write/hcl_writer.hpp>
@@ -62,6 +63,7 @@ TFPP_INLINE void HclWriter::write_block(BlockRef block) {
   if (block.label_count() == 2)
     block = DataBlocks(Syntax::native, JsonComments::attach)
                 .apply(block, attributes_(block), with_blocks);
+  if (block.label_count() == 1 && outer) block = with_backend_arguments(block, with_blocks);
   if (!options_.override_file) check_finished(block, outer, around_);
   Items items = block.items();
   for (; !items.empty() && is_comment_on(items.front(), Attachment::block);

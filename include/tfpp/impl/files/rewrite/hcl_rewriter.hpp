@@ -4,6 +4,7 @@
 #include <tfpp/impl/document/model/argument_comments.hpp>
 #include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/write/assumed_blocks.hpp>
+#include <tfpp/impl/document/write/backend_arguments.hpp>
 #include <tfpp/impl/document/write/data_blocks.hpp>
 #include <tfpp/impl/document/write/hcl_writer.hpp>
 #include <tfpp/impl/document/write/key_of_block.hpp>
@@ -309,6 +310,8 @@ class HclRewriter {
       if (lists.has_changed()) after = copy;
     }
     if (!parent) after = with_data_as_blocks(before, after);
+    if (parent && after.label_count() == 1)
+      after = with_backend_arguments(after, respelled_.emplace_back());
     const HclPlace own = place(before);
     BodyPair body{.before = list_of(before.items()), .block = after, .old_items = before.items()};
     body.after = changed_items(after, body.before);
