@@ -162,6 +162,30 @@ BOOST_AUTO_TEST_CASE(an_offline_plan_with_mocks_fails_if_the_test_does, *needs_p
   BOOST_TEST(verdicts.size() == 2U);
 }
 
+BOOST_AUTO_TEST_CASE(ignore_changes_needs_brackets_for_the_key_of_a_map, *needs_providers()) {
+  const auto name = Variable("name").default_value("first");
+  const auto pet = [&](const char* label, const char* entry) {
+    return Resource("random_pet", label)
+        .set("keepers", {{"Name", name}})
+        .lifecycle(Lifecycle().ignore_changes({entry}));
+  };
+  Document doc;
+  doc.add(name, pet("brackets", R"(keepers["Name"])"), pet("dot", "keepers.Name"));
+  const TemporaryDirectory folder;
+  const WorkingDirectory directory = initialized(folder.path(), doc);
+  BOOST_TEST_REQUIRE(directory.apply({.run = without_settings()}).ok);
+
+  const Plan plan = directory.plan({.variables = {{"name", "second"}}, .run = without_settings()});
+  BOOST_TEST_REQUIRE((plan.find("random_pet.dot") != nullptr), plan.diagnostics.text());
+  BOOST_TEST((plan.find("random_pet.dot")->action == ChangeAction::replace));
+  BOOST_TEST((plan.find("random_pet.brackets")->action == ChangeAction::no_op));
+
+  const Schemas schemas = directory.schemas(without_settings());
+  const Diagnostics found = check(doc, {.schemas = &schemas, .lint = true});
+  BOOST_TEST_REQUIRE(found.size() == 1U, found.text());
+  BOOST_TEST(found[0].address == "random_pet.dot");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace terraform_real_providers_tests

@@ -146,7 +146,9 @@ class Lifecycle : public FluentBody<Lifecycle>, public WithPreconditions<Lifecyc
   /// Sets the attributes whose changes Terraform ignores, as traversals relative to the resource.
   /// A second call replaces them; lint reports a loss as `discarded-elements`.
   ///
-  ///     .ignore_changes({"ami", "tags.Name"})  // "ignore_changes": ["ami", "tags.Name"]
+  ///     .ignore_changes({"ami", R"(tags["Name"])"})  // ignore_changes = [ami, tags["Name"]]
+  ///
+  /// Write the key of a map in brackets. Terraform accepts `tags.Name`, but skips that entry.
   ///
   /// @throws Error if an element is not a traversal.
   Lifecycle& ignore_changes(std::initializer_list<ValueView> attributes,

@@ -12,6 +12,7 @@
 #include <tfpp/impl/check/rules/conditions.hpp>
 #include <tfpp/impl/check/rules/cycles.hpp>
 #include <tfpp/impl/check/rules/deprecations.hpp>
+#include <tfpp/impl/check/rules/dotted_map_keys.hpp>
 #include <tfpp/impl/check/rules/encryption.hpp>
 #include <tfpp/impl/check/rules/evaluation.hpp>
 #include <tfpp/impl/check/rules/features.hpp>
@@ -79,6 +80,7 @@ inline RuleSet built_in_rules(const RuleContext& context, bool lint) {
     set.add<BackendSettingCheck>();
     set.add<LikelyMistakeCheck>();
     set.add<ComputedKeyCheck>();
+    set.add<DottedMapKeyCheck>();
     set.add<IgnoredInputCheck>();
     set.add<UnusedCheck>();
   }

@@ -22,6 +22,11 @@ constexpr bool usually_names_map(std::string_view name) {
       "annotations data keepers labels parameters tags triggers variables vars", name);
 }
 
+/// Of the names above, those that are maps in nearly every provider.
+constexpr bool names_tags_or_labels(std::string_view name) noexcept {
+  return name == "tags" || name == "labels";
+}
+
 /// The plugin SDK itself adds this block, so no provider fills it in.
 inline constexpr std::string_view timeouts_block_name = "timeouts";
 
