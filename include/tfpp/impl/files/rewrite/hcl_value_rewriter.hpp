@@ -56,6 +56,16 @@ class HclValueRewriter {
     std::unordered_map<NodeRef, HclCommentLines, NodeHash> lines{};
 
     [[nodiscard]] bool are_inside(ValueRef item) const { return all.are_inside(root, item); }
+
+    /// Appends the lines on `item`, or those inside it if it has none of its own.
+    void append_text(std::string& out, ValueRef item) const {
+      const auto own = lines.find(item);
+      if (own != lines.end() && !own->second.empty()) {
+        for (const HclCommentLine& line : own->second) out += line.text;
+      } else if (are_inside(item)) {
+        for (const ValueRef part : item.parts()) append_text(out, part);
+      }
+    }
   };
 
   Comments read_comments(const CommentedItem& argument,
@@ -254,11 +264,24 @@ class HclValueRewriter {
     editor_.insert_lines(editor_.next_line(span.end), ",\n", editor_.indentation(span.begin));
   }
 
-  static Pairs pair_elements(ValueRef before, ValueRef after, grammar::Reading reading) {
-    return pair_values(
-        {before.elements().begin(), before.elements().end()},
-        {after.elements().begin(), after.elements().end()},
-        [&](ValueRef a, ValueRef b) { return is_same(a, b, element_reading(reading)); });
+  /// Comments distinguish elements with equal values. If only one old element has a comment, the
+  /// new element with that comment continues it, whatever its value is.
+  Pairs pair_elements(const Elements& old, const Elements& now, grammar::Reading reading) const {
+    std::vector<std::string> old_texts;
+    std::vector<std::string> new_texts;
+    for (const Element& each : old) old_.append_text(old_texts.emplace_back(), each.value);
+    for (const Element& each : now) now_.append_text(new_texts.emplace_back(), each.value);
+    std::unordered_map<std::string_view, std::size_t> uses;
+    for (const std::string& text : old_texts) ++uses[text];
+    const auto are_same = [&](std::size_t i, std::size_t j) {
+      if (old_texts[i] != new_texts[j]) return false;
+      if (!old_texts[i].empty() && uses[old_texts[i]] == 1) return true;
+      return is_same(old[i].value, now[j].value, element_reading(reading));
+    };
+    return pair_by_likeness(
+        {old.size(), now.size(), are_same,
+         [&](std::size_t i, WordHashes& traits) { describe(traits, {}, old[i].value); },
+         [&](std::size_t j, WordHashes& traits) { describe(traits, {}, now[j].value); }});
   }
 
   /// The text owns the order of members, so none moves.
@@ -331,7 +354,7 @@ class HclValueRewriter {
     if (old.empty() && now.empty()) return has_room_for_own_comments(before, after);
     if (old.empty() || now.empty() || place(old[0].first).at == own.at) return false;
     Pairs pairs =
-        before.is_list() ? pair_elements(before, after, reading) : pair_members(old, now, reading);
+        before.is_list() ? pair_elements(old, now, reading) : pair_members(old, now, reading);
     Matches& matches = pairs.in_order;
     match_renamed_keys(old, now, matches);
     if (starts_loop(now[0], reading)) return false;
