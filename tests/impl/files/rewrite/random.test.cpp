@@ -3,6 +3,7 @@
 // files. TFPP_TEST_ROUNDS multiplies the number of changes; TFPP_TEST_SEED reproduces a run.
 #include "support/edited_text.hpp"
 #include "support/hostile_text.hpp"
+#include <tfpp/compare.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/files/json/layout.hpp>
 #include <tfpp/rewrite.hpp>
@@ -200,9 +201,9 @@ void take_comments(boost::json::value& value, std::vector<std::string>& comments
 }
 
 /// Returns whether the documents are the same except for the order of arguments, block groups and
-/// comments.
+/// comments. `rewrite` also keeps the text's own spelling of a value, such as `"${~ 1 ~}"` for 1.
 bool means_same(const Document& a, const Document& b) {
-  if (is_same(a, b)) return true;
+  if (is_same(a, b) || a == b) return true;
   const auto sorted = [](const Document& document, std::vector<std::string>& comments) {
     boost::json::value json = boost::json::parse(to_json(document, {.order = Order::sorted}));
     take_comments(json, comments);
@@ -222,6 +223,14 @@ BOOST_AUTO_TEST_CASE(reproduces_unchanged_files_byte_for_byte) {
     BOOST_TEST((to_json(*loaded, {.layout = Layout::as_loaded}) == file.text), file.path);
     BOOST_TEST((rewrite(file.text, *loaded, {.name = file.path}) == file.text), file.path);
   }
+}
+
+BOOST_AUTO_TEST_CASE(keeps_another_spelling_of_an_unchanged_value) {
+  const std::string text = R"({"output":{"o":{"value":"${~ 1 ~}"}}})";
+  const Document plain = *load(R"({"output":{"o":{"value":1}}})");
+  BOOST_TEST(rewrite(text, plain) == text);
+  BOOST_TEST(means_same(*load(text), plain));
+  BOOST_TEST(!means_same(*load(text), *load(R"({"output":{"o":{"value":2}}})")));
 }
 
 BOOST_AUTO_TEST_CASE(one_change_touches_only_its_own_lines, *tfpp_test::random_test()) {
