@@ -6,6 +6,7 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <cstddef>
 #include <ostream>
 #include <sstream>
 #include <string>
@@ -21,6 +22,32 @@ std::string printed(const T& value) {
   stream << value;
   return text.str();
 }
+
+namespace with_plain_operator {
+std::ostream& operator<<(std::ostream& stream, const BlockView& view) {
+  return stream << view.address();
+}
+std::string logged(const BlockView& view) {
+  std::ostringstream log;
+  log << view;
+  return log.str();
+}
+}  // namespace with_plain_operator
+
+namespace with_template {
+template <class Stream>
+Stream& operator<<(Stream& stream, const BlockView& view) {
+  stream.write(view.address().data(), std::ssize(view.address()));
+  return stream;
+}
+void log(std::ostream& stream, const BlockView& view) { stream << view; }
+}  // namespace with_template
+
+/// A stream that does not derive from `std::ostream`.
+struct Recorder {
+  std::string text{};
+  void write(const char* data, std::ptrdiff_t size) { text.append(data, data + size); }
+};
 
 BOOST_AUTO_TEST_SUITE(ostream_header)
 
@@ -65,6 +92,25 @@ BOOST_AUTO_TEST_CASE(lets_test_frameworks_print_operands) {
   BOOST_TEST(Body({{"a", 1}}) != Body());
   BOOST_TEST(Value(1).kind() == ValueKind::number);
   BOOST_TEST(Document().kind() == FileKind::configuration);
+}
+
+BOOST_AUTO_TEST_CASE(the_programs_own_operator_prints_a_view) {
+  const Document doc = Document().add(Resource("t", "db").set("password", "hunter2"));
+  BOOST_TEST(with_plain_operator::logged(doc.at("t.db")) == "t.db");
+  std::ostringstream log;
+  with_template::log(log, doc.at("t.db"));
+  BOOST_TEST(log.str() == "t.db");
+}
+
+BOOST_AUTO_TEST_CASE(prints_a_view_to_any_stream) {
+  const Document doc = Document().add(Resource("t", "a").set("size", 1));
+  std::ostringstream standard;
+  standard << doc.at("t.a") << BlockView();
+  Recorder other;
+  other << doc.at("t.a") << BlockView();
+  BOOST_TEST(standard.str() == printed(doc.at("t.a").copy<Resource>()) + "no block");
+  BOOST_TEST(other.text == standard.str());
+  BOOST_TEST((std::ostringstream() << BlockView()).str() == "no block");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

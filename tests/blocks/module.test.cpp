@@ -134,6 +134,13 @@ BOOST_AUTO_TEST_CASE(a_loop_passes_one_provider_at_a_time) {
              std::string::npos);
 }
 
+BOOST_AUTO_TEST_CASE(a_lifecycle_takes_only_enabled) {
+  BOOST_TEST(written(Module("m").lifecycle(Lifecycle().enabled(var("on")))) ==
+             R"({"module":{"m":{"lifecycle":{"enabled":"${var.on}"}}}})");
+  BOOST_TEST(rejects([] { return Module("m").lifecycle(Lifecycle().prevent_destroy()); },
+                     {"prevent_destroy"}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace blocks_module_tests

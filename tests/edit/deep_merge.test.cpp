@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/written.hpp"
 #include <tfpp/edit.hpp>
+#include <tfpp/load.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>
@@ -119,6 +120,34 @@ BOOST_AUTO_TEST_CASE(names_a_long_expression_instead_of_repeating_it) {
                           "] : merge(_base, { l = merge(try(_base.l, {}), { b = 2 }) })][0]");
   BOOST_TEST(merged_twice(expr(named), {{"c", 3}}).ends_with("{ b = 2 }), c = 3 })][0]"));
   BOOST_TEST(merged_twice(expr(base), {{"l", {{"b", expr("_base.x")}}}}).starts_with("merge("));
+}
+
+BOOST_AUTO_TEST_CASE(loaded_json_takes_the_same_expressions_as_hcl) {
+  const auto job = [](Document doc) {
+    doc.for_each<Resource>("*", [](Resource& block) { block.merge("tags", {{"Team", "shop"}}); });
+    return doc;
+  };
+  for (const std::string tags :
+       {"var.tags", "merge(var.tags, { a = 1 })", "lookup(var.all, \"a\")", "var.on ? var.a : {}",
+        "{ for k, v in var.a : k => v }", "merge(\n    var.tags, # shared\n    local.tags,\n  )"}) {
+    const Document hcl =
+        load("resource \"t\" \"a\" {\n  tags = " + tags + "\n}\n", {.name = "main.tf"}).value();
+    const std::string first = to_json(job(load(to_json(hcl)).value()));
+    BOOST_TEST(first == to_json(job(hcl)));
+    BOOST_TEST(to_json(job(load(first).value())) == first);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(only_a_single_interpolation_can_be_an_object) {
+  const auto merged_into = [](const std::string& json) {
+    Resource block =
+        load(R"({"resource":{"t":{"a":{"b":)" + json + "}}}}")->at("t.a").copy<Resource>();
+    return block.merge("b", {{"c", {{"d", 1}}}}).get("b").json();
+  };
+  BOOST_TEST(merged_into(R"("${~ f(1) ~}")") == merged_into(R"("${f(1)}")"));
+  BOOST_TEST(merged_into(R"({"c":"${f(1)}"})") == R"({"c":"${merge(f(1), { d = 1 })}"})");
+  for (const char* text : {R"("${f(1)}${f(2)}")", R"("a${f(1)}")", R"("${1 + 2}")"})
+    BOOST_TEST(rejects([&] { return merged_into(text); }, {"expected an object"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -206,6 +206,22 @@ BOOST_AUTO_TEST_CASE(only_a_single_nested_block_needs_no_index) {
   BOOST_TEST(items(web) == R"({"b":[{"c":{"d":2}},{"//":"a: why","a":4}]})");
 }
 
+BOOST_AUTO_TEST_CASE(a_key_with_dots_needs_brackets) {
+  const Object parameters{{"field.delim", ","}, {"a.b.c", {{"d", 1}}}};
+  Resource table = thing().set("parameters", parameters).block("serde", {{"in", parameters}});
+  const std::string before = items(table);
+  const auto message = [&](const char* path, std::optional<int> value = 1) {
+    return message_of([&] { table.set_in(path, value); });
+  };
+  BOOST_TEST(message("parameters.field.delim").ends_with(R"(as in parameters["field.delim"])"));
+  BOOST_TEST(message("parameters.field.delim", std::nullopt).ends_with(R"(["field.delim"])"));
+  BOOST_TEST(message("serde[0].in.a.b.c.d").ends_with(R"(as in serde[0].in["a.b.c"].d)"));
+  BOOST_TEST(items(table) == before);
+  BOOST_TEST(message(R"(parameters["field"].delim)") == "");
+  BOOST_TEST(message("parameters.field.delim", 2) == "");
+  BOOST_TEST(table.get("parameters")["field"]["delim"].as_int() == 2);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace edit_member_tests

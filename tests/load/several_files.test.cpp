@@ -191,6 +191,49 @@ resource "t_peering" "up" {
   }
 }
 
+BOOST_AUTO_TEST_CASE(an_assigned_terraform_block_leaves_the_settings_of_the_others) {
+  const auto versions = [](const char* version) { return Terraform().required_version(version); };
+  const std::string backend = "terraform {\n  backend \"local\" {}\n}\n";
+  const auto assigned = [&](Document doc, const Terraform& block) {
+    doc.add(file(backend)).edit<Terraform>("terraform", [&](Terraform& all) { all = block; });
+    return to_hcl(doc);
+  };
+  const std::string expected = "terraform {\n  required_version = \">= 1.9\"\n}\n\n" + backend;
+  BOOST_TEST(assigned(Document().add(versions(">= 1.5")), versions(">= 1.9")) == expected);
+  const Document older = file("terraform {\n  required_version = \">= 1.5\"\n}\n");
+  BOOST_TEST(assigned(older, file(expected).at("terraform").copy<Terraform>()) == expected);
+
+  Terraform of_earlier_edit;
+  Document other = file(expected);
+  other.edit<Terraform>("terraform",
+                        [&](Terraform& all) { of_earlier_edit = all.erase_blocks("backend"); });
+  BOOST_TEST(!says(to_hcl(other), {"backend"}));
+  BOOST_TEST(assigned(older, of_earlier_edit) == expected);
+}
+
+BOOST_AUTO_TEST_CASE(an_assigned_terraform_block_leaves_the_providers_of_the_others) {
+  Document doc;
+  doc.add(Terraform().required_version(">= 1.5"), Terraform()
+                                                      .required_provider("aws", {.version = "5"})
+                                                      .required_provider("tls", {.version = "4"}));
+  doc.edit<Terraform>("terraform", [](Terraform& all) {
+    all = Terraform().required_provider("aws", {.version = "6"});
+  });
+  const BlockView providers = doc.blocks("terraform").back().block("required_providers");
+  BOOST_TEST(providers.get("aws")["version"].as_string() == "6");
+  BOOST_TEST(providers.get("tls")["version"].as_string() == "4");
+}
+
+BOOST_AUTO_TEST_CASE(the_names_of_files_do_not_decide_which_comments_a_template_keeps) {
+  const auto rendered = [](const std::string& first, const std::string& second) {
+    Document model = file("variable \"a\" {}\n\n# The end of the first file.\n", first);
+    model.add(file("variable \"b\" {}\n", second));
+    return to_hcl(render_template(model, Object{{"a", 1}, {"b", 2}}));
+  };
+  BOOST_TEST(says(rendered("a.tf", "b.tf"), {"The end of the first file."}));
+  BOOST_TEST(rendered("main.tf", "main.tf") == rendered("a.tf", "b.tf"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace several_files_tests

@@ -11,6 +11,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include <future>
+#include <source_location>
 #include <string>
 
 namespace built_lint_tests {
@@ -160,7 +161,7 @@ BOOST_AUTO_TEST_CASE(reports_a_module_that_nothing_calls) {
   BOOST_TEST(found() == "");
 }
 
-BOOST_AUTO_TEST_CASE(a_call_is_recognized_by_its_name_or_else_by_its_line) {
+BOOST_AUTO_TEST_CASE(a_call_is_recognized_after_a_rename) {
   const auto net = LocalModule("net").add(Output("id").value(1));
   Root app("app");
   const auto call = [&](const char* name) { return app.call(name, net); };
@@ -170,6 +171,16 @@ BOOST_AUTO_TEST_CASE(a_call_is_recognized_by_its_name_or_else_by_its_line) {
   BOOST_TEST(found() == "");
   call("forgotten");
   BOOST_TEST(found() != "");
+}
+
+BOOST_AUTO_TEST_CASE(a_block_from_the_same_line_does_not_stand_in_for_a_forgotten_call) {
+  const auto net = LocalModule("net").add(Output("id").value(1));
+  Root app("app");
+  const auto where = std::source_location::current();
+  const Module forgotten = app.call("forgotten", net, where);
+  app.add(Module("plain", where).source("../net"));
+  BOOST_TEST(says(warnings(Project().add(app, net), rules::uncalled_module),
+                  {to_native(forgotten.ref())}));
 }
 
 BOOST_AUTO_TEST_CASE(a_former_name_in_a_scope_needs_inner_or_outer) {

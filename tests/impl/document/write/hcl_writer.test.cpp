@@ -2,6 +2,7 @@
 #include "support/scratch_directory.hpp"
 #include <tfpp/edit.hpp>
 #include <tfpp/load.hpp>
+#include <tfpp/rewrite.hpp>
 #include <tfpp/schema.hpp>
 #include <tfpp/test_file.hpp>
 #include <tfpp/tfpp.hpp>
@@ -188,6 +189,19 @@ BOOST_AUTO_TEST_CASE(rejects_configuration_aliases_of_a_provider_named_for) {
   BOOST_CHECK_EXCEPTION(static_cast<void>(to_hcl(doc)), Error, [](const Error& error) {
     return std::string_view(error.what()).ends_with("another local name, or write JSON");
   });
+}
+
+BOOST_AUTO_TEST_CASE(writes_a_block_for_an_argument_of_a_backend_as_that_argument) {
+  const auto with_role = [](const char* backend) {
+    const Body role = Body().comment("For CI.").set("role_arn", "r");
+    return Document().add(Terraform().backend(backend, Body().block("assume_role", role)));
+  };
+  const std::string text = to_hcl(with_role("s3"));
+  BOOST_TEST(
+      text.find("# For CI.\n    assume_role = {\n      role_arn = \"r\"") != std::string::npos,
+      text);
+  BOOST_TEST(rewrite(text, with_role("s3"), {.name = "main.tf"}) == text);
+  BOOST_TEST(to_hcl(with_role("cos")).find("assume_role {") != std::string::npos);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
