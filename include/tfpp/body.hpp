@@ -148,7 +148,8 @@ class FluentBody : public detail::BodyStore {
   }
 
   /// Sets each of the `members` of a map, a struct or a JSON object as an ordinary argument. Unlike
-  /// `set`, it takes names from untrusted data. Objects replace loaded blocks of their name.
+  /// `set`, it takes names from untrusted data. Objects replace loaded blocks of their name, and an
+  /// unchanged block keeps its comments.
   ///
   ///     .set_arguments(std::map<std::string, int>{{"size", 8}})  // "size": 8
   ///

@@ -118,7 +118,8 @@ enum class Order : std::uint8_t {
   insertion,
   /// Sorted by name at every level, and then by alias, address or content.
   sorted,
-  /// Meta-arguments, then other arguments in insertion order, then nested blocks.
+  /// Meta-arguments, then other arguments in insertion order, then nested blocks. In native syntax,
+  /// a comment that stands alone stays above its group of items.
   canonical,
   /// @cond
   as_set TFPP_DEPRECATED("insertion") = insertion,
