@@ -44,7 +44,8 @@ class FolderBuilder {
   void add_file(std::string_view name, std::string_view text);
   /// @param withheld The permissions that the directories above `source` deny.
   void copy(std::string_view name, const std::string& source, unsigned withheld);
-  Module call(std::string_view name, const std::string& module, const std::source_location& from);
+  /// Makes `block` a call of the module at that path.
+  void link(Module& block, const std::string& module, const std::source_location& from);
 
  private:
   [[nodiscard]] std::string new_name(std::string_view name) const;
@@ -163,9 +164,7 @@ class ProjectFolder : public FolderEdits<Derived> {
   template <std::derived_from<Module> Typed>
   [[nodiscard]] Typed call(Typed typed, const LocalModule& module,
                            const std::source_location& where = std::source_location::current()) {
-    Module& block = typed;
-    block.source(detail::store_of(call(block.label(0), module, where)).find_value("source").text(),
-                 where);
+    link(typed, module, where);
     return typed;
   }
 
@@ -191,6 +190,7 @@ class ProjectFolder : public FolderEdits<Derived> {
   friend Folder conform(const ProjectFolder<Folder>& folder, const Schemas& schemas);
 
   Derived& self() noexcept TFPP_LIFETIMEBOUND { return static_cast<Derived&>(*this); }
+  void link(Module& block, const LocalModule& module, const std::source_location& where);
 
   detail::FolderBuilder builder_;
 };
@@ -230,7 +230,15 @@ class LocalModule : public ProjectFolder<LocalModule> {
 template <class Derived>
 Module ProjectFolder<Derived>::call(std::string_view name, const LocalModule& module,
                                     const std::source_location& where) {
-  return builder_.call(name, module.path(), where);
+  Module block(name, where);
+  link(block, module, where);
+  return block;
+}
+
+template <class Derived>
+void ProjectFolder<Derived>::link(Module& block, const LocalModule& module,
+                                  const std::source_location& where) {
+  builder_.link(block, module.path(), where);
 }
 
 /// A root module: a folder in which Terraform runs, with a state of its own.

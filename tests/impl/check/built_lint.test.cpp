@@ -173,6 +173,13 @@ BOOST_AUTO_TEST_CASE(a_call_is_recognized_after_a_rename) {
   BOOST_TEST(found() != "");
 }
 
+BOOST_AUTO_TEST_CASE(a_call_of_a_typed_module_is_recognized_in_a_scope) {
+  const auto net = LocalModule("net").add(Output("id").value(1));
+  Root app("app");
+  Scope(app, "blue").add(app.call(Module("mail"), net));
+  BOOST_TEST(warnings(Project().add(app, net), rules::uncalled_module) == "");
+}
+
 BOOST_AUTO_TEST_CASE(a_block_from_the_same_line_does_not_stand_in_for_a_forgotten_call) {
   const auto net = LocalModule("net").add(Output("id").value(1));
   Root app("app");

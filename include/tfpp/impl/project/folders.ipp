@@ -53,13 +53,11 @@ TFPP_INLINE void FolderBuilder::add_file(std::string_view name, std::string_view
   content().files.emplace(new_name(name), FileContent{FileText(std::string(text))});
 }
 
-TFPP_INLINE Module FolderBuilder::call(std::string_view name, const std::string& module,
-                                       const std::source_location& from) {
-  Module block(name, from);
+TFPP_INLINE void FolderBuilder::link(Module& block, const std::string& module,
+                                     const std::source_location& from) {
   block.source(relative_path(path(), module), from);
-  content().calls.push_back({module, from, std::string(name)});
+  content().calls.push_back({module, from, std::string(block.label(0))});
   store_of(block) = with_note(store_of(block), call_note, content().calls.back().note());
-  return block;
 }
 
 TFPP_INLINE void FolderBuilder::copy(std::string_view name, const std::string& source,
