@@ -46,6 +46,12 @@ BOOST_AUTO_TEST_CASE(a_comment_outside_blocks_that_one_folder_lacks_gets_a_note)
   BOOST_TEST(box.run("tfpp json a -o c && tfpp diff a c").err == "");
 }
 
+BOOST_AUTO_TEST_CASE(a_heading_between_blocks_is_found_in_the_converted_folder) {
+  const Sandbox box(Files{{"a/main.tf", "variable a {}\n\n# Outputs\n\noutput b { value = 1 }\n"}});
+  const tfpp_test::ProcessResult run = box.run("tfpp json a -o c && tfpp diff a c");
+  BOOST_TEST(run.out + run.err == "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace command_diff_comments_tests

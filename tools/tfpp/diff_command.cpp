@@ -16,6 +16,8 @@
 #include <tfpp/impl/project/save/folder_secrets.hpp>
 #include <tfpp/load_directory.hpp>
 
+#include <cstddef>
+#include <cstdint>
 #include <filesystem>
 #include <iostream>
 #include <map>
@@ -58,6 +60,18 @@ bool is_native(const tfpp::Document& file) {
   return tfpp::detail::DocumentAccess::source(file).syntax == tfpp::Syntax::native;
 }
 
+/// Returns the comments at the top of a file, and those between its blocks.
+std::vector<std::string> comments_outside_blocks(const tfpp::Document& file) {
+  std::vector<std::string> comments = file.comments();
+  file.tree().for_each(
+      [&](std::size_t at) {
+        const auto comment = file.tape().cursor<tfpp::detail::CommentRef>(at);
+        if (!comment.value()) comments.emplace_back(comment.text());
+      },
+      [](std::uint32_t /*entry*/) {});
+  return comments;
+}
+
 ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>& target,
                      const tfpp::Schemas* schemas) {
   if (!is_directory_path(path)) {
@@ -76,7 +90,7 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
     read.insert(file.path);
     if (file.document.kind() != tfpp::FileKind::configuration) continue;
     has_native_file = has_native_file || is_native(file.document);
-    for (const std::string& comment : file.document.comments())
+    for (const std::string& comment : comments_outside_blocks(file.document))
       for (const std::string_view line : tfpp::detail::text::lines_of(comment))
         comments.emplace(tfpp::detail::text::without_newline(line), file.path);
   }
