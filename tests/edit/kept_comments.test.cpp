@@ -183,7 +183,65 @@ BOOST_AUTO_TEST_CASE(canonical_order_keeps_a_heading_above_its_group) {
   BOOST_TEST(canonical("#A\n\ncount=1\na=1\n") == "#Acount=1a=1");
   BOOST_TEST(canonical("#A\n\na=1\n#B\n\ncount=1\n") == "#Bcount=1#Aa=1");
   BOOST_TEST(canonical("#A\n\na=1\n#B\n\ncount=1\nb=1\n") == "count=1#Aa=1#Bb=1");
+  BOOST_TEST(canonical("#A\n\ncount=1\na=1\n#B\n\nprovider=p\n") == "count=1#Bprovider=p#Aa=1");
   BOOST_TEST(canonical("#A\n\nc {}\n#B\n\nb=1\n") == "#Bb=1#Ac{");
+}
+
+BOOST_AUTO_TEST_CASE(a_comment_in_json_does_not_turn_data_into_blocks) {
+  const char* const text =
+      R"({"resource":{"x_y":{"a":{"disk":{"//":["note","old: x"],"old":1}}}}})";
+  Document doc = with_data(*load(text), R"({"disk":{"size":2}})");
+  BOOST_TEST(to_json(doc, {.layout = Layout::compact}) ==
+             R"({"resource":{"x_y":{"a":{"disk":{"//":["note"],"size":2}}}}})");
+  BOOST_TEST(doc.at("x_y.a").get("disk")["size"].as<int>() == 2);
+  doc.for_each<Resource>("*", [](Resource& block) { block.set("disk", std::optional<int>()); });
+  BOOST_TEST(doc.at("x_y.a").blocks("disk").empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_heading_in_the_data_is_not_repeated_by_a_second_run) {
+  const auto run = [](const std::string& text) {
+    Document doc = from_hcl(text);
+    doc.for_each<Resource>("*", [](Resource& block) {
+      block.set_arguments({{"disk", List{Object{{"size", 1}}.comment_here("iops = 3")}}});
+    });
+    return as_loaded(doc);
+  };
+  const std::string once = run("resource \"x_y\" \"a\" {\n  disk {\n    size = 1\n  }\n}\n");
+  BOOST_TEST(says(once, {"iops = 3"}));
+  BOOST_TEST(run(once) == once);
+}
+
+BOOST_AUTO_TEST_CASE(a_rule_in_another_spelling_keeps_its_comments) {
+  Document doc = from_hcl(
+      "resource \"x_y\" \"a\" {\n  # Kept.\n  rule {\n    c = 1.50\n    d = max(1,2)\n  }\n}\n");
+  doc.for_each<Resource>("*", [](Resource& block) {
+    block.set_arguments({{"rule", List{Object{{"c", 1.5}, {"d", expr("max(1, 2)")}}, Object()}}});
+  });
+  BOOST_TEST(says(as_loaded(doc), {"# Kept."}));
+}
+
+BOOST_AUTO_TEST_CASE(set_in_of_a_whole_block_keeps_its_comments) {
+  Document doc = from_hcl(server);
+  doc.for_each<Resource>("*", [](Resource& block) {
+    block.set_in("disk[0]", Object{{"size", 5}, {"encryption", Object{{"key", "a"}}}});
+  });
+  BOOST_TEST(as_loaded(doc) == replaced(server, "size = 1", "size = 5"));
+}
+
+BOOST_AUTO_TEST_CASE(a_job_finds_the_block_that_it_gave_to_a_backend) {
+  const auto run = [](const std::string& text) {
+    Document doc = from_hcl(text);
+    doc.edit<Terraform>("terraform", [](Terraform& settings) {
+      settings.edit_blocks("backend", [](Body& backend) {
+        backend.erase_blocks("assume_role").block("assume_role", {{"role_arn", "a"}});
+      });
+    });
+    BOOST_TEST(diff(from_hcl(as_loaded(doc)), doc) == no_changes);
+    return as_loaded(doc);
+  };
+  const std::string once = run("terraform {\n  backend \"s3\" {\n    bucket = \"b\"\n  }\n}\n");
+  BOOST_TEST(says(once, {"assume_role = {"}));
+  BOOST_TEST(run(once) == once);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -130,14 +130,9 @@ TFPP_INLINE void BodyStore::set_ordinary(const ValueView& members, std::source_l
   } catch (...) {
     undo(storage_, tape().size(), {});
   }
-  const CommentCode* const code = code_of(comments_of(object));
   change_or_restore([&] {
-    for (const auto [key, value] : object.node().members()) {
-      // Data that was written as nested blocks is loaded as such, and new data must replace it.
-      if (DataForBlocks(object).replace_in(storage_, Name(key.text()), value, where)) continue;
-      set_from_data(storage_, Name(key.text()), value, where);
-      if (code != nullptr) code->place(storage_, key.text(), object, value);
-    }
+    for (const auto [key, value] : object.node().members())
+      DataForBlocks(object).set_in(storage_, Name(key.text()), value, where);
   });
 }
 

@@ -3,11 +3,11 @@
 
 #include <tfpp/impl/base/string_arena.hpp>
 #include <tfpp/impl/document/model/argument_comments.hpp>
-#include <tfpp/impl/document/model/blocks_of_value.hpp>
+#include <tfpp/impl/document/model/block_likeness.hpp>
 #include <tfpp/impl/document/model/body_blocks.hpp>
 #include <tfpp/impl/document/model/comment_functions.hpp>
+#include <tfpp/impl/document/model/comment_members.hpp>
 #include <tfpp/impl/document/model/item_paths.hpp>
-#include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/tape/content_key.hpp>
 
 #include <cstddef>
@@ -34,16 +34,8 @@ inline std::string content_key(Items items) {
   return joined_content(parts);
 }
 
-/// Returns whether `value` has a member `"//"` at any depth.
-inline bool has_comment_member(ValueRef value) noexcept {
-  if (value.member(comment_property)) return true;
-  for (const ValueRef part : value.parts())
-    if (has_comment_member(part)) return true;
-  return false;
-}
-
-/// The items of an old body that a new body has too, by their names. A comment that stands alone is
-/// listed with the next of those items.
+/// Finds the items of an old body by name, with their comments. It lists only the names that the
+/// new body has too. A comment that stands alone is listed with the next of those items.
 class OldItems {
  public:
   OldItems(Items old, Items now) {
@@ -80,55 +72,99 @@ class OldItems {
 ///     # For the bastion.
 ///     ingress { from_port = 22 }      and the data {"ingress": [{"from_port": 22}, {...}]}
 ///
-/// Here the first object continues the old block, so the comment stays above it. `predecessors`
-/// pairs blocks and objects by the rule for the elements of a list.
+/// Here the first object has the content of the old block, so the comment stays above it.
+/// `predecessors` pairs blocks and objects by the rule for the elements of a list.
 class DataForBlocks {
  public:
   explicit DataForBlocks(const StoredValue& data) noexcept : data_(data) {}
 
-  /// Returns whether `objects`, a part of the data, have replaced blocks of `type` in `body`.
-  /// Blocks that the program has built are not replaced.
-  bool replace_in(BodyStorage& body, const Name& type, ValueRef objects,
-                  const std::source_location& where) {
-    if (!objects.is_compound() || !may_be_blocks(objects, 1)) return false;
-    Tape items;
-    if (const ArgumentRef argument = body.argument(type.key())) {
-      const bool is_for_provider = !body.block() || needs_schema(body.block(), argument);
-      if (!is_for_provider || !hides_comments(body.row(), argument, objects)) return false;
-      replace_argument(items, body, argument, objects);
-    } else {
-      const BlockRef first =
-          body.index().may_be_block(type.key()) ? body.first_block(type.view()) : BlockRef();
-      if (!first || first.is_built() || first.label_count() != 0) return false;
-      replace_blocks(items, body, type, objects, where);
+  /// Sets the member `name` of the data in `body`.
+  void set_in(BodyStorage& body, const Name& name, ValueRef value,
+              const std::source_location& where) {
+    if (is_for_loaded_blocks(body, name, value)) {
+      Tape items;
+      replace_blocks(items, body, name, value, where);
+      return assign(body, items);
     }
+    Tape old;
+    if (const ArgumentRef argument = body.argument(name.key());
+        argument && hides_comments(body.row(), argument, value) &&
+        (!body.block() || needs_schema(body.block(), argument)))
+      old.append(argument);
+    set_from_data(body, name, value, where);
+    if (const CommentCode* const code = code_of(comments_of(data_)))
+      code->place(body, name.view(), data_, value);
+    if (!old.empty()) restore_comment_members(body, old.items().front().as_argument());
+  }
+
+  /// Appends the block `now`, which was made from `object`, with the comments of `old`.
+  void append_with_old_comments(Tape& out, BlockRef old, BlockRef now, ValueRef object) {
+    OldItems older(old.items(), now.items());
+    NameNumbers old_comments;
+    for (const CommentRef comment : old.items().comments())
+      if (!comment.value()) old_comments.add(comment.text());
+    const std::size_t at = TapeBuilder(out).open_like(now);
+    append_own_comments(out, old, now, Attachment::block);
+    append_own_comments(out, old, now, Attachment::opening_brace);
+    for (Items rest = now.items(); !rest.empty();) {
+      const CommentedItem next = take_item(rest);
+      if (next.item.as_argument()) {
+        const std::string_view name = next.item.name();
+        const bool is_compound = next.item.as_argument().value().is_compound();
+        append_member(out, now.row(), older.named(name), next,
+                      is_compound ? object.member(name) : ValueRef());
+      } else if (next.item.as_block() || is_new_heading(next.item, old_comments)) {
+        out.append(next.item);
+      }
+    }
+    out.append(older.last_comments());
+    append_own_comments(out, old, now, Attachment::closing_brace);
+    TapeBuilder(out).close_block(at);
+  }
+
+ private:
+  /// Data that was written as nested blocks is loaded as such, and new data must replace it. Blocks
+  /// that the program has built are not replaced.
+  static bool is_for_loaded_blocks(BodyStorage& body, const Name& type, ValueRef value) {
+    if (!value.is_compound() || !body.index().may_be_block(type.key())) return false;
+    const BlockRef first = body.first_block(type.view());
+    return first && !first.is_built() && first.label_count() == 0 && may_be_blocks(value, 1);
+  }
+
+  static void assign(BodyStorage& body, const Tape& items) {
     body.assign(items.items());
     body.note_depth(depth_of(items.items()));
     body.note_comments(&comment_code());
     body.require_validation();
-    return true;
   }
 
- private:
+  /// On the second run of a job, the old block already has the comments of the data.
+  static bool is_new_heading(ItemRef item, const NameNumbers& old_comments) {
+    return is_comment_on(item, Attachment::none) &&
+           !old_comments.contains(item.as_comment().text());
+  }
+
   /// Returns whether `argument` stands for blocks whose comments are `"//"` members, as in loaded
   /// JSON, and `objects` would drop those comments.
   static bool hides_comments(const grammar::BlockType& row, ArgumentRef argument,
                              ValueRef objects) {
-    return grammar::unlisted_block(row) != nullptr && is_open_to_blocks(argument) &&
-           has_comment_member(argument.value()) && is_assumed_blocks(argument) &&
-           likeness_of(objects) != BlockLikeness::impossible && !has_comment_member(objects);
+    return objects && objects.is_compound() && grammar::unlisted_block(row) != nullptr &&
+           is_open_to_blocks(argument) && has_comment_member(argument.value()) &&
+           is_assumed_blocks(argument) && likeness_of(objects) != BlockLikeness::impossible &&
+           !has_comment_member(objects);
   }
 
-  void replace_argument(Tape& out, const BodyStorage& body, ArgumentRef argument,
-                        ValueRef objects) {
+  static void restore_comment_members(BodyStorage& body, ArgumentRef old) {
+    Tape items;
     for (Items rest = body.items(); !rest.empty();) {
       const CommentedItem next = take_item(rest);
-      if (next.item == argument) {
-        append_for_argument(out, body.row(), next, objects);
-      } else if (!next.item.as_argument() || next.item.name() != argument.name()) {
-        out.append(next.items);
+      if (next.item.as_argument() && next.item.name() == old.name()) {
+        append_with_comment_members(items, next, old.value());
+      } else {
+        items.append(next.items);
       }
     }
+    assign(body, items);
   }
 
   void replace_blocks(Tape& out, const BodyStorage& body, const Name& type, ValueRef objects,
@@ -146,18 +182,8 @@ class DataForBlocks {
     }
   }
 
-  void append_for_argument(Tape& out, const grammar::BlockType& row, const CommentedItem& old,
-                           ValueRef objects) {
-    Tape blocks;
-    BlocksOfValue(blocks, no_location, JsonComments::attach).append(row, old);
-    const std::size_t start = out.size();
-    append_replaced(out, row, blocks.items(), old.item.name(), objects);
-    for (const BlockRef block : out.items(start).blocks())
-      TapeBuilder(out).set_in_array(out.offset_of(block), objects.is_list());
-  }
-
-  /// Appends `items` with `objects` in place of the blocks of `type`. An object that continues a
-  /// block takes its place, so a heading between two blocks stays between them.
+  /// Appends `items` with `objects` in place of the blocks of `type`. An object takes the place of
+  /// its old block, so a heading between two blocks stays between them.
   void append_replaced(Tape& out, const grammar::BlockType& row, Items items, std::string_view type,
                        ValueRef objects) {
     BodyStorage fresh(row);
@@ -180,7 +206,7 @@ class DataForBlocks {
         if (pairs[next] == no_predecessor) {
           out.append(now[next]);
         } else if (pairs[next] < passed) {
-          append_continued(out, old[pairs[next]], now[next], *object);
+          append_with_old_comments(out, old[pairs[next]], now[next], *object);
         } else {
           break;
         }
@@ -202,25 +228,6 @@ class DataForBlocks {
     return keys;
   }
 
-  /// Appends the block `now`, which was made from `object`, with the comments of `old`.
-  void append_continued(Tape& out, BlockRef old, BlockRef now, ValueRef object) {
-    OldItems older(old.items(), now.items());
-    const std::size_t at = TapeBuilder(out).open_like(now);
-    append_own_comments(out, old, now, Attachment::block);
-    append_own_comments(out, old, now, Attachment::opening_brace);
-    auto member = object.members().begin();
-    for (Items rest = now.items(); !rest.empty();) {
-      const CommentedItem next = take_item(rest);
-      if (is_comment_on(next.item, Attachment::none)) out.append(next.item);
-      if (!next.item.as_argument()) continue;
-      while ((*member).key.text() != next.item.name()) ++member;
-      append_member(out, now.row(), older.named(next.item.name()), next, (*member).value);
-    }
-    out.append(older.last_comments());
-    append_own_comments(out, old, now, Attachment::closing_brace);
-    TapeBuilder(out).close_block(at);
-  }
-
   /// A comment in the data replaces the old comment in the same place.
   static void append_own_comments(Tape& out, BlockRef old, BlockRef now, Attachment place) {
     const std::size_t start = out.size();
@@ -231,13 +238,19 @@ class DataForBlocks {
     }
   }
 
-  /// Appends the argument `now`, whose value is `value`, in place of the items `old` of its name.
+  /// Appends the argument `now` in place of the items `old` of its name.
+  /// @param value its value in the data if that is a list or an object, or else null
   void append_member(Tape& out, const grammar::BlockType& row, Items old, const CommentedItem& now,
                      ValueRef value) {
     const BlockRef nested = old.block(now.item.name());
-    if (nested && nested.label_count() == 0 && likeness_of(value) != BlockLikeness::impossible &&
-        may_be_blocks(value, 1) && !has_comment_member(value))
-      return append_replaced(out, row, old, now.item.name(), value);
+    if (value && nested && nested.label_count() == 0 && may_be_blocks(value, 1) &&
+        likeness_of(value) != BlockLikeness::impossible && !has_comment_member(value)) {
+      const std::size_t start = out.size();
+      append_replaced(out, row, old, now.item.name(), value);
+      for (const BlockRef block : out.items(start).blocks())
+        TapeBuilder(out).set_in_array(out.offset_of(block), value.is_list());
+      return;
+    }
     CommentedItem before;
     while (!old.empty()) {
       const CommentedItem next = take_item(old);
@@ -246,11 +259,13 @@ class DataForBlocks {
     }
     const ArgumentRef argument = before.item.as_argument();
     if (!argument) return out.append(now.items);
-    if (may_be_blocks(value, 1) && hides_comments(row, argument, value))
-      return append_for_argument(out, row, before, value);
-    append_with_older(out, now,
+    Tape commented;
+    append_with_older(commented, now,
                       comments_of(before).moved_to(argument.value(), argument.value(),
                                                    now.item.as_argument().value()));
+    Items items = commented.items();
+    if (!hides_comments(row, argument, value)) return out.append(items);
+    append_with_comment_members(out, take_item(items), argument.value());
   }
 
   const StoredValue& data_;

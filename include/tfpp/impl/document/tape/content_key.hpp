@@ -54,8 +54,18 @@ inline std::string joined_content(const PlainArray<NamedContent>& parts) {
   return out += '}';
 }
 
+/// Returns the text of a number without the zeros that end its fraction.
+inline std::string_view without_final_zeros(std::string_view number) noexcept {
+  if (number.find('.') == std::string_view::npos ||
+      number.find_first_of("eE") != std::string_view::npos)
+    return number;
+  number = number.substr(0, number.find_last_not_of('0') + 1);
+  return number.substr(0, number.find_last_not_of('.') + 1);
+}
+
 /// Returns a text that is equal for two values with the same content. The order of members, null
-/// members and `"//"` do not count, and neither does a list around a single object.
+/// members, `"//"` and the spacing of an expression do not count, and neither does a list around a
+/// single object.
 inline std::string content_key(ValueRef value) {
   if (value.is_object()) {
     StringArena keys;
@@ -74,9 +84,14 @@ inline std::string content_key(ValueRef value) {
   out += static_cast<char>(value.tag());
   if (value.is_list()) {
     for (const ValueRef element : value.elements()) out += content_key(element);
-  } else if (value.is_expression() && !value.is_template()) {
+  } else if (value.is_expression()) {
     // JSON loads an expression as a template.
-    ((out += "${") += value.text()) += '}';
+    if (!value.is_template()) out += "${";
+    for (const char c : value.text())
+      if (c != ' ' && c != '\n') out += c;
+    if (!value.is_template()) out += '}';
+  } else if (value.tag() == Tag::number) {
+    out += without_final_zeros(value.text());
   } else {
     out += value.is_true() ? "true" : value.text();
   }
@@ -85,7 +100,7 @@ inline std::string content_key(ValueRef value) {
 
 inline constexpr std::size_t no_predecessor = SIZE_MAX;
 
-/// Returns, for each of `now`, the index of the key in `old` that it continues. Equal keys are
+/// Returns, for each of `now`, the index of the key in `old` that it replaces. Equal keys are
 /// paired in their order.
 /// @param pairs_by_index whether two other keys with one index are a pair too, provided that the
 ///   number of keys has not changed

@@ -240,8 +240,9 @@ class ArgumentRef : public ItemRef {
   [[nodiscard]] grammar::Reading reading() const noexcept {
     return static_cast<grammar::Reading>(read_node(at_).aux & 0xFFU);
   }
-  /// Returns whether a call in the program set the whole argument, and `where` is that call.
+  /// Returns whether a call in the program set the whole argument.
   [[nodiscard]] bool is_built() const noexcept { return detail::is_known(where()); }
+  /// Returns that call, or an empty location.
   [[nodiscard]] std::source_location where() const noexcept {
     std::source_location out;
     if (has(ArgumentFlag::has_location))

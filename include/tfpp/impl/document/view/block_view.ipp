@@ -8,6 +8,7 @@
 #include <tfpp/impl/document/tape/item_encoder.hpp>
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
+#include <tfpp/impl/language/grammar/object_settings.hpp>
 #include <tfpp/view/block_view.hpp>
 
 #include <cstddef>
@@ -129,7 +130,8 @@ TFPP_INLINE std::vector<BlockView> BlockView::blocks(std::string_view type) cons
   for (ItemRef item = items_.find(type); item; item = items_.after(item).find(type)) {
     if (const BlockRef nested = item.as_block()) {
       out.emplace_back(nested, owner_);
-    } else if (const ArgumentRef argument = item.as_argument(); !argument.is_never_blocks()) {
+    } else if (const ArgumentRef argument = item.as_argument();
+               !argument.is_never_blocks() || is_object_setting(argument.reading(), type)) {
       append_bodies(out, argument.name(), argument.value());
     }
   }

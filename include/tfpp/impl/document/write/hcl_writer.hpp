@@ -67,8 +67,9 @@ class HclWriter {
   enum class Section : std::uint8_t { meta_arguments, arguments, blocks };
   [[nodiscard]] Section section_of(const Entry& entry) const;
   /// Returns the section of the comment that stands alone above the entry `next`.
-  /// @param follows_argument whether an ordinary argument precedes the comment
-  [[nodiscard]] Section section_of_heading(std::size_t next, bool follows_argument) const;
+  /// @param is_interrupted whether another group would come between the meta-arguments of this
+  ///   group and its other arguments
+  [[nodiscard]] Section section_of_heading(std::size_t next, bool is_interrupted) const;
   void put_in_canonical_order(std::size_t first);
 
   const WriteOptions& options_;

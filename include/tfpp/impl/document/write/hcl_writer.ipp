@@ -211,10 +211,10 @@ TFPP_INLINE HclWriter::Section HclWriter::section_of(const Entry& entry) const {
 }
 
 TFPP_INLINE HclWriter::Section HclWriter::section_of_heading(std::size_t next,
-                                                             bool follows_argument) const {
+                                                             bool is_interrupted) const {
   if (next == entries_.size()) return Section::blocks;
   const Section section = section_of(entries_[next]);
-  if (section != Section::meta_arguments || !follows_argument) return section;
+  if (section != Section::meta_arguments || !is_interrupted) return section;
   // The meta-argument moves up, so the heading must stay with the rest of its group.
   for (; next != entries_.size() && entries_[next].tag != Tag::comment; ++next)
     if (section_of(entries_[next]) == Section::arguments) return Section::arguments;
@@ -225,11 +225,17 @@ TFPP_INLINE void HclWriter::put_in_canonical_order(std::size_t first) {
   PlainArray<Entry> own;
   own.append(entries_.data() + first, entries_.size() - first);
   PlainArray<Section> sections;
+  std::size_t last_headed_meta_argument = 0;
+  for (std::size_t i = 1; i < own.size(); ++i) {
+    if (own[i - 1].tag == Tag::comment && section_of(own[i]) == Section::meta_arguments)
+      last_headed_meta_argument = i;
+  }
   bool follows_argument = false;
   for (std::size_t i = 0; i <= own.size(); ++i) {
     if (i != own.size() && own[i].tag == Tag::comment) continue;
     if (sections.size() != i) {
-      const Section section = section_of_heading(first + i, follows_argument);
+      const Section section =
+          section_of_heading(first + i, follows_argument || i < last_headed_meta_argument);
       while (sections.size() != i) sections.push_back(section);
     }
     if (i == own.size()) break;

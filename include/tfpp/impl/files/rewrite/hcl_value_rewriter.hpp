@@ -264,8 +264,8 @@ class HclValueRewriter {
     editor_.insert_lines(editor_.next_line(span.end), ",\n", editor_.indentation(span.begin));
   }
 
-  /// Comments distinguish elements with equal values. If only one old element has a comment, the
-  /// new element with that comment continues it, whatever its value is.
+  /// Comments distinguish elements with equal values. If a comment occurs on only one old element,
+  /// that element is paired with the new element that has the comment, whatever its value is.
   Pairs pair_elements(const Elements& old, const Elements& now, grammar::Reading reading) const {
     std::vector<std::string> old_texts;
     std::vector<std::string> new_texts;

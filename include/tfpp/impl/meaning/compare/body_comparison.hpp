@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/language/grammar/object_settings.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/meaning/compare/body_parts.hpp>
 #include <tfpp/impl/meaning/compare/same_comments.hpp>
@@ -93,6 +94,12 @@ class BodyComparison : public ValueComparison<Listener> {
 
   bool named(const Parts& a, const Parts& b, const grammar::BlockType& row) {
     const std::string_view name = (a.empty() ? b : a).first->name;
+    if (is_written_form_of(a, b) || is_written_form_of(b, a)) {
+      BodyPart value = *(a.is_value() ? a : b).first;
+      value.is_data = false;
+      const Parts open{&value, &value + 1};
+      return a.is_value() ? named(open, b, row) : named(a, open, row);
+    }
     const grammar::NestedBlock* listed = grammar::find_nested_block(row, name);
     const grammar::BlockType* nested =
         listed != nullptr ? listed->type : grammar::unlisted_block(row);
@@ -119,6 +126,14 @@ class BodyComparison : public ValueComparison<Listener> {
       }
     }
     return repeated(a, b, row);
+  }
+
+  /// Returns whether native syntax has `argument` where a program has given a backend `block`.
+  static bool is_written_form_of(const Parts& argument, const Parts& block) noexcept {
+    return argument.is_value() && argument.first->is_data && !block.empty() &&
+           is_object_setting(argument.first->reading, argument.first->name) &&
+           block.first->kind == Kind::block &&
+           block.first->at.as_block().origin() != Origin::loaded;
   }
 
   /// Returns whether `argument` differs from `blocks` only in being an argument.

@@ -6,6 +6,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/attribute_positions.hpp>
 #include <tfpp/impl/document/model/body_object.hpp>
+#include <tfpp/impl/document/model/data_for_blocks.hpp>
 #include <tfpp/impl/document/model/item_paths.hpp>
 #include <tfpp/impl/document/view/path.hpp>
 #include <tfpp/impl/meaning/edit/member_setter.hpp>
@@ -94,8 +95,12 @@ class PathSetter {
     TapeBuilder(tape).open_like(nested);
     if (rest.at_end()) {
       BodyStore single(body.row());
-      single.add_blocks(nested.type(), LabelTexts(nested), Value(value_), nested.where());
-      tape.append(single.items().blocks().front().items());
+      const Value object(value_);
+      single.add_blocks(nested.type(), LabelTexts(nested), object, nested.where());
+      Tape commented;
+      DataForBlocks(object).append_with_old_comments(
+          commented, nested, single.items().blocks().front(), object.node());
+      tape.append(commented.items().blocks().front().items());
     } else {
       BodyStore inner = BodyStore::copy_of(nested).with_moving_comments();
       if (const auto name = set(inner, rest, at)) inner.set(*name, value_);
