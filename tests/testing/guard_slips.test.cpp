@@ -281,6 +281,41 @@ BOOST_AUTO_TEST_CASE(a_slip_in_a_key_or_a_pattern_cannot_tell) {
   BOOST_TEST(none(plan, creates("*"), with("public", true)));
 }
 
+BOOST_AUTO_TEST_CASE(a_key_with_dots_needs_brackets) {
+  const Loaded doc = native(R"(resource x_y r { v = {
+    "auto.create" = "true", "log.size" = 1, "log.size.max" = 2, app = "a", "app.io/name" = "b"
+    below = [{ "a.b" = { c = 1 } }] } })");
+  const Plan plan = plan_offline(*doc);
+  const char* const rows[][2] = {{"v.auto.create", R"(v["auto.create"])"},
+                                 {"v.log.size.max", R"(v["log.size.max"])"},
+                                 {"v.app.io/name", R"(v["app.io/name"])"},
+                                 {"v.below[0].a.b.c", R"(v.below[0]["a.b"].c)"}};
+  for (const auto& [path, brackets] : rows) {
+    for (const Verdict& verdict :
+         {none(doc, resources(), with(path, "true")), all(doc, resources(), without(path)),
+          has(doc, resources(), with(path)), none(doc, resources().where(with(path))),
+          none(plan, creates(), with(path)), all(plan, creates(), without(path))}) {
+      BOOST_TEST(verdict.undecided(), path << ": " << verdict);
+      BOOST_TEST(says(verdict.message(), {brackets}));
+    }
+    BOOST_TEST(has(doc, resources(), with(brackets)));
+  }
+  BOOST_TEST(none(doc, resources(), with("v.auto.delete")));
+  BOOST_TEST(none(doc, resources(), with(R"(v["auto"].create)")));
+}
+
+BOOST_AUTO_TEST_CASE(a_nested_object_does_not_hide_a_key_with_dots) {
+  const Loaded doc = native(R"(module m {
+    source = "acme/kafka/aws"
+    v = { a = { b = 1 }, "a.b" = 2 }
+  })");
+  BOOST_TEST(has(doc, modules(), with("v.a.b", 1)));
+  BOOST_TEST(none(doc, modules(), with("v.a.b", 3)));
+  const Verdict verdict = none(doc, modules(), with("v.a.b", 2));
+  BOOST_TEST(verdict.undecided());
+  BOOST_TEST(says(verdict.message(), {R"(v["a.b"])"}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace testing_guard_slips_tests

@@ -55,6 +55,9 @@ class Expectation {
   friend struct detail::GuardCheck;
 
   void follow(const detail::TestedValue& from, std::size_t step, detail::MatchRecord& record) const;
+  /// Returns whether it has recorded the outcome, because the steps spell a key with dots.
+  bool follow_dotted_key(const detail::TestedValue& object, std::size_t step,
+                         detail::MatchRecord& record) const;
   void follow_any_element(const detail::TestedValue& set, std::size_t step,
                           detail::MatchRecord& record) const;
 

@@ -46,6 +46,7 @@ TFPP_INLINE void Expectation::follow(const detail::TestedValue& from, std::size_
   detail::TestedValue at = from;
   std::string hint;
   for (; step < steps_.size(); ++step) {
+    if (follow_dotted_key(at, step, record)) return;
     detail::TestedValue below = at.at(steps_[step]);
     const bool is_missing = below.form() == detail::Found::unset && !below.value();
     if (steps_[step].is_index && !at.has_known_order() && below.value())
@@ -65,6 +66,26 @@ TFPP_INLINE void Expectation::follow(const detail::TestedValue& from, std::size_
   }
   matcher_.match(at, record);
   record.add_hint(hint);
+}
+
+TFPP_INLINE bool Expectation::follow_dotted_key(const detail::TestedValue& object, std::size_t step,
+                                                detail::MatchRecord& record) const {
+  if (object.form(detail::Wanted::object) != detail::Found::object) return false;
+  const std::string meant = detail::with_dotted_key(steps_, step, [&](std::string_view key) {
+    return static_cast<bool>(object.member(key).value());
+  });
+  if (meant.empty()) return false;
+  const std::string advice = "a key with dots; write " + meant;
+  detail::TestedValue nested = object;
+  for (std::size_t i = step; i < steps_.size(); ++i) nested = nested.at(steps_[i]);
+  if (nested.is_set() != true) {
+    record.doubt(matcher_.description(), {advice, detail::Wording::Kind::advice});
+    return true;
+  }
+  // The path is also right as it is, so the key matters only if it would change the verdict.
+  if (!record.reading().assumes("the path also spells " + advice)) return false;
+  Expectation(meant, matcher_).follow(object, step, record);
+  return true;
 }
 
 TFPP_INLINE void Expectation::follow_any_element(const detail::TestedValue& set, std::size_t step,

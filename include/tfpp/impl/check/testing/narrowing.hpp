@@ -60,6 +60,9 @@ class Narrowing {
  private:
   /// It shows no value, because that may be secret.
   static std::string doubt_about(const Mismatch& mismatch) {
+    if (mismatch.found.kind == Wording::Kind::advice)
+      return "it may not be selected, because where has found " +
+             text::printable(mismatch.found.text);
     return joined({"it may not be selected, because ", text::printable(mismatch.path),
                    " is unknown, of another kind, or left to the provider; all_of(anything(), ...) "
                    "in where selects only what is set"});

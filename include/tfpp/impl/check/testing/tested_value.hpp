@@ -45,6 +45,7 @@ struct Wording {
     value,    ///< It may show a value, and so a secret.
     own,      ///< It has only words of tfpp.
     nothing,  ///< Those words say that nothing is there.
+    advice,   ///< Those words say how to correct the path.
   };
   // NOLINTNEXTLINE(google-explicit-constructor): any text may show a value.
   Wording(std::string words, Kind of_kind = Kind::value) : text(std::move(words)), kind(of_kind) {}

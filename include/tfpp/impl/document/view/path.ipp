@@ -76,20 +76,24 @@ TFPP_INLINE std::string with_dotted_key(const std::vector<PathStep>& steps, std:
                                         FunctionRef<bool(std::string_view)> has_key) {
   if (!steps[first].is_bare) return {};
   std::string key = steps[first].name;
-  for (std::size_t last = first + 1; last < steps.size() && steps[last].is_bare; ++last) {
-    (key += '.') += steps[last].name;
+  std::string longest;
+  std::size_t last = first;
+  for (std::size_t i = first + 1; i < steps.size() && steps[i].is_bare; ++i) {
+    (key += '.') += steps[i].name;
     if (!has_key(key)) continue;
-    std::string path;
-    for (std::size_t i = 0; i < steps.size(); ++i) {
-      if (steps[i].is_index) {
-        path += joined({"[", std::to_string(steps[i].index), "]"});
-      } else if (i <= first || i > last) {
-        append_step(path, i == first ? key : steps[i].name);
-      }
-    }
-    return path;
+    longest = key;
+    last = i;
   }
-  return {};
+  if (last == first) return {};
+  std::string path;
+  for (std::size_t i = 0; i < steps.size(); ++i) {
+    if (steps[i].is_index) {
+      path += joined({"[", std::to_string(steps[i].index), "]"});
+    } else if (i <= first || i > last) {
+      append_step(path, i == first ? longest : steps[i].name);
+    }
+  }
+  return path;
 }
 
 }  // namespace detail

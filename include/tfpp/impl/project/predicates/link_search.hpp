@@ -133,9 +133,13 @@ class LinkSearch {
     for (const Mismatch& one : record.mismatches())
       if (one.is_certain)
         return {Strength::none, joined({partner.address, " differs in ", one.path})};
-    const std::string doubt = record.matches() ? partner.doubt
-                                               : record.mismatches().front().path +
-                                                     " is not set, unknown or of another kind";
+    std::string doubt = partner.doubt;
+    if (!record.matches()) {
+      const Mismatch& first = record.mismatches().front();
+      doubt = first.found.kind == Wording::Kind::advice
+                  ? joined({first.path, " spells ", first.found.text})
+                  : first.path + " is not set, unknown or of another kind";
+    }
     return {Strength::possible, joined({"in ", partner.address, ", ", doubt})};
   }
 
