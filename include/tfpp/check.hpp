@@ -50,7 +50,8 @@ inline namespace v1 {
 
 /// Checks all files in a directory as one module. Each module that it calls is checked once, if it
 /// is local or `init` has installed it, and each call is checked against the called module. A call
-/// whose module is not installed gets a note; see `Diagnostics::notes`.
+/// whose module is not installed gets a note; see `Diagnostics::notes`. If the target reads other
+/// files than were loaded, such as `.tofu` files, the directory is read again.
 ///
 ///     std::cerr << check(load_directory("infra"), {.lint = true});
 ///

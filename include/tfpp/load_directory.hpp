@@ -7,6 +7,7 @@
 #include <tfpp/load.hpp>
 #include <tfpp/load/loaded_directory.hpp>
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -28,7 +29,13 @@ struct ModuleText {
 [[nodiscard]] LoadedDirectory load_module(std::string path, std::vector<ModuleText> files,
                                           const LoadOptions& options);
 
-/// Loads a directory's files again with `options.schemas` and the built-in provider's schema.
+/// Reads a directory again if `target` selects other files than the target it was loaded for, as
+/// OpenTofu does with `.tofu` files. Otherwise returns nothing.
+std::optional<LoadedDirectory> reloaded_for(const LoadedDirectory& directory,
+                                            const std::optional<Target>& target);
+
+/// Loads a directory's files again with `options.target`, `options.schemas` and the built-in
+/// provider's schema.
 LoadedDirectory with_schemas(const LoadedDirectory& directory, const LoadOptions& options);
 
 }  // namespace detail

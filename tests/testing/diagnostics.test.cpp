@@ -122,6 +122,45 @@ BOOST_AUTO_TEST_CASE(a_plan_shows_that_a_validation_rejects_a_value) {
                  .starts_with("expected [failed-validaton] (did you mean failed-validation?)"));
 }
 
+BOOST_AUTO_TEST_CASE(the_target_applies_to_the_blocks_of_a_directory) {
+  const ScratchDirectory directory;
+  directory.write(
+      {{"main.tf.json",
+        R"({"resource": {"terraform_data": {"a": {"lifecycle": {"enabled": false}}}}})"}});
+  const LoadedDirectory loaded = load_directory(directory.path());
+  const Target chosen = target(terraform, "1.15");
+  BOOST_TEST(checks_clean(loaded));
+  BOOST_TEST(check(loaded, {.target = chosen}).has_errors());
+  BOOST_TEST(!plan_offline(loaded, {.target = chosen}).ok);
+  BOOST_TEST(!checks_clean(directory.path(), {.target = chosen}));
+  BOOST_TEST(checks_clean(load_directory(directory.path(), {.target = chosen}),
+                          {.target = target(opentofu, "1.11")}));
+  directory.write({{"main.tf.json", "{}"}, {"tests/a.tftest.hcl", "mock_provider \"aws\" {}"}});
+  BOOST_TEST(!checks_clean(directory.path(), {.target = target(terraform, "1.6")}));
+  BOOST_TEST(checks_clean(directory.path(), {.target = target(terraform, "1.7")}));
+}
+
+BOOST_AUTO_TEST_CASE(the_target_selects_the_files_of_a_directory) {
+  const ScratchDirectory directory;
+  const Target tofu = target(opentofu, "1.11");
+  directory.write({{"main.tofu.json", clean}});
+  BOOST_TEST(checks_clean(directory.path(), {.target = tofu}));
+  directory.write({{"main.tf.json", undeclared}});
+  BOOST_TEST(checks_clean(directory.path(), {.target = tofu}));
+  BOOST_TEST(plan_offline(load_directory(directory.path()), {.target = tofu}).ok);
+  BOOST_TEST(has_diagnostic(load_directory(directory.path(), {.target = tofu}),
+                            "undeclared-variable", "*", {.target = target(terraform, "1.15")}));
+}
+
+BOOST_AUTO_TEST_CASE(a_directory_keeps_the_target_that_it_was_loaded_for) {
+  const ScratchDirectory directory;
+  directory.write({{"main.tf", R"(output "o" { value = strcontains("a", "b") })"}});
+  const LoadedDirectory loaded =
+      load_directory(directory.path(), {.target = target(terraform, "1.4")});
+  BOOST_TEST(has_diagnostic(loaded, "newer-feature"));
+  BOOST_TEST(!plan_offline(loaded).ok);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace testing_diagnostics_tests

@@ -84,7 +84,8 @@ struct CheckRule {
 ///
 ///     check(doc, {.target = target(terraform, "1.5"), .lint = true, .disabled = {"unused-data"}})
 struct CheckOptions {
-  /// The product and version to check against. If unset, features of any version are accepted.
+  /// The product and version to check against. If unset, the target for which the file or directory
+  /// was loaded is used. Without any, features of any version are accepted.
   std::optional<Target> target{};
   /// The provider schemas to check against; see docs/schemas.md. If null, the schemas with which
   /// the document was loaded are used, if any. The built-in provider's schema is always used.

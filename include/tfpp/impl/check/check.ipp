@@ -8,7 +8,9 @@
 #include <tfpp/impl/check/loaded_check.hpp>
 #include <tfpp/impl/check/module_files_check.hpp>
 #include <tfpp/impl/check/rule_selection.hpp>
+#include <tfpp/impl/files/load/file_selection.hpp>
 
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -55,8 +57,12 @@ TFPP_INLINE Diagnostics check(const Loaded& loaded, const CheckOptions& options)
 }
 
 TFPP_INLINE Diagnostics check(const LoadedDirectory& directory, const CheckOptions& options) {
+  CheckOptions own = options;
+  if (!own.target) own.target = detail::loaded_target(directory);
+  if (own.schemas == nullptr) own.schemas = detail::supplied_schemas(*directory);
+  const std::optional<LoadedDirectory> reloaded = detail::reloaded_for(directory, own.target);
   detail::LoadedFolders called;
-  return detail::check_directory(directory, options, called);
+  return detail::check_directory(reloaded ? *reloaded : directory, own, called);
 }
 
 }  // namespace v1

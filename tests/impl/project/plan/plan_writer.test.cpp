@@ -174,8 +174,8 @@ BOOST_AUTO_TEST_CASE(a_tofu_file_does_not_matter_if_terraform_is_the_target) {
   BOOST_TEST(none(for_terraform, data_sources()));
   BOOST_TEST(none(plan_offline(plain), destroys()).undecided());
   const Plan other = plan_offline(for_terraform, {.target = target(opentofu, "1.9")});
-  BOOST_TEST(other.diagnostics.size() == 1U, other);
-  BOOST_TEST(none(other, destroys()).undecided());
+  BOOST_TEST(other.is_complete, other);
+  BOOST_TEST(none(other, creates()));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

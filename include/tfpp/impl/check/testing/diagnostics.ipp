@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -20,6 +21,13 @@ namespace detail {
 inline Diagnostics check_subject(const testing::Subject& subject, const CheckOptions& options) {
   if (subject.held() != nullptr) return subject.held()->files().check(options);
   return subject.visit([&](const auto& what) { return check(what, options); });
+}
+
+/// Returns whether the subject is a directory in which the target reads no file.
+inline bool lacks_files(const testing::Subject& subject, const CheckOptions& options) {
+  if (subject.directory() == nullptr || !subject.directory()->files().empty()) return false;
+  const std::optional<LoadedDirectory> again = reloaded_for(*subject.directory(), options.target);
+  return !again || again->files().empty();
 }
 
 /// Returns a failed verdict that shows `message`, followed by the diagnostics.
@@ -51,7 +59,7 @@ TFPP_INLINE Verdict checks_clean(const Subject& subject, const CheckOptions& opt
   if (subject.held() != nullptr && subject.held()->reached().empty())
     return Verdict::cannot_tell(subject.problem());
   const Diagnostics found = detail::check_subject(subject, options);
-  if (found.empty() && subject.directory() != nullptr && subject.directory()->files().empty())
+  if (found.empty() && detail::lacks_files(subject, options))
     return Verdict::cannot_tell(subject.problem());
   if (found.empty() || detail::unchecked_folders(found) != found.size())
     return detail::is_clean(found);

@@ -48,7 +48,8 @@ class DirectoryLoader {
     add(name, load(std::move(text), {name, kind, options_.target, options_.override_file}));
   }
 
-  /// Loads the files of a directory again, now that the providers of its blocks are known.
+  /// Loads the files of a directory again, now that the providers of its blocks are known. Each
+  /// file keeps its target unless the options have one.
   void add_with_schemas(const LoadedDirectory& directory) {
     schemas_ = std::make_shared<ModuleSchemas>(*directory, options_.schemas, options_.target);
     for (const Diagnostic& diagnostic : directory.diagnostics()) {
@@ -67,6 +68,7 @@ class DirectoryLoader {
       if (file.document.kind() == FileKind::query) schemas_->add_blocks(file.document);
       Source source = DocumentAccess::source(file.document);
       set_schemas(source, schemas_);
+      if (options_.target) source.target = options_.target;
       if (source.is_loaded) {
         add(file.path, load_source(std::move(source), file.document.kind(), file.is_override));
       } else {

@@ -66,6 +66,15 @@ class FileSelection {
     return selected;
   }
 
+  /// Returns the names of the selected files in `directory` that are not left out.
+  [[nodiscard]] std::vector<std::string> names_in(const std::string& directory) const {
+    std::vector<std::string> names;
+    std::error_code error;
+    for (SelectedFile& file : list(directory, error))
+      if (!file.is_ignored) names.push_back(std::move(file.name));
+    return names;
+  }
+
  private:
   static bool by_name(const SelectedFile& a, const SelectedFile& b) noexcept {
     return a.name < b.name;

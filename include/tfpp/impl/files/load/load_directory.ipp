@@ -6,6 +6,7 @@
 #include <tfpp/impl/files/load/directory_with_schemas.hpp>
 #include <tfpp/load_directory.hpp>
 
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -20,6 +21,19 @@ TFPP_INLINE LoadedDirectory load_module(std::string path, std::vector<ModuleText
   DirectoryLoader loader(options);
   for (ModuleText& file : files) loader.add_text(file.name, file.kind, std::move(file.text));
   return std::move(loader).finish(std::move(path));
+}
+
+TFPP_INLINE std::optional<LoadedDirectory> reloaded_for(const LoadedDirectory& directory,
+                                                        const std::optional<Target>& target) {
+  if (!target || directory.path().empty()) return std::nullopt;
+  const std::optional<Target> earlier = loaded_target(directory);
+  if (earlier && earlier->product == target->product && earlier->version == target->version)
+    return std::nullopt;
+  for (const std::string& path : {directory.path(), directory.path() + "/tests"}) {
+    if (FileSelection(earlier).names_in(path) != FileSelection(target).names_in(path))
+      return load_directory(directory.path(), {.target = target});
+  }
+  return std::nullopt;
 }
 
 TFPP_INLINE LoadedDirectory with_schemas(const LoadedDirectory& directory,

@@ -71,10 +71,13 @@ class OfflineSession {
   Plan plan(const LoadedDirectory& root, const RemoteStates& states = {},
             const std::optional<SavedRoot>& saved = {}) {
     const Schemas* const schemas = schemas_for(*root);
-    const LoadedDirectory module = described(root, schemas);
+    const std::optional<LoadedDirectory> reloaded = reloaded_for(root, options_.target);
+    const LoadedDirectory module = described(reloaded ? *reloaded : root, schemas);
+    CheckOptions checked = check_options(schemas);
+    if (!checked.target) checked.target = loaded_target(root);
     LoadedFolders called{.saved_root = saved};
-    Diagnostics problems = without_excused(
-        check_loaded(module, check_options(schemas), called, /*wants_only_failure=*/true));
+    Diagnostics problems =
+        without_excused(check_loaded(module, checked, called, /*wants_only_failure=*/true));
     if (!problems.has_errors() && !inputs_.is_staged && lacks_configuration(module)) {
       problems.add(diagnostic_for_path(
           {rules::unplanned, "No configuration files",
