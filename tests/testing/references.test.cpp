@@ -43,6 +43,37 @@ BOOST_AUTO_TEST_CASE(lists_the_actual_references_on_failure) {
   BOOST_TEST(!references(load("["), "a.b", "c.d"));
 }
 
+BOOST_AUTO_TEST_CASE(compares_the_attributes_after_the_address) {
+  const auto refers = [](const std::string& value, const char* to) {
+    return references(load("output o { value = " + value + " }", {.name = "main.tf"}), "output.o",
+                      to);
+  };
+  const char* const found[][2] = {{"x_key.k.arn", "x_key.k.arn"},
+                                  {"x_key.k.arn", "x_key.*.a*"},
+                                  {"upper(data.x_key.k.tags.Name)", "data.x_key.k.tags"},
+                                  {R"(var.a["b"].c)", "var.a.b.c"},
+                                  {"module.m.out", R"(module.m["out"])"},
+                                  {"x_key.k[0].arn", "x_key.k[0]"},
+                                  {"x_key.k[0].arn", "x_key.k.arn"},
+                                  {R"(x_key.k["a.b"].arn)", R"(x_key.k["a.b"].arn)"},
+                                  {"x_key.k[*].arn", "x_key.k.arn"},
+                                  {"x_key.k[*].arn", "x_key.k[*].arn"},
+                                  {"x_key.k[var.i].arn", "x_key.k[var.i].arn"}};
+  for (const auto& [value, to] : found) BOOST_TEST(refers(value, to), value << ' ' << to);
+  const char* const open[][2] = {{R"(lookup(x_key.k, "arn"))", "x_key.k.arn"},
+                                 {"x_key.k[var.i].arn", "x_key.k[0].arn"},
+                                 {"var.a[var.key]", "var.a.b"}};
+  for (const auto& [value, to] : open) BOOST_TEST(refers(value, to).undecided(), value);
+  const char* const absent[][2] = {{"x_key.k.id", "x_key.k.arn"},
+                                   {"x_key.k[1].arn", "x_key.k[0].arn"},
+                                   {"x_key.other.arn", "x_key.k.arn"},
+                                   {"x_key.k.public_key", "*_key"}};
+  for (const auto& [value, to] : absent) BOOST_TEST(!refers(value, to), value);
+  BOOST_TEST(refers("x_key.k.id", "x_key.k.arn").message() ==
+             "output.o does not refer to x_key.k.arn; it refers to x_key.k.id");
+  BOOST_TEST(!references(network(), "aws_subnet.a", "aws_vpc.main.arn"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace testing_references_tests

@@ -16,6 +16,10 @@ namespace testing {
 ///
 ///     BOOST_TEST(references(doc, "aws_subnet.a", "aws_vpc.main"));
 ///     BOOST_TEST(references(doc, "output.*", "var.env"));
+///     BOOST_TEST(references(doc, "output.arn", "aws_kms_key.main.arn"));
+///
+/// The address in `to` may be followed by attributes and keys. The result is "cannot tell" if
+/// `from` only uses the whole object, or a computed key, that may lead there.
 ///
 /// The failure message lists the references that were found.
 Verdict references(const Subject& subject, std::string_view from, std::string_view to);

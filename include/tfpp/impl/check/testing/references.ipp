@@ -4,6 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/check/testing/attribute_references.hpp>
 #include <tfpp/impl/check/testing/block_index.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
 #include <tfpp/testing/references.hpp>
@@ -24,6 +25,8 @@ TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, st
   if (!subject.problem().empty()) return Verdict::cannot_tell(subject.problem());
   bool has_source = false;
   std::set<std::string> others;
+  std::string doubt;
+  const detail::AttributeReferences attributes(to);
   std::vector<std::pair<const Document*, std::string>> modules;
   if (subject.held() == nullptr) {
     modules.emplace_back(&subject.document(), "");
@@ -37,6 +40,13 @@ TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, st
     for (const BlockView& block : has_wildcards ? module->blocks() : index->at(from)) {
       if (!detail::matches_glob(from, block.address())) continue;
       has_source = true;
+      const detail::AttributeReferences::Result parts = attributes.in(block);
+      const auto located = [&, &in = folder](const detail::AttributeReferences::Use& use) {
+        return joined({block.address(), in, " refers to ", use.text, " in ", use.path});
+      };
+      if (parts.certain) return {true, located(*parts.certain)};
+      if (parts.possible && doubt.empty()) doubt = located(*parts.possible);
+      for (const std::string& text : parts.texts) others.insert(text + folder);
       std::vector<BlockReference> found;
       detail::append_references(found, block);
       for (const BlockReference& reference : found) {
@@ -44,11 +54,14 @@ TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, st
           return {true, joined({reference.from, folder, " refers to ", reference.to, " in ",
                                 reference.path})};
         }
-        others.insert(reference.to + folder);
+        if (!parts.objects.contains(reference.to)) others.insert(reference.to + folder);
       }
     }
   }
   if (!has_source) return {false, joined({"there is no ", from, " that could refer to ", to})};
+  if (!doubt.empty())
+    return Verdict::cannot_tell(
+        joined({"cannot tell whether ", from, " reads ", to, ", because ", doubt}));
   std::string message = joined({from, " does not refer to ", to});
   if (others.empty()) return {false, message += "; it refers to nothing"};
   message += "; it refers to ";
