@@ -53,6 +53,18 @@ BOOST_AUTO_TEST_CASE(throw_if_the_product_lacks_a_feature) {
   });
 }
 
+BOOST_AUTO_TEST_CASE(are_at_least_those_that_read_the_kind_of_file) {
+  const Document test = *load(R"({"run": {"a": {}}})", {.name = "a.tftest.json"});
+  const Document main = *load("{}", {.name = "main.tf.json"});
+  BOOST_TEST(minimum_version(test) == "1.6");
+  BOOST_TEST(minimum_version(test, opentofu) == "1.6");
+  BOOST_TEST(minimum_version({&main, &test}) == "1.6");
+  BOOST_TEST(minimum_version(*load("{}", {.name = "a.tfmock.json"})) == "1.7");
+  const Document query = *load("{}", {.name = "a.tfquery.json"});
+  BOOST_TEST(minimum_version(query) == "1.14");
+  BOOST_CHECK_THROW(static_cast<void>(minimum_version(query, opentofu)), Error);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace minimum_version_tests

@@ -19,6 +19,7 @@ inline namespace v1 {
 ///     doc.add(Terraform().required_version(">= " + version));
 ///     check(doc, {.target = target(terraform, version)})
 ///
+/// The result is never older than the kind of file: a test file needs Terraform 1.6.
 /// The document's own `required_version` is ignored, and providers may need a newer version. Costs
 /// a few calls to `check`.
 /// @throws Error if no version of the product is sufficient. The message names the missing feature.

@@ -401,6 +401,33 @@ BOOST_AUTO_TEST_CASE(a_move_may_conflict_with_one_in_a_child_module) {
                   older) == "Ambiguous move statements");
 }
 
+BOOST_AUTO_TEST_CASE(expressions_in_a_test_file_must_suit_the_target) {
+  const auto of_test = [](const std::string& text, const tfpp::CheckOptions& options) {
+    return said({{"main.tf", "variable \"v\" {}\n" + output("var.v")}, {"a.tftest.hcl", text}},
+                options);
+  };
+  const auto in_run = [](const std::string& text) {
+    return "run \"first\" {}\nrun \"second\" {\n" + text + "\n}\n";
+  };
+  const auto asserting = [&](const std::string& condition) {
+    return in_run("assert {\ncondition = " + condition + "\nerror_message = \"m\"\n}");
+  };
+  const std::string values = "variables { v = jsonencode([upper(\"a\")]) }";
+  for (const std::string& text : {values, in_run(values)}) {
+    BOOST_TEST(of_test(text, for_opentofu(10)) == "Function calls not allowed");
+    BOOST_TEST(of_test(text, for_terraform(6)) == "Function calls not allowed");
+    BOOST_TEST(of_test(text, tofu) == "");
+    BOOST_TEST(of_test(text, for_terraform(7)) == "");
+  }
+  BOOST_TEST(of_test(asserting("output.o == run.first.o"), tofu) == "Unknown variable");
+  BOOST_TEST(of_test(asserting("output.o == run.first.o"), newer) == "");
+  BOOST_TEST(of_test(asserting("output.o == run.first.o"), {}) == "");
+  BOOST_TEST(of_test(in_run("variables { v = run.first.o }"), tofu) == "");
+  BOOST_TEST(of_test(asserting("urldecode(output.o) == \"a\""), for_opentofu(9)) == "");
+  BOOST_TEST(of_test(asserting("urldecode(output.o) == \"a\""), newer) ==
+             "Call to unknown function");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_products_tests

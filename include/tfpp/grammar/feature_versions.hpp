@@ -64,6 +64,10 @@ inline constexpr Since tofu_object_since{never, {1, 8}};
 inline constexpr Since tofu_files_since{never, {1, 8}};
 /// The backends `artifactory`, `etcd`, `etcdv3`, `manta` and `swift` no longer exist.
 inline constexpr Since removed_backends_since{{1, 3}};
+/// The `variables` blocks of a test file may call functions.
+inline constexpr Since test_variable_functions_since{{1, 7}, {1, 11}};
+/// An assertion in a test file may refer to the outputs of an earlier run.
+inline constexpr Since asserted_runs_since{{1, 6}, never};
 /// The target of an override may have an instance key.
 inline constexpr Since instance_target_since{{}, {1, 13}};
 /// The target of an override may have `[*]` in place of a key.

@@ -10,6 +10,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace tfpp {
@@ -21,7 +22,8 @@ namespace detail {
 template <class Check>
 class MinimumVersionSearch {
  public:
-  MinimumVersionSearch(Product product, const Check& check) : product_(product), check_(check) {
+  MinimumVersionSearch(Product product, std::set<FileKind> kinds, const Check& check)
+      : product_(product), kinds_(std::move(kinds)), check_(check) {
     always_ = errors(std::nullopt);
     // Some strings can be written only when the target is known.
     if (!is_writable_) always_ = errors(grammar::latest);
@@ -72,6 +74,13 @@ class MinimumVersionSearch {
   }
 
   bool has_all(grammar::Version version) {
+    // A version that does not know a kind of file ignores it, so `check` reports nothing.
+    for (const FileKind kind : kinds_) {
+      const FileRow file = file_row(kind);
+      if (grammar::available(file.row->since, product_, version)) continue;
+      missing_ = grammar::unavailable_text(file.name, file.row->since, {product_, version});
+      return false;
+    }
     for (const auto& [key, detail] : errors(version)) {
       // The summary of an error may depend on the target.
       if (always_.contains(key) || always_details_.contains(detail)) continue;
@@ -82,6 +91,7 @@ class MinimumVersionSearch {
   }
 
   Product product_;
+  std::set<FileKind> kinds_;
   const Check& check_;
   Errors always_{};
   std::set<std::string> always_details_{};
@@ -93,12 +103,15 @@ class MinimumVersionSearch {
 
 TFPP_INLINE std::string minimum_version(const Document& document, Product product) {
   const auto check_document = [&](const CheckOptions& options) { return check(document, options); };
-  return detail::MinimumVersionSearch(product, check_document).run();
+  return detail::MinimumVersionSearch(product, {document.kind()}, check_document).run();
 }
 
 TFPP_INLINE std::string minimum_version(const ModuleFiles& files, Product product) {
   const auto check_files = [&](const CheckOptions& options) { return check(files, options); };
-  return detail::MinimumVersionSearch(product, check_files).run();
+  std::set<FileKind> kinds;
+  for (const ModuleFile& file : files.files())
+    if (file.document != nullptr) kinds.insert(file.document->kind());
+  return detail::MinimumVersionSearch(product, std::move(kinds), check_files).run();
 }
 
 }  // namespace v1

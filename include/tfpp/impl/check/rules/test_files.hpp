@@ -2,8 +2,10 @@
 #pragma once
 
 #include <tfpp/expr/references.hpp>
+#include <tfpp/expr/visit.hpp>
 #include <tfpp/grammar/address_words.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
+#include <tfpp/impl/check/rules/features.hpp>
 #include <tfpp/impl/check/rules/module_source.hpp>
 #include <tfpp/impl/check/rules/module_under_test.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
@@ -167,6 +169,7 @@ class TestFileCheck : public RuleCheck {
   /// @param module the module under test, or null if it is unknown
   void check(const TestFileNames& names, const CheckedExpression& expression,
              ModuleUnderTest* module) {
+    if (expression.block().row() == grammar::variables_block) return check_calls(expression, true);
     if (expression.block().row() != grammar::run_block) return;
     const bool is_assert =
         expression
@@ -178,6 +181,7 @@ class TestFileCheck : public RuleCheck {
                               })
                               .exists();
     const bool is_expected = expression.argument_role() == grammar::Role::expected_failures;
+    if (is_assert || is_value) check_calls(expression, is_value);
     TypeArguments types(expression.tree);
     for_each_reference(expression.tree, expression.position.local_names,
                        [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
@@ -187,6 +191,23 @@ class TestFileCheck : public RuleCheck {
                          if (is_value) check_value(names, expression, steps);
                          if (is_expected) check_expected(expression, steps, module);
                        });
+  }
+
+  /// Finds the function calls that the target does not support.
+  /// @param is_value whether the expression is in a `variables` block
+  void check_calls(const CheckedExpression& expression, bool is_value) {
+    if (!module_.target()) return;
+    constexpr grammar::Since since = grammar::test_variable_functions_since;
+    if (!is_value || module_.has(since))
+      return FeatureCheck(module_, problems_).on_expression(expression);
+    visit(expression.tree.root(), [&](const SyntaxNode& node) {
+      if (node.kind() != SyntaxKind::call) return Visit::inside;
+      problems_.add({rules::newer_feature, "Function calls not allowed",
+                     grammar::unavailable_text("function calls in the variables of a test", since,
+                                               *module_.target())},
+                    expression.part(node));
+      return Visit::stop;
+    });
   }
 
   bool check_reserved(const CheckedExpression& expression, const ReferenceSteps& steps) {
@@ -203,6 +224,13 @@ class TestFileCheck : public RuleCheck {
   void check_asserted(const TestFileNames& names, const CheckedExpression& expression,
                       const ReferenceSteps& steps, ModuleUnderTest* module) {
     if (check_reserved(expression, steps)) return;
+    if (steps.starts_with(grammar::run_block) && !module_.has(grammar::asserted_runs_since)) {
+      const std::string detail = grammar::unavailable_text(
+          "a reference to a run in an assertion", grammar::asserted_runs_since, *module_.target());
+      return report(expression, steps, 1,
+                    {rules::newer_feature, "Unknown variable",
+                     detail + " Pass the value through the variables block of this run."});
+    }
     if (steps.starts_with(grammar::run_block) && steps.is_name(1))
       return check_run(names, expression, steps, "Reference to undeclared run block",
                        "Reference to unevaluated run block");
