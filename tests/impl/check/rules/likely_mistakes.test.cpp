@@ -169,6 +169,17 @@ BOOST_AUTO_TEST_CASE(text_with_a_blocks_name_and_attribute_looks_like_a_referenc
   BOOST_TEST(beside_logs("${logs.length} ${event.id}") == "");
 }
 
+BOOST_AUTO_TEST_CASE(finds_a_reference_with_escaped_quotes_in_serialized_json) {
+  for (const std::string_view text :
+       {R"({"Resource":"${element(split(\":\", terraform_data.a.output), 6)}/user"})",
+        R"({"a":"{\"b\":\"${var.m[\\\"k\\\"]}\"}"})", R"({"a":"${var.n \u003e 1}"})",
+        R"({"a":"%{ if var.env == \"prod\" }a%{ endif }"})"}) {
+    BOOST_TEST(linted(Document().add(with_input(text))) == "reference-in-text", text);
+  }
+  for (const std::string_view text : {R"({"a":"${row.get(\"id\")}"})", R"(${var.a\})"})
+    BOOST_TEST(linted(Document().add(with_input(text))) == "", text);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace check_likely_mistakes_tests

@@ -4,6 +4,7 @@
 #include <tfpp/expr/references.hpp>
 #include <tfpp/grammar/address_words.hpp>
 #include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/impl/base/text/json_string.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
@@ -110,7 +111,7 @@ class ReferenceTextCheck : public RuleCheck {
       std::string_view inner = braces.substr(1, braces.size() - 2);
       if (inner.starts_with('~')) inner.remove_prefix(1);
       if (inner.ends_with('~')) inner.remove_suffix(1);
-      if (is_terraform(sign == '$' ? inner : operand_of(inner)))
+      if (is_terraform_in_json(sign == '$' ? inner : operand_of(inner)))
         return text.substr(at - 1, braces.size() + 1);
     }
     return {};
@@ -133,6 +134,18 @@ class ReferenceTextCheck : public RuleCheck {
     const std::size_t in = directive.find(" in ");
     if (!directive.starts_with("for ") || in == std::string_view::npos) return {};
     return directive.substr(in + 4);
+  }
+
+  /// Like `is_terraform`, but also undoes the escapes that each serialization as JSON adds.
+  [[nodiscard]] bool is_terraform_in_json(std::string_view escaped) const {
+    std::string text(escaped);
+    while (!is_terraform(text)) {
+      if (text.find('\\') == std::string::npos) return false;
+      const std::string quoted = joined({"\"", text, "\""});
+      if (check_json_string(quoted).error != StringError::none) return false;
+      text = decode_json_string(quoted);
+    }
+    return true;
   }
 
   /// Returns whether `text` is an expression with references, all of which are Terraform's.
