@@ -237,6 +237,21 @@ BOOST_AUTO_TEST_CASE(ignores_the_order_of_many_blocks_and_local_values) {
   BOOST_TEST((locals_forth == locals_back));
 }
 
+BOOST_AUTO_TEST_CASE(blocks_and_views_agree_with_their_documents) {
+  const auto group = [](int port) {
+    return Resource("aws_security_group", "a")
+        .set_arguments(Object{{"ingress", List{Object{{"from_port", port}}}}})
+        .comment_above("why", "ingress[0].from_port");
+  };
+  const Document built = document(group(22));
+  const Document loaded = load(to_json(built)).value();
+  const BlockView view = loaded.at("aws_security_group.a");
+  BOOST_TEST(same(built, loaded));
+  BOOST_TEST((built.at("aws_security_group.a") == view));
+  BOOST_TEST((group(22) == view.copy<Resource>()));
+  BOOST_TEST(!(group(80) == view.copy<Resource>()));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace compare_tests

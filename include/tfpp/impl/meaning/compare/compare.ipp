@@ -3,6 +3,7 @@
 
 #include <tfpp/compare.hpp>
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/meaning/compare/block_comparison.hpp>
 #include <tfpp/impl/meaning/compare/document_comparison.hpp>
 #include <tfpp/impl/meaning/compare/misspelling.hpp>
 
@@ -41,12 +42,24 @@ TFPP_INLINE bool equal_bodies(const BodyStore& a, const BodyStore& b, bool with_
 }
 
 TFPP_INLINE bool equal_items(const BodyStore& a, const BodyStore& b, bool with_comments) {
+  NoListener silent;
+  BodyComparison<NoListener> bodies(with_comments, silent);
+  if (a.is_block() && b.is_block()) {
+    // A standalone block grows in place, so only a copy has all items inside its node.
+    const auto closed = [](const BodyStore& block, Tape& copy) {
+      const std::size_t start = TapeBuilder(copy).open_like(block.node());
+      copy.append(block.items());
+      return TapeBuilder(copy).close_block(start);
+    };
+    Tape copy_of_a;
+    Tape copy_of_b;
+    return BlockComparison::compare(bodies, closed(a, copy_of_a), closed(b, copy_of_b));
+  }
   BodyParts x(with_comments);
   BodyParts y(with_comments);
   x.add_items(a.items(), a.row());
   y.add_items(b.items(), b.row());
-  NoListener silent;
-  return BodyComparison<NoListener>(with_comments, silent).bodies(x, y, a.row());
+  return bodies.bodies(x, y, a.row());
 }
 
 TFPP_INLINE bool equal_values(const StoredValue& a, const StoredValue& b) {

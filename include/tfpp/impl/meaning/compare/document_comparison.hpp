@@ -3,7 +3,7 @@
 
 #include <tfpp/document.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
-#include <tfpp/impl/document/write/data_blocks.hpp>
+#include <tfpp/impl/meaning/compare/block_comparison.hpp>
 #include <tfpp/impl/meaning/compare/body_comparison.hpp>
 #include <tfpp/impl/meaning/compare/canonical_body.hpp>
 
@@ -150,32 +150,7 @@ class DocumentComparison {
       parts.add_block(block.as_block());
   }
 
-  /// Data that is written as blocks equals those, although its comments are then on other items.
-  [[nodiscard]] bool are_written_alike(BlockRef a, BlockRef b) const {
-    const AttributeBlocks at = attributes_of(a);
-    const DataBlocks data(Syntax::json);
-    Tape copy_of_a;
-    Tape copy_of_b;
-    a = data.apply(a, at, copy_of_a);
-    b = data.apply(b, at, copy_of_b);
-    if (copy_of_a.empty() && copy_of_b.empty()) return false;
-    NoListener silent;
-    BodyComparison<NoListener> bodies(bodies_.with_comments(), silent);
-    return have_same_body(bodies, a, b);
-  }
-
-  template <class Bodies>
-  static bool have_same_body(Bodies& bodies, BlockRef a, BlockRef b) {
-    BodyParts x(bodies.with_comments());
-    BodyParts y(bodies.with_comments());
-    x.add_block(a);
-    y.add_block(b);
-    return bodies.bodies(x, y, a.row());
-  }
-
-  bool blocks(BlockRef a, BlockRef b) {
-    return are_written_alike(a, b) || have_same_body(bodies_, a, b);
-  }
+  bool blocks(BlockRef a, BlockRef b) { return BlockComparison::compare(bodies_, a, b); }
 
   void report(BlockRef block, bool is_removed) {
     const Fragment fragment{.kind = Fragment::Kind::block, .at = block};
