@@ -301,6 +301,30 @@ BOOST_AUTO_TEST_CASE(the_guard_names_a_variable_file_with_which_terraform_reject
   BOOST_TEST(says(guard(R"(["b"])").message(), {"cannot tell", "prod.tfvars"}));
 }
 
+BOOST_AUTO_TEST_CASE(nested_blocks_have_the_same_content_in_each_spelling) {
+  const auto moves = [](const std::string& json, const Resource& now) {
+    const Document old = load(R"({"resource": {"x_y": {"old": )" + json + "}}}").value();
+    return suggest_moves(old, document(now)).text();
+  };
+  const Resource empty("x_y", "now");
+  const std::string found = "x_y.old -> x_y.now (same content)\n";
+  const Resource nested = Resource(empty).block("a", Body{{"n", 1}}.block("b", {{"n", 2}}));
+  BOOST_TEST(moves(R"({"a": [{"n": 1, "b": [{"n": 2}]}]})", nested) == found);
+  BOOST_TEST(moves(R"({"a": {"n": 1, "b": [{"n": 2}]}})", nested) == found);
+  BOOST_TEST(moves(R"({"a": [{"n": 1, "b": [{"n": 3}]}]})", nested) != found);
+  const Resource generated = Resource(empty).block(
+      "a",
+      Body().dynamic(
+          Dynamic("b").for_each(List{1, 2}).iterator("it").content({{"n", expr("it.value")}})));
+  BOOST_TEST(moves(R"({"a": [{"dynamic": {"b":
+      {"for_each": [1, 2], "iterator": "it", "content": [{"n": "${it.value}"}]}}}]})",
+                   generated) == found);
+  // This argument takes any type, so the list matters.
+  const Object data{{"n", 1}};
+  BOOST_TEST(
+      suggest_moves(document(thing("a", data)), document(thing("b", List{data}))).moves.empty());
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace refactor_tests

@@ -33,11 +33,12 @@ inline namespace v1 {
 /// A document that is compared with a directory uses that directory's variable files and modules.
 ///
 /// An object has moved if its address is gone and exactly one new object has its content, with
-/// references compared by what they refer to. If several have, then the places that use the object
-/// decide, then its instance key, and then its name. What is still undecided is refused. An object
-/// that was both moved and changed is not recognized. Existing `moved`, `removed` and `import`
-/// blocks are respected, also in modules. The result lists every object that is left without a
-/// move, and everything that could not be compared.
+/// references compared by what they refer to. A nested block has the same content as the object, or
+/// the list of one object, that JSON has for it. If several have, then the places that use the
+/// object decide, then its instance key, and then its name. What is still undecided is refused. An
+/// object that was both moved and changed is not recognized. Existing `moved`, `removed` and
+/// `import` blocks are respected, also in modules. The result lists every object that is left
+/// without a move, and everything that could not be compared.
 /// @throws Error if a document cannot be written.
 [[nodiscard]] MoveSuggestions suggest_moves(const testing::Subject& before,
                                             const testing::Subject& after,

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
@@ -113,7 +114,7 @@ class BlockContents : private RootFolders, protected InstanceTree {
 
   /// Returns the body of a resource, a data source or a module call, with its providers.
   std::string content_of(const BlockView& block, Scope& scope) {
-    std::string text = text_of_value(body_value(block, scope));
+    std::string text = text_of_body(block, scope);
     if (block.row() != grammar::module_block) {
       const std::string_view named = text_in(block.get("provider"));
       const std::string_view type = block.label(0);
@@ -127,17 +128,21 @@ class BlockContents : private RootFolders, protected InstanceTree {
   }
 
   /// Ignores the differences that type conversion removes.
-  static std::string text_of_value(const EvaluatedValue& value) {
+  /// @param may_be_blocks whether a list of one object is the same as that object
+  static std::string text_of_value(const EvaluatedValue& value, bool may_be_blocks = false) {
     if (!value.has_content()) return value.is_null() ? "" : "?";
     if (value.kind() == EvaluatedKind::boolean) return value.as_bool() ? "true" : "false";
     if (value.kind() == EvaluatedKind::number) return value.as_number().text();
     if (value.kind() == EvaluatedKind::string) return value.as_string();
     const bool is_list = value.type().is_sequence();
+    if (may_be_blocks && is_list && value.size() == 1 &&
+        grammar::has_keys(value.elements()[0].kind()))
+      return text_of_value(value.elements()[0], may_be_blocks);
     std::string out = is_list ? "[" : "{";
     for (std::size_t i = 0; i < value.size(); ++i) {
       if (!is_list && value.elements()[i].is_null()) continue;
       out += joined({is_list ? "" : std::string_view(value.key(i)), "\x03",
-                     text_of_value(value.elements()[i]), "\x04"});
+                     text_of_value(value.elements()[i], may_be_blocks), "\x04"});
     }
     return out + (is_list ? "]" : "}");
   }
@@ -182,6 +187,15 @@ class BlockContents : private RootFolders, protected InstanceTree {
 
   static constexpr std::size_t longest_description = 1U << 14U;
 
+  /// JSON spells a nested block as an object or as a list of one, and `diff` accepts both. Only the
+  /// inputs of modules and of built-in types can have either as data.
+  std::string text_of_body(const BlockView& block, Scope& scope) {
+    const bool may_be_blocks =
+        !is_recorded() && block.row().content == grammar::Content::provider_schema &&
+        grammar::find_built_in_resource(block.row(), block.label(0)) == nullptr;
+    return text_of_value(body_value(block, scope), may_be_blocks);
+  }
+
   /// Leaves out the meta-arguments, which do not describe the object.
   EvaluatedValue body_value(const BlockView& body, Scope& scope) {
     const bool is_dynamic = body.row() == grammar::dynamic_block;
@@ -190,13 +204,30 @@ class BlockContents : private RootFolders, protected InstanceTree {
       if (is_dynamic || grammar::find_argument(body.row(), argument.name) == nullptr)
         members.push_back({std::string(argument.name), value_of(argument.value, scope)});
     }
-    std::map<std::string, std::vector<EvaluatedValue>> blocks;
+    BodiesByName blocks;
+    std::map<std::string, BodiesByName> labeled;
     for (const BlockView& nested : body.blocks()) {
       if (!is_dynamic && grammar::find_nested_block(body.row(), nested.type()) != nullptr) continue;
-      blocks[joined({nested.type(), nested.label(0)})].push_back(body_value(nested, scope));
+      EvaluatedValue own = body_value(nested, scope);
+      if (is_recorded() || nested.label_count() == 0) {
+        blocks[joined({nested.type(), nested.label(0)})].push_back(std::move(own));
+      } else {
+        // JSON has the label as a key, also for a `dynamic` block.
+        labeled[std::string(nested.type())][std::string(nested.label(0))].push_back(std::move(own));
+      }
     }
-    for (auto& [type, all] : blocks)
-      members.push_back({type, all.size() == 1 ? all[0] : EvaluatedValue::tuple(std::move(all))});
+    for (auto& [type, by_label] : labeled)
+      blocks[type].push_back(with_bodies({}, std::move(by_label)));
+    return with_bodies(std::move(members), std::move(blocks));
+  }
+
+  using BodiesByName = std::map<std::string, std::vector<EvaluatedValue>>;
+
+  /// Returns an object with `members`, and with the body or the list of bodies for each name.
+  static EvaluatedValue with_bodies(std::vector<EvaluatedValue::Member> members,
+                                    BodiesByName bodies) {
+    for (auto& [name, all] : bodies)
+      members.push_back({name, all.size() == 1 ? all[0] : EvaluatedValue::tuple(std::move(all))});
     return EvaluatedValue::object(std::move(members));
   }
 
@@ -325,7 +356,7 @@ class BlockContents : private RootFolders, protected InstanceTree {
     if (providers.configured().contains(name)) {
       Scope own(*this, scope.module().site({}));
       const BlockView block = module.facts.module.find_provider(provider);
-      return common + provider_key(reference, scope) + text_of_value(body_value(block, own));
+      return common + provider_key(reference, scope) + text_of_body(block, own);
     }
     Scope outer(*this, module.call->site(module.index));
     const CheckedModule& called = module.facts.module;
