@@ -72,6 +72,58 @@ BOOST_AUTO_TEST_CASE(what_is_beside_a_secret_stays_visible) {
     BOOST_TEST(says(message, {R"x("tag: 2\n(sensitive value)\n")x"}));
 }
 
+BOOST_AUTO_TEST_CASE(json_text_hides_only_the_secret_members) {
+  const auto with_image = [](const char* image) {
+    return with("v", json_text(elements(superset({{"image", image}}))));
+  };
+  for (const std::string secret :
+       {R"("password": "quince")", R"("env": [{"name": "API_TOKEN", "value": "quince"}])",
+        R"("repositoryCredentials": {"quince": "arn:quince"})", R"("url": "pg://app:quince@db")",
+        R"("command": ["--token", "quince"])"}) {
+    const std::string json = R"([{"image": "web:a", )" + secret + "}]";
+    for (const std::string& value :
+         {"jsonencode(" + json + ")", "<<E\n" + json + "\nE",
+          R"(jsonencode([{image = "web:a", id = x_y.other.id, )" + secret + "}])"}) {
+      const std::string text = "resource x_y other {}\nresource x_y r {\nv = " + value + "\n}";
+      const Loaded doc = load(text, {.name = "main.tf"});
+      const Plan plan = plan_of(text);
+      for (const Verdict& verdict : {all(doc, resources("x_y.r"), with_image("web:b")),
+                                     all(plan, creates("x_y.r"), with_image("web:b")),
+                                     none(plan, creates("x_y.r"), with_image("web:a"))})
+        BOOST_TEST(says(verdict.message(), {"v[0].image", "web:a"}), text << '\n' << verdict);
+      for (const Matcher& wrong : {json_text("other"), json_text(elements(Object{}))}) {
+        for (const Verdict& verdict : {all(doc, resources("x_y.r"), with("v", wrong)),
+                                       all(plan, creates("x_y.r"), with("v", wrong))})
+          BOOST_TEST(verdict.message().find("quince") == std::string::npos, verdict);
+      }
+    }
+  }
+}
+
+BOOST_AUTO_TEST_CASE(json_text_hides_a_secret_member_that_the_matcher_repeats) {
+  for (const std::string& message :
+       messages(R"(resource x_y r { v = "{\"password\": \"quince\", \"a\": 1}" })", "v",
+                json_text(superset({{"password", not_("quince")}}))))
+    BOOST_TEST(message.find("quince") == std::string::npos, message);
+}
+
+BOOST_AUTO_TEST_CASE(json_text_shows_no_member_of_a_value_that_is_secret_as_a_whole) {
+  for (const std::string value : {R"(jsonencode({ pin = "quince", password = "x" }))",
+                                  R"("{\"pin\": \"quince\", \"password\": \"x\"}")"}) {
+    const Matcher wrong = json_text(superset({{"pin", "other"}}));
+    std::vector<std::string> found =
+        messages("resource x_y r { secret_string = " + value + " }", "secret_string", wrong);
+    const std::string copied =
+        "locals { a = " + value + " }\nresource x_y r {\nsecret_string = local.a\nv = local.a\n}";
+    found.push_back(all(plan_of(copied), creates(), with("v", wrong)).message());
+    found.push_back(all(load(copied, {.name = "main.tf"}), locals(), with("", wrong)).message());
+    for (const std::string& message : found) {
+      BOOST_TEST(says(message, {"(sensitive)"}));
+      BOOST_TEST(message.find("quince") == std::string::npos, message);
+    }
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace secrets_in_verdicts_tests

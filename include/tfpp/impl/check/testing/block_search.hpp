@@ -34,7 +34,7 @@ class BlockSearch {
   /// Says what messages must not show. The functions are called only if a verdict fails.
   /// @param nodes Returns the secrets of the documents, which must outlive this object.
   /// @param is_secret Returns whether an expected or found value shows a secret.
-  void hide(std::function<const SecretNodes&()> nodes,
+  void hide(std::function<const TestedSecrets&()> nodes,
             std::function<bool(std::string_view)> is_secret) {
     secret_nodes_ = std::move(nodes);
     is_secret_ = std::move(is_secret);
@@ -113,9 +113,9 @@ class BlockSearch {
   std::vector<Candidate> others_{};
   std::string left_out_{};
   std::function<bool(std::string_view)> is_secret_{};
-  std::function<const SecretNodes&()> secret_nodes_{};
+  std::function<const TestedSecrets&()> secret_nodes_{};
   /// Null until a message needs it.
-  mutable const SecretNodes* secrets_ = nullptr;
+  mutable const TestedSecrets* secrets_ = nullptr;
   mutable bool shows_values_ = false;
   mutable Rereading reading_{};
   mutable bool forbids_match_ = false;

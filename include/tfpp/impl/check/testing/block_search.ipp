@@ -217,7 +217,8 @@ TFPP_INLINE std::string BlockSearch::matched_parts(const std::vector<Outcome>& o
     if (i >= max_shown || !parts.empty() || name != name_of(candidate))
       out.append("\n  ").append(name);
     for (std::size_t j = 0; i < max_shown && j < parts.size() && j < max_shown; ++j) {
-      const auto& [path, value] = parts[j];
+      const std::string& path = parts[j].path;
+      const std::string& value = parts[j].value;
       out += "\n    " + text::printable(joined({path, path.empty() ? "" : ": ",
                                                 is_secret_(value) ? sensitive_text : value}));
     }

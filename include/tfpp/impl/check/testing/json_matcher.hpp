@@ -3,13 +3,16 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/impl/check/module/json_parts.hpp>
+#include <tfpp/impl/check/testing/json_secrets.hpp>
 #include <tfpp/impl/check/testing/match_record.hpp>
 #include <tfpp/impl/check/testing/partial_json.hpp>
 #include <tfpp/impl/files/load/parse_value.hpp>
 #include <tfpp/impl/language/syntax/printer.hpp>
 #include <tfpp/load.hpp>
 
+#include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 
 namespace tfpp {
@@ -101,7 +104,21 @@ class JsonRule final : public MatcherRule {
                             !root.empty() && !root.expands();
     if (!is_encoded) return record.reject(description(), place);
     const Value content(SyntaxValue{*root.begin(), tree});
-    content_.match(TestedValue(content.node(), grammar::Reading::expression), record);
+    match_content(TestedValue(content.node(), grammar::Reading::expression),
+                  JsonSecrets::of_call(place, root, content.node()), record);
+  }
+
+  /// Without `secrets`, the caller hides all that is recorded about a sensitive string.
+  void match_content(const TestedValue& content, const std::optional<TestedSecrets>& secrets,
+                     MatchRecord& record) const {
+    if (!secrets) return content_.match(content, record);
+    MatchRecord own = record.attempt();
+    content_.match(content.screened(*secrets), own);
+    // The matcher or another member may repeat a secret.
+    SecretStrings strings;
+    for (const NodeRef node : secrets->nodes) strings.add(ValueReader(node.as_value(), {}));
+    own.screen([&](std::string_view text) { return strings.appear_in(text); });
+    record.take(std::move(own));
   }
 
   /// Returns false if the known parts of an unknown string are not JSON.
@@ -109,9 +126,9 @@ class JsonRule final : public MatcherRule {
     const std::optional<EvaluatedValue> known = JsonParts::content_of(place.partial_text());
     if (!known) return false;
     const PartialJson json(*known);
-    content_.match(
-        place.secrets() == nullptr ? json.place() : json.place().screened(*place.secrets()),
-        record);
+    const TestedValue content = json.place();
+    const std::string text = place.open_text().value_or(OpenText()).joined_by("x");
+    match_content(content, JsonSecrets::of_text(place, content.reader(), text), record);
     return true;
   }
 
@@ -121,7 +138,10 @@ class JsonRule final : public MatcherRule {
     const grammar::Reading reading =
         is_template ? grammar::Reading::expression : grammar::Reading::literal_data;
     const ParsedValue parsed = parse_value(text, reading);
-    if (parsed) return content_.match(TestedValue(parsed.value(), reading), record);
+    if (parsed) {
+      const TestedValue content(parsed.value(), reading);
+      return match_content(content, JsonSecrets::of_text(place, content.reader(), text), record);
+    }
     if (is_template && match_known_parts(place, record)) return;
     const Diagnostic& error = parsed.error;
     const std::string found =

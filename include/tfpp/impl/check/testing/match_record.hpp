@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/check/testing/rereading.hpp>
 #include <tfpp/impl/check/testing/shape.hpp>
@@ -27,6 +28,8 @@ struct Mismatch {
   Wording found;
   /// False if the values may turn out equal.
   bool is_certain = true;
+  /// Whether it is about a member of JSON text whose secrets are already hidden.
+  bool is_screened = false;
 
   /// `tags.Name: expected "web", found "app"`
   [[nodiscard]] std::string text() const {
@@ -40,7 +43,12 @@ struct Mismatch {
 class MatchRecord {
  public:
   /// A path at which a matcher has matched, and the value there.
-  using Part = std::pair<std::string, std::string>;
+  struct Part {
+    std::string path{};
+    std::string value{};
+    /// See `Mismatch`.
+    bool is_screened = false;
+  };
 
   /// `reading` must outlive the record.
   explicit MatchRecord(Rereading& reading, std::string path = {})
@@ -104,7 +112,21 @@ class MatchRecord {
   }
   /// Merges the mismatches into one that shows nothing of the sensitive `place`.
   void conceal(Wording expected, const TestedValue& place) {
+    if (std::ranges::all_of(mismatches_, &Mismatch::is_screened)) return;
     mismatches_ = {{path_, std::move(expected), place.wording(), differs()}};
+  }
+  /// Hides the texts that `is_secret` accepts. `conceal` and `note_match` then keep the others.
+  void screen(FunctionRef<bool(std::string_view)> is_secret) {
+    for (Mismatch& mismatch : mismatches_) {
+      for (Wording* side : {&mismatch.expected, &mismatch.found})
+        if (side->kind == Wording::Kind::value && is_secret(side->text))
+          side->text = sensitive_text;
+      mismatch.is_screened = true;
+    }
+    for (Part& part : parts_) {
+      if (is_secret(part.value)) part.value = sensitive_text;
+      part.is_screened = true;
+    }
   }
   /// Appends `hint` to every mismatch about a missing value.
   void add_hint(std::string_view hint) {
@@ -116,13 +138,13 @@ class MatchRecord {
   /// is shown, as in `policy.Statement[0].Action: (sensitive)`. Its names come from the matcher.
   void note_match(const TestedValue& place) {
     if (!keeps_parts) return;
-    std::erase_if(parts_, [&](const Part& part) { return part.first == path_; });
+    std::erase_if(parts_, [&](const Part& part) { return part.path == path_; });
     for (Part& part : parts_)
-      if (place.is_sensitive()) part.second = sensitive_text;
+      if (place.is_sensitive() && !part.is_screened) part.value = sensitive_text;
     // A plan calls an argument unknown if nobody has set it and the provider may.
     const bool is_left_out = place.form() == Found::unset;
     if (parts_.empty())
-      parts_.emplace_back(path_, is_left_out ? "nothing" : place.text_with_pieces());
+      parts_.push_back({path_, is_left_out ? "nothing" : place.text_with_pieces()});
   }
   [[nodiscard]] const std::vector<Part>& parts() const noexcept { return parts_; }
 

@@ -48,7 +48,7 @@ class SubjectSearch {
                                           : suggestion();
                        });
     search.leave_out(left_out_);
-    search.hide([this]() -> const SecretNodes& { return secrets().nodes; },
+    search.hide([this]() -> const TestedSecrets& { return secrets().nodes; },
                 [this](std::string_view text) { return secrets().strings.appear_in(text); });
     Judgment judgment{search.judge(quantifier, count, check_)};
     if (judgment.verdict && !has_found)

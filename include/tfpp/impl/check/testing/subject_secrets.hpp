@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/check/stamp.hpp>
+#include <tfpp/impl/check/testing/tested_secrets.hpp>
 #include <tfpp/impl/files/places/secret_templates.hpp>
 #include <tfpp/impl/meaning/compare/secrets.hpp>
 
@@ -27,16 +28,16 @@ class SecretStrings {
     for (const ValueReader element : value) add(element);
     for (const ObjectMember& member : value.members()) add(member.value);
     if (!value.is_string() || value.as_string().empty()) return;
-    // A short string counts only as a whole, with its quotes, because it could be part of any word.
-    constexpr std::size_t short_size = 8;
-    constexpr std::size_t start_size = 64;
     for (const grammar::Reading reading :
-         {grammar::Reading::literal_data, grammar::Reading::expression}) {
-      const std::string json = ValueReader(value.node(), {{}, {}, reading}).json();
-      starts_.insert(json.size() < short_size
-                         ? json
-                         : json.substr(1, (std::min)(json.size() - 2, start_size)));
-    }
+         {grammar::Reading::literal_data, grammar::Reading::expression})
+      starts_.insert(start_of(ValueReader(value.node(), {{}, {}, reading}).json()));
+  }
+
+  /// Returns whether `text` may be one of them.
+  [[nodiscard]] bool has(std::string_view text) const {
+    const Value value(text);
+    return starts_.contains(
+        start_of(ValueReader(value.node(), {{}, {}, grammar::Reading::literal_data}).json()));
   }
 
   /// Returns whether a part of a message may show one of them.
@@ -53,6 +54,14 @@ class SecretStrings {
 
  private:
   static constexpr std::size_t shortest_part = 3;
+
+  /// A short string counts only as a whole, with its quotes, because it could be part of any word.
+  static std::string start_of(const std::string& json) {
+    constexpr std::size_t short_size = 8;
+    constexpr std::size_t start_size = 64;
+    if (json.size() < short_size) return json;
+    return json.substr(1, (std::min)(json.size() - 2, start_size));
+  }
 
   std::set<std::string> starts_{};
 };
@@ -93,12 +102,16 @@ struct SubjectSecrets {
                                ? secrets.add(*document)
                                : templates.add_to(secrets, on_disk(path), *document, nullptr));
     if (!files.back().second.empty()) secrets.hide_undeclared_inputs();
-    for (const Secrets::Candidates& own : candidates) nodes = secrets.among(own, std::move(nodes));
+    SecretNodes& found = nodes;
+    for (const Secrets::Candidates& own : candidates) found = secrets.among(own, std::move(found));
+    for (const Secrets::Candidates& own : candidates) note_literals(secrets, own);
     // Any local value may be the one that a secret names by mistake.
     if (!files.back().second.empty() && secrets.lacks_local()) {
       for (const auto& file : files)
-        for (const ArgumentView& local : file.first->locals())
+        for (const ArgumentView& local : file.first->locals()) {
           nodes.hide_wholly(local.value.node());
+          nodes.literals.erase(local.value.node());
+        }
     }
     for (const std::string_view text : secrets.strings()) {
       const Value value(text);
@@ -106,8 +119,18 @@ struct SubjectSecrets {
     }
   }
 
-  SecretNodes nodes{};
+  TestedSecrets nodes{};
   SecretStrings strings{};
+
+ private:
+  void note_literals(const Secrets& secrets, const Secrets::Candidates& candidates) {
+    for (const Secrets::Candidate& one : candidates) {
+      if (one.is_comment || !nodes.is_wholly_secret(one.node)) continue;
+      Secrets::Candidates alone;
+      alone.push_back(one);
+      nodes.literals[one.node].push_back(!secrets.among(alone).nodes.empty());
+    }
+  }
 };
 
 }  // namespace detail

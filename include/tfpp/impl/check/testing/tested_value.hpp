@@ -23,7 +23,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-struct SecretNodes;
+struct TestedSecrets;
 struct TestedModule;
 
 /// Prepares a value for a message: hides its passwords, and truncates it at a character boundary.
@@ -149,6 +149,12 @@ class TestedValue {
 
   /// Returns true if messages must not show the value, nor its keys.
   [[nodiscard]] bool is_sensitive() const noexcept { return is_sensitive_; }
+  /// Returns true if it is sensitive only because a password is written in its text.
+  [[nodiscard]] bool has_only_password() const noexcept { return has_password_; }
+  /// Returns its entry in `TestedSecrets::literals`, or null if it is sensitive for another reason.
+  [[nodiscard]] const std::vector<bool>* secret_literals() const noexcept {
+    return secret_literals_;
+  }
 
   /// Follows one path step. The result is unknown if the step does not fit. Linear.
   [[nodiscard]] TestedValue at(const PathStep& step) const;
@@ -160,9 +166,9 @@ class TestedValue {
   [[nodiscard]] std::vector<TestedValue> elements() const;
   /// Returns this place for a message, so that it also hides what a diff would hide.
   /// @param secrets Those of the documents, which must outlive the result. A plan has none.
-  [[nodiscard]] TestedValue screened(const SecretNodes& secrets) const;
+  [[nodiscard]] TestedValue screened(const TestedSecrets& secrets) const;
   /// Returns the argument of `screened`, or null.
-  [[nodiscard]] const SecretNodes* secrets() const noexcept { return secrets_; }
+  [[nodiscard]] const TestedSecrets* secrets() const noexcept { return secrets_; }
   /// Returns a part about which nothing is known. `found` says why.
   [[nodiscard]] TestedValue unknown(std::string found) const;
 
@@ -232,6 +238,7 @@ class TestedValue {
 
   /// Whether it is sensitive only because some of its lines have a password.
   bool has_password_ = false;
+  const std::vector<bool>* secret_literals_ = nullptr;
 
   // Parts inherit these.
 
@@ -240,7 +247,7 @@ class TestedValue {
   bool is_sensitive_ = false;
   bool is_not_computed_ = false;
   HarmlessMembers harmless_members_ = HarmlessMembers::none;
-  const SecretNodes* secrets_ = nullptr;
+  const TestedSecrets* secrets_ = nullptr;
   const PlanMarks* marks_ = nullptr;
   const TestedModule* module_ = nullptr;
   BlockRef top_{};

@@ -8,6 +8,7 @@
 #include <tfpp/impl/base/text/json_string.hpp>
 #include <tfpp/impl/check/module/null_search.hpp>
 #include <tfpp/impl/check/testing/shape.hpp>
+#include <tfpp/impl/check/testing/tested_secrets.hpp>
 #include <tfpp/impl/check/testing/tested_value.hpp>
 #include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/impl/language/grammar/default_switches.hpp>
@@ -15,7 +16,6 @@
 #include <tfpp/impl/language/syntax/parser.hpp>
 #include <tfpp/impl/meaning/compare/difference_recorder.hpp>
 #include <tfpp/impl/meaning/compare/secret_lines.hpp>
-#include <tfpp/impl/meaning/compare/secret_nodes.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/impl/meaning/evaluate/text_parts.hpp>
 
@@ -504,7 +504,7 @@ TFPP_INLINE std::string shortened(std::string text) {
   return text += "...";
 }
 
-TFPP_INLINE TestedValue TestedValue::screened(const SecretNodes& secrets) const {
+TFPP_INLINE TestedValue TestedValue::screened(const TestedSecrets& secrets) const {
   TestedValue out = *this;
   out.secrets_ = &secrets;
   if (value_) out.screen_value();
@@ -516,13 +516,18 @@ TFPP_INLINE void TestedValue::screen_value() {
   if (!is_in_plan()) {
     is_sensitive_ = secrets_->nodes.contains(value_);
     has_password_ = secrets_->with_password.contains(value_);
+    const auto literals = secrets_->literals.find(value_);
+    if (literals != secrets_->literals.end() && !item_.is_sensitive())
+      secret_literals_ = &literals->second;
+  } else if (secrets_->is_wholly_secret(value_)) {
+    is_sensitive_ = true;
   } else if (value_.is_text()) {
     has_password_ = has_password(value_.text());
     is_sensitive_ = has_password_ || is_encoded_secret(value_.text(), [](std::string_view plain) {
                       return has_password(plain);
                     });
   } else if (const std::optional<OpenText> known = open_text()) {
-    is_sensitive_ = has_password(known->joined_by("x"));
+    is_sensitive_ = has_password_ = has_password(known->joined_by("x"));
   }
 }
 

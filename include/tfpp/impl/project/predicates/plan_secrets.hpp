@@ -26,8 +26,9 @@ class PlanSecrets {
   /// Keeps them out of the messages of `search`, which must not outlive this object.
   void hide_in(BlockSearch& search) {
     search.hide(
-        [this]() -> const SecretNodes& {
+        [this]() -> const TestedSecrets& {
           for (const auto& [root, plan] : plans_.all()) add(*plan);
+          no_nodes_.is_copy = [this](std::string_view text) { return has(text); };
           return no_nodes_;
         },
         [this](std::string_view text) {
@@ -40,6 +41,11 @@ class PlanSecrets {
   }
 
  private:
+  [[nodiscard]] bool has(std::string_view text) const {
+    return marked_.has(text) ||
+           std::ranges::any_of(written_, [&](const auto& one) { return one->strings.has(text); });
+  }
+
   [[nodiscard]] bool appear_in(std::string_view text) const {
     return marked_.appear_in(text) || std::ranges::any_of(written_, [&](const auto& one) {
              return one->strings.appear_in(text);
@@ -80,7 +86,7 @@ class PlanSecrets {
   }
 
   const TestedPlans& plans_;
-  SecretNodes no_nodes_{};
+  TestedSecrets no_nodes_{};
   SecretStrings marked_{};
   std::vector<std::shared_ptr<const Written>> written_{};
 };
