@@ -275,8 +275,13 @@ class HclValueRewriter {
     for (const std::string& text : old_texts) ++uses[text];
     const auto are_same = [&](std::size_t i, std::size_t j) {
       if (old_texts[i] != new_texts[j]) return false;
-      if (!old_texts[i].empty() && uses[old_texts[i]] == 1) return true;
-      return is_same(old[i].value, now[j].value, element_reading(reading));
+      const auto is_value_of = [&](std::size_t index) {
+        return index < now.size() &&
+               is_same(old[i].value, now[index].value, element_reading(reading));
+      };
+      // If the old value is still in its place, it is the comment that has moved.
+      const bool is_identified = !old_texts[i].empty() && uses[old_texts[i]] == 1;
+      return is_value_of(j) || (is_identified && !is_value_of(i));
     };
     return pair_by_likeness(
         {old.size(), now.size(), are_same,
