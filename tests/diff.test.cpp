@@ -42,7 +42,7 @@ BOOST_AUTO_TEST_CASE(prints_a_readable_report) {
   BOOST_TEST(diff(before, after).text() ==
              "~ aws_instance.web\n"
              "    ~ instance_type: \"t3.micro\" -> \"m5.large\"\n"
-             "    - tags.Old: \"${var.x}\"\n"
+             "    - tags.Old: var.x\n"
              "    + tags.Owner: \"ops\"\n"
              "- output.ip\n"
              "+ var.env\n");
@@ -103,10 +103,12 @@ BOOST_AUTO_TEST_CASE(skips_the_common_prefix_and_suffix_of_lists) {
              "    - a[2]: 3\n");
   BOOST_TEST(lines(resource().set("a", List{1, 2}), resource().set("a", List{0, 1, 2, 3})) ==
              "~ t.x\n"
-             "    ~ a[0]: 1 -> 0\n"
-             "    ~ a[1]: 2 -> 1\n"
-             "    + a[2]: 2\n"
+             "    + a[0]: 0\n"
              "    + a[3]: 3\n");
+  // Only the report pairs elements by their values.
+  BOOST_TEST(diff(document(resource().set("a", List{1, 2})),
+                  document(resource().set("a", List{0, 1, 2, 3})))
+                 .size() == 4U);
   BOOST_TEST(lines(resource().set("a", List{1, 2}), resource().set("a", List{1, 5, 2})) ==
              "~ t.x\n"
              "    + a[1]: 5\n");
@@ -115,14 +117,15 @@ BOOST_AUTO_TEST_CASE(skips_the_common_prefix_and_suffix_of_lists) {
              "    + a[2]: 1\n");
 }
 
-BOOST_AUTO_TEST_CASE(shows_both_versions_of_a_set) {
+BOOST_AUTO_TEST_CASE(shows_the_added_and_removed_elements_of_a_set) {
   BOOST_TEST(lines(resource().block(Lifecycle().ignore_changes({"a", "b"})),
                    resource().block(Lifecycle().ignore_changes({"c", "a"}))) ==
              "~ t.x\n"
-             "    ~ lifecycle.ignore_changes: [\"a\",\"b\"] -> [\"c\",\"a\"]\n");
+             "    + lifecycle.ignore_changes[0]: c\n"
+             "    - lifecycle.ignore_changes[1]: b\n");
   BOOST_TEST(lines(resource().depends_on(var("a")), resource()) ==
              "~ t.x\n"
-             "    - depends_on: [\"var.a\"]\n");
+             "    - depends_on: [var.a]\n");
 }
 
 BOOST_AUTO_TEST_CASE(identifies_nested_blocks_by_index) {
@@ -134,7 +137,7 @@ BOOST_AUTO_TEST_CASE(identifies_nested_blocks_by_index) {
              "    ~ b[1].n: 2 -> 3\n");
   BOOST_TEST(lines(resource().block("b", {{"n", 1}}), two(2)) ==
              "~ t.x\n"
-             "    + b[1]: {\"n\":2}\n");
+             "    + b[1]: { n = 2 }\n");
   BOOST_TEST(lines(resource().block("b", {{"n", 1}}), resource().block("b", {{"n", 2}})) ==
              "~ t.x\n"
              "    ~ b.n: 1 -> 2\n");
@@ -143,11 +146,11 @@ BOOST_AUTO_TEST_CASE(identifies_nested_blocks_by_index) {
              "    ~ b.n: 1 -> 2\n");
   BOOST_TEST(lines(resource(), two(2)) ==
              "~ t.x\n"
-             "    + b[0]: {\"n\":1}\n"
-             "    + b[1]: {\"n\":2}\n");
+             "    + b[0]: { n = 1 }\n"
+             "    + b[1]: { n = 2 }\n");
   BOOST_TEST(lines(resource().block("b", {{"n", 1}}), resource().set("b", "x")) ==
              "~ t.x\n"
-             "    - b: {\"n\":1}\n"
+             "    - b: { n = 1 }\n"
              "    + b: \"x\"\n");
 }
 
@@ -164,15 +167,15 @@ BOOST_AUTO_TEST_CASE(identifies_labeled_and_dynamic_blocks_by_name) {
   BOOST_TEST(
       lines(resource().dynamic(generated(var("a"))), resource().dynamic(generated(var("b")))) ==
       "~ t.x\n"
-      "    ~ dynamic.s.for_each: \"${var.a}\" -> \"${var.b}\"\n");
+      "    ~ dynamic.s.for_each: var.a -> var.b\n");
   BOOST_TEST(lines(resource(), resource().dynamic(generated(var("b")))) ==
              "~ t.x\n"
-             "    + dynamic.s: {\"for_each\":\"${var.b}\",\"content\":{\"n\":1}}\n");
+             "    + dynamic.s: { for_each = var.b, content = { n = 1 } }\n");
   BOOST_TEST(lines(resource().block(Provisioner("local-exec").set("command", "a")),
                    resource().block(Provisioner("remote-exec").set("script", "a"))) ==
              "~ t.x\n"
-             "    - provisioner: {\"local-exec\":{\"command\":\"a\"}}\n"
-             "    + provisioner: {\"remote-exec\":{\"script\":\"a\"}}\n");
+             "    - provisioner: { local-exec = { command = \"a\" } }\n"
+             "    + provisioner: { remote-exec = { script = \"a\" } }\n");
   BOOST_TEST(lines(resource().block(Provisioner("local-exec").set("command", "a")),
                    resource().block(Provisioner("local-exec").set("command", "b"))) ==
              "~ t.x\n"
@@ -182,13 +185,13 @@ BOOST_AUTO_TEST_CASE(identifies_labeled_and_dynamic_blocks_by_name) {
 BOOST_AUTO_TEST_CASE(shows_the_lines_of_changed_comments) {
   BOOST_TEST(lines(resource().comment("a"), resource().comment("a\nb")) ==
              "~ t.x\n"
-             "    ~ //: \"a\" -> [\"a\",\"b\"]\n");
+             "    ~ comment:\n        + b\n");
   BOOST_TEST(lines(resource().block("b", {}), resource().block("b", Body().comment("c"))) ==
              "~ t.x\n"
-             "    + b.//: \"c\"\n");
+             "    + comment on b: c\n");
   BOOST_TEST(diff(document(resource()).comment("x"), document(resource())).text() ==
              "~ file\n"
-             "    - //: \"x\"\n");
+             "    - comment: x\n");
   BOOST_TEST(diff(document(resource()).comment("x"), document(resource()), {.comments = false}) ==
              no_changes);
 }
@@ -205,7 +208,7 @@ BOOST_AUTO_TEST_CASE(compares_merged_bodies_item_by_item) {
              "    ~ [0]: 1 -> 2\n");
   BOOST_TEST(diff(document(Locals({{"a", 1}})), document(Locals({{"a", 2}}).comment("c"))).text() ==
              "~ locals\n"
-             "    + //: \"c\"\n"
+             "    + comment: c\n"
              "~ local.a: 1 -> 2\n");
   BOOST_TEST(diff(document(Terraform().required_version(">= 1").required_provider(
                       "p", {.version = "1.0"})),
@@ -213,7 +216,7 @@ BOOST_AUTO_TEST_CASE(compares_merged_bodies_item_by_item) {
                            Terraform().required_provider("p", {.version = "2.0"})))
                  .text() ==
              "~ terraform\n"
-             "    + backend.s3: {\"bucket\":\"$${b}\"}\n"
+             "    + backend.s3: { bucket = \"$${b}\" }\n"
              "    ~ required_providers.p.version: \"1.0\" -> \"2.0\"\n"
              "    - required_version: \">= 1\"\n");
 }
@@ -229,7 +232,7 @@ BOOST_AUTO_TEST_CASE(pairs_blocks_without_labels) {
              "~ import.t.c\n"
              "    ~ id: \"1\" -> \"2\"\n"
              "~ moved.t.a\n"
-             "    ~ to: \"t.b\" -> \"t.c\"\n");
+             "    ~ to: t.b -> t.c\n");
 }
 
 BOOST_AUTO_TEST_CASE(reports_reordered_runs) {
@@ -241,7 +244,7 @@ BOOST_AUTO_TEST_CASE(reports_reordered_runs) {
   BOOST_TEST(diff(runs({"a", "b"}), runs({"b", "a", "c"})).text() ==
              "+ run.c\n"
              "~ file\n"
-             "    ~ run: [\"run.a\",\"run.b\"] -> [\"run.b\",\"run.a\"]\n");
+             "    ~ run[1]: \"run.a\" moved from [0]\n");
 }
 
 BOOST_AUTO_TEST_CASE(prints_kinds_and_single_changes) {

@@ -94,6 +94,30 @@ inline Seconds compare_reordered_blocks(int count) {
   });
 }
 
+/// Each kind of change grows: renamed blocks, reversed rules and elements, and words of one line.
+inline Seconds report_many_changes(int count) {
+  const auto version = [&](bool is_new) {
+    tfpp::Document document;
+    tfpp::Resource large("t", "large");
+    tfpp::List elements;
+    std::string words;
+    for (int i = 0; i < count; ++i) {
+      const int number = is_new ? count - i : i;
+      document.add(tfpp::Resource("t", numbered(is_new ? "new#" : "old#", i))
+                       .set("n", i)
+                       .set("is_new", is_new && i % 2 == 0));
+      large.block("rule", {{"port", number}, {"is_new", is_new}});
+      elements.add(numbered("e#", number));
+      words += numbered(is_new && i % 20 == 0 ? "changed# " : "word# ", i);
+    }
+    return document.add(large.set("elements", elements).set("words", words));
+  };
+  const tfpp::Document before = version(false);
+  const tfpp::Document after = version(true);
+  return timed(
+      [&] { require(tfpp::diff(before, after).text().find("renamed") != std::string::npos); });
+}
+
 inline Seconds compare_reordered_locals(int count) {
   tfpp::Locals ascending;
   tfpp::Locals descending;
@@ -205,6 +229,7 @@ inline Comparisons document_comparisons() {
       {"document/render_against_filling", [] { return render_template(4'000); },
        [] { return fill_template(4'000); }, 2},
       linear("document/compare_reordered_blocks", compare_reordered_blocks, 10'000),
+      linear("document/report_many_changes", report_many_changes, 2'000),
       linear("document/compare_reordered_locals", compare_reordered_locals, 20'000),
       linear("document/mixed_blocks_of_one_type", mixed_blocks_of_one_type, 3'000),
       linear("document/mixed_blocks_of_many_types", mixed_blocks_of_many_types, 3'000),

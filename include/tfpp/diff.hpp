@@ -38,6 +38,14 @@ struct NoChanges {
 };
 inline constexpr NoChanges no_changes{};
 
+class Difference;
+
+namespace detail {
+struct ReportedChanges;
+Difference difference_of(ReportedChanges found);
+Difference difference_between(const Document& before, const Document& after, bool with_comments);
+}  // namespace detail
+
 /// The changes between two documents, grouped by address.
 ///
 ///     for (const Change& change : diff(before, after)) std::cout << change.address << '\n';
@@ -61,17 +69,22 @@ class Difference {
   /// Returns the number of changes.
   [[nodiscard]] std::size_t size() const noexcept { return changes_.size(); }
 
-  /// Returns a human-readable report, or `no changes`. Every line ends with a newline, and
-  /// control characters are escaped. Of a script it shows the changed lines, and of a call such as
-  /// `jsonencode` or `merge` the changed members.
+  /// Returns a report for people, or `no changes`. Every line ends with a newline, and control
+  /// characters are escaped. The report shows the arguments of an added block, the old name of a
+  /// renamed one, and only the changed parts of a long value (docs/reference/reports.md).
   ///
   ///     ~ aws_instance.web
   ///         ~ instance_type: "t3.micro" -> "m5.large"
   ///         + tags.Owner: "ops"
   ///     - output.ip
+  ///
+  /// If you have built this object from `Change`s, an added block shows only its address.
   [[nodiscard]] std::string text() const;
 
-  friend bool operator==(const Difference& a, const Difference& b) = default;
+  /// Compares the changes, and not the reports.
+  friend bool operator==(const Difference& a, const Difference& b) {
+    return a.changes_ == b.changes_;
+  }
   friend bool operator==(const Difference& a, NoChanges /*none*/) noexcept { return a.empty(); }
 
   /// Prints `text()`.
@@ -81,27 +94,24 @@ class Difference {
   }
 
  private:
-  static void append_line(std::string& out, std::string_view indentation, const Change& change,
-                          std::string_view subject);
+  friend Difference detail::difference_of(detail::ReportedChanges found);
 
   std::vector<Change> changes_;
+  /// What `diff` wrote while it had both documents. It is empty if a program supplied the changes.
+  std::string report_{};
 };
-
-namespace detail {
-Difference difference_between(const Document& before, const Document& after, bool with_comments);
-}  // namespace detail
 
 /// Returns the changes that turn `before` into `after`. The result is empty exactly when `equal`
 /// returns true with the same options.
 ///
 ///     std::cerr << diff(before, after);  // + var.env
 ///
-/// Blocks are paired by address. List elements and nested blocks are paired by position, after
-/// skipping any common prefix and suffix. Changes are sorted by address and then by name; a change
-/// in the order of `run` blocks comes last. The default of a variable that is sensitive or
-/// ephemeral in either document is given as `(sensitive value)`, and so is a whole variable with
-/// such a default, and any other secret that the documents show to be one
-/// (docs/reference/redaction.md).
+/// Blocks are paired by address. In the `Change`s, list elements and nested blocks are paired by
+/// position, after skipping any common prefix and suffix; the report pairs them by content. Changes
+/// are sorted by address and then by name; a change in the order of `run` blocks comes last. The
+/// default of a variable that is sensitive or ephemeral in either document is given as `(sensitive
+/// value)`, and so is a whole variable with such a default, and any other secret that the documents
+/// show to be one (docs/reference/redaction.md).
 ///
 /// Takes O(n log n) time. Throws only `std::bad_alloc`.
 template <std::derived_from<Document> T>

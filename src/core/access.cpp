@@ -21,6 +21,8 @@
 #include <tfpp/impl/language/hcl/excerpt_screen.ipp>
 #include <tfpp/impl/meaning/compare/body_parts.ipp>
 #include <tfpp/impl/meaning/compare/change.ipp>
+#include <tfpp/impl/meaning/compare/change_listener.ipp>
 #include <tfpp/impl/meaning/compare/compare.ipp>
 #include <tfpp/impl/meaning/compare/diff.ipp>
 #include <tfpp/impl/meaning/compare/difference_recorder.ipp>
+#include <tfpp/impl/meaning/compare/secret_changes.ipp>

@@ -52,6 +52,19 @@ BOOST_AUTO_TEST_CASE(a_heading_between_blocks_is_found_in_the_converted_folder) 
   BOOST_TEST(run.out + run.err == "");
 }
 
+BOOST_AUTO_TEST_CASE(a_note_says_when_a_missing_module_hides_values) {
+  const auto call = [](const std::string& input) {
+    return "module m {\n source = \"./net\"\n " + input + "\n}\n";
+  };
+  const auto notes = [&](const std::string& before, const std::string& after) {
+    return Sandbox(Files{{"a.tf", call(before)}, {"b.tf", call(after)}})
+        .run("tfpp diff a.tf b.tf")
+        .err;
+  };
+  BOOST_TEST(has(notes("size = 2", "size = 3"), "--show-sensitive"));
+  BOOST_TEST(!has(notes("password = 2", "password = 3"), "--show-sensitive"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace command_diff_comments_tests

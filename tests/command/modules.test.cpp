@@ -162,7 +162,7 @@ BOOST_AUTO_TEST_CASE(diff_compares_tofu_files_for_every_target) {
     BOOST_TEST(box.run(diff + " a c").status == 0, diff);
     BOOST_TEST(box.run(diff + " a e").status == 1, diff);
   }
-  BOOST_TEST(box.run("tfpp diff a d").out == "+ output.o\n- file main.tofu\n");
+  BOOST_TEST(box.run("tfpp diff a d").out == "+ output.o\n    + value: 1\n- file main.tofu\n");
   BOOST_TEST(box.run("tfpp diff --target opentofu a d").status == 0);
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/scratch_directory.hpp"
+#include <tfpp/schema.hpp>
 #include <tfpp/testing/golden.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -109,7 +110,9 @@ BOOST_AUTO_TEST_CASE(shows_semantic_differences) {
   BOOST_TEST(matches_golden(doc, file).message() ==
              file.generic_string() +
                  " differs:\n"
-                 "~ output.o\n"
+                 "~ output.o (golden.test.cpp:" +
+                 std::to_string(doc.at("output.o").where().line()) +
+                 ")\n"
                  "    ~ value: 2 -> 1\n"
                  "set TFPP_UPDATE_GOLDEN=1 in the environment to write the file");
 }
@@ -153,7 +156,7 @@ BOOST_AUTO_TEST_CASE(hides_the_default_of_a_sensitive_variable) {
     return message;
   };
   BOOST_TEST(message_for("a.tf.json", R"({"variable":{"pw":{"default":{"hunter3":1}}}})")
-                 .find("~ var.pw\n    ~ default: (sensitive value) -> (sensitive value)\n"
+                 .find(")\n    ~ default: (sensitive value) -> (sensitive value)\n"
                        "    + sensitive: true\n") != std::string::npos);
   BOOST_TEST(message_for("b.tf.json", R"({"variable":{"pw":{"sensitive":true}}})")
                  .find("+ default: (sensitive value)\n") != std::string::npos);
@@ -161,6 +164,28 @@ BOOST_AUTO_TEST_CASE(hides_the_default_of_a_sensitive_variable) {
                  .find("line 1 is the first that differs; it is not shown") != std::string::npos);
   BOOST_TEST(message_for("d.tf", "variable \"pw\" {\n default = \"hunter2\n sensitive = true\n}\n")
                  .find("line 2 is the first that differs; it is not shown") != std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(names_the_line_that_built_each_changed_added_or_renamed_block) {
+  directory.write(
+      {{"new/o.tf.json",
+        to_json(Document().add(Locals().set("a", 1), Output("old").value(7), Variable("gone")))}});
+  const auto line = [](int number) {
+    return " (golden.test.cpp:" + std::to_string(number) + ")\n";
+  };
+  const int first = __LINE__ + 1;
+  const Locals locals = Locals().set("a", 2);
+  const Output renamed = Output("renamed").value(7);
+  const Resource added("terraform_data", "added");
+  const Schemas schemas;
+  for (const WriteOptions& options : {WriteOptions{}, WriteOptions{.schemas = &schemas}}) {
+    const std::string message =
+        matches_golden(Document().add(locals, renamed, added), file, options).message();
+    const std::string expected = "~ local.a: 1 -> 2" + line(first) + "- output.old\n" +
+                                 "+ output.renamed (renamed from output.old)" + line(first + 1) +
+                                 "+ terraform_data.added" + line(first + 2) + "- var.gone\n";
+    BOOST_TEST(message.find(expected) != std::string::npos, message);
+  }
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -125,25 +125,29 @@ struct Comparison : tfpp::DiffOptions {
   /// A path in the directory of the later version. Modules and templates are relative to that.
   std::string path{};
   tfpp::detail::FolderSecrets secrets{schemas.get()};
+  /// Serves only to find out whether missing declarations have hidden a value.
+  tfpp::detail::FolderSecrets declared_secrets{
+      schemas.get(), tfpp::detail::FolderSecrets::UndeclaredInputs::shown};
+  bool hides_undeclared_inputs = false;
 };
 
 /// Returns the lines that describe the changes, or nothing if there are none.
 std::string changes_between(const tfpp::Document& before, const tfpp::Document& after,
                             Comparison& options) {
-  const auto compare = [&](const tfpp::Document& a, const tfpp::Document& b, bool with_comments) {
-    return options.shows_secrets ? tfpp::detail::changes_between(a, b, with_comments)
-                                 : options.secrets.changes(options.path, a, b, with_comments);
-  };
-  std::vector<tfpp::Change> changes = tfpp::detail::with_conformed(before, after, options, compare);
   // A comment that has only moved gets a note, and scripts rely on the exit code staying 0.
-  if (changes.empty() || equal(with_comments_on_blocks(before), with_comments_on_blocks(after),
-                               {.comments = options.comments, .schemas = options.schemas}))
+  if (equal(before, after, options) ||
+      equal(with_comments_on_blocks(before), with_comments_on_blocks(after), options))
     return {};
-  for (tfpp::Change& change : changes) {
-    change.address = tfpp::detail::text::printable(change.address);
-    change.path = tfpp::detail::text::printable(change.path);
-  }
-  return tfpp::Difference(std::move(changes)).text();
+  const auto compare = [&](const tfpp::Document& a, const tfpp::Document& b, bool with_comments) {
+    if (options.shows_secrets)
+      return tfpp::detail::unscreened_changes(a, b, {.with_comments = with_comments}).report;
+    std::string report = options.secrets.report(options.path, a, b, with_comments);
+    if (report.find(tfpp::detail::hidden_text) != std::string::npos &&
+        report != options.declared_secrets.report(options.path, a, b, with_comments))
+      options.hides_undeclared_inputs = true;
+    return report;
+  };
+  return tfpp::detail::with_conformed(before, after, options, compare);
 }
 
 void note_moved_comments(const tfpp::Document& before, const tfpp::Document& after) {
@@ -171,9 +175,7 @@ std::string changes_between(const SeparateFile& before, const SeparateFile& afte
   const std::string changes = changes_between(old_file, new_file, options);
   if (options.comments && is_native(old_file) && is_native(new_file))
     note_moved_comments(old_file, new_file);
-  if (changes.empty()) return {};
-  return "~ file " + tfpp::detail::text::printable(after.name) + '\n' +
-         tfpp::detail::printable_lines(changes, "    ");
+  return tfpp::detail::file_report(after.name, changes);
 }
 
 /// Describes a file that only one side has.
@@ -278,6 +280,7 @@ Exit diff(const DiffArguments& arguments) {
   for (const std::string& path : {arguments.before, arguments.after}) {
     options.path = is_directory_path(path) ? path_below(path, "main.tf") : path;
     options.secrets.add_module_of(tfpp::detail::filesystem_path(options.path));
+    options.declared_secrets.add_module_of(tfpp::detail::filesystem_path(options.path));
   }
   std::string changes = changes_between(before.configuration, after.configuration, options);
   changes += changes_in_separate_files(before, after, options);
@@ -287,6 +290,12 @@ Exit diff(const DiffArguments& arguments) {
   if (options.comments && before.is_directory && after.is_directory) {
     note_lone_comments(before, after);
     note_lone_comments(after, before);
+  }
+  if (options.hides_undeclared_inputs) {
+    print_line(
+        std::cerr,
+        "note: some values are hidden because a module, or a variable's declaration, is missing. "
+        "The variables that receive them may be sensitive. To see them, add --show-sensitive.");
   }
   note_needed_paths(before, after);
   return changes.empty() ? Exit::clean : Exit::found;

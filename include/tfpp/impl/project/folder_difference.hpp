@@ -38,35 +38,41 @@ struct ComparedFolder {
 
 /// Returns the changes between two folders. What either configuration calls sensitive is hidden in
 /// the variable files too.
-inline std::vector<Change> changes_between(const ComparedFolder& before,
-                                           const ComparedFolder& after, DiffOptions options) {
+inline ReportedChanges changes_between(const ComparedFolder& before, const ComparedFolder& after,
+                                       DiffOptions options) {
   options.schemas = before.assembly.schemas_for(after.assembly.schemas_for(options.schemas.get()));
   Secrets secrets;
   const auto compare = [&](const Document& a, const Document& b, bool with_comments) {
-    return screened_changes(a, b, with_comments, secrets, {secrets.add(a), secrets.add(b)});
+    return screened_changes(a, b, {.with_comments = with_comments}, secrets,
+                            {secrets.add(a), secrets.add(b)});
   };
-  std::vector<Change> changes =
-      with_conformed(before.configuration, after.configuration, options, compare);
+  ReportedChanges all = with_conformed(before.configuration, after.configuration, options, compare);
+  const auto add = [&](const Change& change) {
+    all.changes.push_back(change);
+    all.report += report_on({change});
+  };
   for (const auto& [name, text] : before.others) {
     const std::string address = "file " + name;
     const auto next = after.others.find(name);
-    if (next == after.others.end()) changes.push_back({ChangeKind::removed, address});
+    if (next == after.others.end()) add({ChangeKind::removed, address});
     if (next == after.others.end() || next->second == text) continue;
     const Loaded a = load(text, {.name = name});
     const Loaded b = load(next->second, {.name = name});
     if (FileName(name).suffixes == nullptr || !a || !b) {
-      changes.push_back({ChangeKind::changed, address, {}, "(contents)", "(other contents)"});
+      add({ChangeKind::changed, address, {}, "(contents)", "(other contents)"});
       continue;
     }
-    for (const Change& one : compare(*a, *b, options.comments)) {
+    const ReportedChanges own = compare(*a, *b, options.comments);
+    all.report += file_report(name, own.report);
+    for (const Change& one : own.changes) {
       const char* const dot = one.address.empty() || one.path.empty() ? "" : ".";
-      changes.push_back(
+      all.changes.push_back(
           {one.kind, address, joined({one.address, dot, one.path}), one.before, one.after});
     }
   }
   for (const auto& [name, text] : after.others)
-    if (!before.others.contains(name)) changes.push_back({ChangeKind::added, "file " + name});
-  return changes;
+    if (!before.others.contains(name)) add({ChangeKind::added, "file " + name});
+  return all;
 }
 
 }  // namespace detail

@@ -188,7 +188,7 @@ TFPP_INLINE void conform_folder(FolderContent& folder, const Schemas& schemas) {
 
 TFPP_INLINE Difference diff_folders(const FolderContent& before, const FolderContent& after,
                                     const DiffOptions& options) {
-  return Difference(changes_between(ComparedFolder(before), ComparedFolder(after), options));
+  return difference_of(changes_between(ComparedFolder(before), ComparedFolder(after), options));
 }
 
 }  // namespace detail

@@ -8,6 +8,7 @@
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/base/text/line_diff.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
+#include <tfpp/impl/meaning/compare/secret_changes.hpp>
 #include <tfpp/impl/meaning/compare/secrets.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/testing/golden.hpp>
@@ -65,12 +66,12 @@ class GoldenFile {
                                        const SchemasOption& schemas) const {
     const Loaded golden = load(expected_, {.name = path_, .override_file = true});
     if (golden) {
-      if (const Difference changes = diff(*golden, document, {.schemas = schemas});
-          !changes.empty()) {
-        std::string out = changes.text();
-        out.pop_back();
-        return out;
-      }
+      const auto report = [](const Document& before, const Document& after,
+                             bool /*with_comments*/) {
+        return screened_changes(before, after, {.with_locations = true}).report;
+      };
+      const std::string changes = with_conformed(*golden, document, {.schemas = schemas}, report);
+      if (!changes.empty()) return std::string(text::without_newline(changes));
     }
     Secrets secrets;
     bool has_secret = !golden && mentions_secret(expected_);

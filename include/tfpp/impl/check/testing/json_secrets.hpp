@@ -55,7 +55,8 @@ class JsonSecrets {
     if (place.secret_literals() == nullptr) return std::nullopt;
     const Literals all = literals_in(call);
     const std::vector<bool>& flags = *place.secret_literals();
-    const std::size_t first = all.has_password ? 1 : 0;
+    // The flags of the passwords come before those of the literals.
+    const std::size_t first = all.passwords;
     if (flags.size() != first + all.count) return std::nullopt;
     JsonSecrets search;
     search.next_ = flags.begin() + static_cast<std::ptrdiff_t>(first);
@@ -68,7 +69,7 @@ class JsonSecrets {
  private:
   struct Literals {
     std::size_t count = 0;
-    bool has_password = false;
+    std::size_t passwords = 0;
   };
 
   /// Counts the strings and numbers of an expression as `Secrets` does.
@@ -76,7 +77,7 @@ class JsonSecrets {
     SecretGraph graph;
     SecretExpressions::Context context;
     SecretExpressions(graph).add(node, context);
-    return {context.literals.size(), context.has_password};
+    return {context.literals.size(), context.passwords.size()};
   }
 
   [[nodiscard]] bool is_copy(std::string_view text) const {
@@ -130,7 +131,7 @@ class JsonSecrets {
 
   void add_leaf(ValueRef value, const SyntaxNode& node) {
     const Literals own = literals_in(node);
-    std::vector<bool> flags(own.has_password ? 1 : 0, true);
+    std::vector<bool> flags(own.passwords, true);
     const auto first = std::exchange(next_, next_ + static_cast<std::ptrdiff_t>(own.count));
     flags.insert(flags.end(), first, next_);
     if (std::ranges::count(flags, true) != 0) {

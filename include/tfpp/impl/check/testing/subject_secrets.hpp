@@ -125,7 +125,7 @@ struct SubjectSecrets {
  private:
   void note_literals(const Secrets& secrets, const Secrets::Candidates& candidates) {
     for (const Secrets::Candidate& one : candidates) {
-      if (one.is_comment || !nodes.is_wholly_secret(one.node)) continue;
+      if (one.is_comment || one.is_object_piece || !nodes.is_wholly_secret(one.node)) continue;
       Secrets::Candidates alone;
       alone.push_back(one);
       nodes.literals[one.node].push_back(!secrets.among(alone).nodes.empty());

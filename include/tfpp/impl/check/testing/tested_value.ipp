@@ -14,7 +14,7 @@
 #include <tfpp/impl/language/grammar/default_switches.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/language/syntax/parser.hpp>
-#include <tfpp/impl/meaning/compare/difference_recorder.hpp>
+#include <tfpp/impl/meaning/compare/change_listener.hpp>
 #include <tfpp/impl/meaning/compare/secret_lines.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/impl/meaning/evaluate/text_parts.hpp>

@@ -108,6 +108,9 @@ class ModuleSchemas final : public SensitiveArguments {
 
   /// The block may be in any module, and the schemas of any version count.
   TFPP_INLINE void for_each_in(const BlockView& block, Found found) const override;
+  [[nodiscard]] bool has_schema(const BlockView& block) const override {
+    return static_cast<bool>(of(block));
+  }
   [[nodiscard]] TFPP_INLINE bool are_named_in(std::string_view text) const override;
 
  private:

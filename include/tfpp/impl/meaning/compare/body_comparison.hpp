@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/language/grammar/object_settings.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
+#include <tfpp/impl/meaning/compare/alike_siblings.hpp>
 #include <tfpp/impl/meaning/compare/body_parts.hpp>
 #include <tfpp/impl/meaning/compare/same_comments.hpp>
 #include <tfpp/impl/meaning/compare/value_comparison.hpp>
@@ -292,40 +293,82 @@ class BodyComparison : public ValueComparison<Listener> {
     return all_same;
   }
 
+  /// Enters a block of a run. A lone block needs no index.
+  std::size_t enter_block(std::string_view name, const BodyElement& element, std::size_t index,
+                          bool lone) {
+    const std::size_t mark = enter_element(name, lone && element.generates, npos);
+    if (!element.row->ordered) {
+      for (std::size_t i = 0; i < element.label_count; ++i)
+        static_cast<void>(this->listener().enter(element.labels[i].text()));
+    }
+    if (!lone) static_cast<void>(this->listener().enter_index(index));
+    return mark;
+  }
+
+  [[nodiscard]] bool are_equal(const BodyElement& a, const BodyElement& b) const {
+    NoListener silent;
+    return BodyComparison<NoListener>(with_comments_, silent).element(a, b);
+  }
+
   bool run(std::string_view name, const Run& a, const Run& b) {
     const bool lone = a.size() <= 1 && b.size() <= 1;
-    const auto enter = [&](const BodyElement& element, std::size_t index) {
-      const std::size_t mark = enter_element(name, lone && element.generates, npos);
-      if (!element.row->ordered) {
-        for (std::size_t i = 0; i < element.label_count; ++i)
-          static_cast<void>(this->listener().enter(element.labels[i].text()));
-      }
-      if (!lone) static_cast<void>(this->listener().enter_index(index));
-      return mark;
+    if constexpr (Listener::listens) {
+      if (!lone && this->listener().pairs_alike_blocks()) return run_by_likeness(name, a, b);
+    }
+    const auto added = [&](std::size_t i) {
+      this->report_added(enter_block(name, b.first[i], i, lone), fragment_of(b.first[i]));
+    };
+    const auto removed = [&](std::size_t i) {
+      this->report_removed(enter_block(name, a.first[i], i, lone), fragment_of(a.first[i]));
     };
     return this->sequences(
         a.size(), b.size(),
+        [&](std::size_t i, std::size_t j) { return are_equal(a.first[i], b.first[j]); },
         [&](std::size_t i, std::size_t j) {
-          NoListener silent;
-          return BodyComparison<NoListener>(with_comments_, silent).element(a.first[i], b.first[j]);
-        },
-        [&](std::size_t i, std::size_t j) {
-          const BodyElement& before = a.first[i];
-          const BodyElement& after = b.first[j];
-          if (are_alike(before, after)) {
-            const std::size_t mark = enter(before, i);
-            const bool same = element(before, after);
-            this->listener().leave(mark);
-            return same;
+          if (!are_alike(a.first[i], b.first[j])) {
+            removed(i);
+            added(j);
+            return false;
           }
-          this->report_removed(enter(before, i), fragment_of(before));
-          this->report_added(enter(after, j), fragment_of(after));
-          return false;
+          const std::size_t mark = enter_block(name, a.first[i], i, lone);
+          const bool same = element(a.first[i], b.first[j]);
+          this->listener().leave(mark);
+          return same;
         },
-        [&](std::size_t i) { this->report_added(enter(b.first[i], i), fragment_of(b.first[i])); },
-        [&](std::size_t i) {
-          this->report_removed(enter(a.first[i], i), fragment_of(a.first[i]));
-        });
+        added, removed);
+  }
+
+  /// Compares each block with the old one that it most resembles. A path has the new index, unless
+  /// the block was removed.
+  bool run_by_likeness(std::string_view name, const Run& a, const Run& b) {
+    const auto same = [&](std::size_t i, std::size_t j) {
+      return are_equal(a.first[i], b.first[j]);
+    };
+    const auto old_words = [&](std::size_t i, WordHashes& out) {
+      add_words(out, {}, a.first[i].at);
+    };
+    const auto new_words = [&](std::size_t j, WordHashes& out) {
+      add_words(out, {}, b.first[j].at);
+    };
+    bool all_same = true;
+    for (const auto [i, j, has_moved] :
+         paired_siblings({a.size(), b.size(), same, old_words, new_words})) {
+      if (i != unmatched && j != unmatched && are_alike(a.first[i], b.first[j])) {
+        const std::size_t mark = enter_block(name, b.first[j], j, /*lone=*/false);
+        const NodeRef outer = this->listener().exchange_sibling(b.first[j].at);
+        if (has_moved) this->listener().moved(i);
+        all_same = element(a.first[i], b.first[j]) && !has_moved && all_same;
+        this->listener().exchange_sibling(outer);
+        this->listener().leave(mark);
+        continue;
+      }
+      all_same = false;
+      if (i != unmatched)
+        this->report_removed(enter_block(name, a.first[i], i, false), fragment_of(a.first[i]));
+      if (j != unmatched)
+        this->report_added(enter_block(name, b.first[j], j, false), fragment_of(b.first[j]));
+    }
+    return all_same;
   }
 
   static bool are_alike(const BodyElement& a, const BodyElement& b) noexcept {

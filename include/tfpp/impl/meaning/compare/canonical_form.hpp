@@ -61,6 +61,9 @@ class CanonicalForm {
     out += ']';
   }
 
+  /// Appends the canonical form of an expression, or of a part of one.
+  static void append(std::string& out, const SyntaxNode& node) { append_tree(out, node); }
+
   /// Returns whether two values are equal. Neither may be a list or an object.
   static bool same_single(ValueRef a, ValueRef b, Reading reading) {
     if (a.has_form_of(b) && (a.tag() == Tag::boolean ? a.is_true() == b.is_true()

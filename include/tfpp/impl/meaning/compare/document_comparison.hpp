@@ -48,6 +48,12 @@ class DocumentComparison {
     return all_same && in_order;
   }
 
+  /// Compares two blocks that have different addresses, and reports under the new one.
+  void renamed(std::string_view address, BlockRef before, BlockRef after) {
+    begin(address);
+    blocks(before, after);
+  }
+
  private:
   /// A top-level block and the key that pairs it with a block in the other document.
   struct TopBlock {

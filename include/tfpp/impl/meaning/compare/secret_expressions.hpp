@@ -28,6 +28,12 @@ class SecretExpressions {
   /// variables into a secret.
   using TemplateTest = FunctionRef<bool(const std::string&)>;
 
+  /// A node of an expression, and its part. The index is `no_node` if nothing was parsed.
+  struct Piece {
+    Part part;
+    SyntaxIndex index;
+  };
+
   /// What an expression takes from the block around it.
   struct Context {
     CredentialScope scope = CredentialScope::anywhere;
@@ -36,11 +42,15 @@ class SecretExpressions {
     /// The names `each` and `self`, iterators and loop variables. The innermost comes last.
     std::vector<std::pair<std::string_view, Part>> names{};
     /// Gets the strings and numbers.
-    PlainArray<Part> literals{};
+    PlainArray<Piece> literals{};
+    /// Gets the objects, whose keys are secret if the whole object is.
+    PlainArray<Piece> objects{};
+    /// Gets the strings that have a password in their text.
+    PlainArray<SyntaxIndex> passwords{};
+    /// The names that the block's provider probably keeps secret, with spaces between them.
+    std::string guessed_names{};
     /// Whether the block itself has made any value secret.
     bool has_marks = false;
-    /// Whether one of `literals` has a password in its text.
-    bool has_password = false;
     /// If not null, gets each whole string.
     std::vector<std::pair<Part, std::string>>* strings = nullptr;
   };
@@ -73,11 +83,12 @@ class SecretExpressions {
   }
 
   /// Adds a string or a number, and notes whether it has a password.
-  Part add_literal(std::string_view text, Context& context) {
-    const Part part = add_piece(text, context);
+  Part add_literal(std::string_view text, Context& context, SyntaxIndex index = no_node) {
+    const Part part = add_piece(text, index, context);
     if (context.strings != nullptr) context.strings->emplace_back(part, text);
     if (has_password(text)) {
-      context.has_password = context.has_marks = true;
+      context.passwords.push_back(index);
+      context.has_marks = true;
       graph_.note_login(part);
     }
     return part;
@@ -96,6 +107,7 @@ class SecretExpressions {
                   Context& context) {
     graph_.link(object, Role::member, value, {std::string(key)});
     mark_environment(key, value, context);
+    if (!key.empty() && grammar::has_word(context.guessed_names, key)) graph_.guess(value);
     if (!is_among(harmless_members_of(holder.name), key) &&
         (is_pair_value(key) ? holder.is_credential_pair : names_credential(key, context.scope)))
       mark(value, context);
@@ -111,7 +123,7 @@ class SecretExpressions {
     switch (node.kind()) {
       case SyntaxKind::text:
       case SyntaxKind::number:
-        return add_literal(node.text(), context);
+        return add_literal(node.text(), context, node.index());
       case SyntaxKind::reference:
         return add_reference(node, context);
       case SyntaxKind::postfix:
@@ -132,9 +144,9 @@ class SecretExpressions {
   }
 
  private:
-  Part add_piece(std::string_view text, Context& context) {
+  Part add_piece(std::string_view text, SyntaxIndex index, Context& context) {
     const Part part = graph_.add();
-    if (!text.empty()) context.literals.push_back(part);
+    if (!text.empty()) context.literals.push_back({part, index});
     return part;
   }
 
@@ -160,7 +172,7 @@ class SecretExpressions {
     // A lone word, unless it is a type, is a string that has lost its quotes.
     if (node.empty())
       return add_piece(grammar::has_word("any bool number string", node.text()) ? "" : node.text(),
-                       context);
+                       node.index(), context);
     std::string address(node.text());
     SyntaxNode::Iterator step = node.begin();
     const bool has_mode =
@@ -203,6 +215,7 @@ class SecretExpressions {
 
   Part add_object(const SyntaxNode& node, Context& context) {
     const Part part = graph_.add();
+    if (!node.empty()) context.objects.push_back({part, node.index()});
     Holder holder;
     for (SyntaxNode::Iterator at = node.begin(); at != node.end(); ++at) {
       const std::string key = key_of(*at);
@@ -244,7 +257,8 @@ class SecretExpressions {
     PlainArray<Part> owners;
     for (const SyntaxNode piece : pieces) {
       const bool is_text = piece.kind() == SyntaxKind::text;
-      const Part own = is_text ? add_piece(piece.text(), context) : add(piece, context);
+      const Part own =
+          is_text ? add_piece(piece.text(), piece.index(), context) : add(piece, context);
       graph_.link(part, Role::operand, own);
       text += is_text ? piece.text() : "x";
       while (owners.size() < text.size()) owners.push_back(is_text ? part : own);
@@ -256,15 +270,17 @@ class SecretExpressions {
         passwords.push_back(found.substr(found.find_first_of(":=") + 1));
       }
     }
+    bool has_literal_password = false;
     for (const std::string_view password : passwords) {
       for (const char& c : password) {
         const Part owner = owners[static_cast<std::size_t>(&c - text.data())];
         if (owner != part) graph_.mark(owner);
-        context.has_password = context.has_password || owner == part;
+        has_literal_password = has_literal_password || owner == part;
         context.has_marks = true;
       }
       if (password != "x") graph_.note_login(part);
     }
+    if (has_literal_password) context.passwords.push_back(pieces.index());
     return part;
   }
 

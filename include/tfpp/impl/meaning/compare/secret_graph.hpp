@@ -34,6 +34,9 @@ class SecretGraph {
     operand,  ///< The value is computed from all of this part.
   };
 
+  /// Which marks count. A guess rests on what providers usually keep secret.
+  enum class Marks : std::uint8_t { certain, with_guesses };
+
   [[nodiscard]] Part add() {
     parts_.emplace_back();
     return parts_.size() - 1;
@@ -41,7 +44,8 @@ class SecretGraph {
 
   void link(Part user, Role role, Part used, Path path = {}) {
     const Link& added = parts_[user].links.emplace_back(Link{role, used, std::move(path)});
-    for (const Path& secret : parts_[user].secret_paths) follow(added, secret);
+    for (const Marks marks : {Marks::certain, Marks::with_guesses})
+      for (const Path& secret : secret_paths(user, marks)) follow(added, secret, marks);
     parts_[used].users.push_back(user);
     if (parts_[used].has_login) note_login(user);
     spread();
@@ -49,7 +53,12 @@ class SecretGraph {
 
   /// Makes a whole part secret.
   void mark(Part part) {
-    pending_.push_back({part, {}});
+    pending_.push_back({part, {}, Marks::certain});
+    guess(part);
+  }
+  /// Makes a whole part secret for `Marks::with_guesses` only.
+  void guess(Part part) {
+    pending_.push_back({part, {}, Marks::with_guesses});
     spread();
   }
 
@@ -70,12 +79,12 @@ class SecretGraph {
 
   [[nodiscard]] bool has_links(Part part) const noexcept { return !parts_[part].links.empty(); }
   /// Returns whether a part, or any member of it, is secret.
-  [[nodiscard]] bool is_reached(Part part) const noexcept {
-    return !parts_[part].secret_paths.empty();
+  [[nodiscard]] bool is_reached(Part part, Marks marks = Marks::certain) const noexcept {
+    return !secret_paths(part, marks).empty();
   }
   /// Returns whether a part is secret as a whole.
-  [[nodiscard]] bool is_secret(Part part) const noexcept {
-    return is_reached(part) && parts_[part].secret_paths.back().empty();
+  [[nodiscard]] bool is_secret(Part part, Marks marks = Marks::certain) const noexcept {
+    return is_reached(part, marks) && secret_paths(part, marks).back().empty();
   }
 
  private:
@@ -91,17 +100,23 @@ class SecretGraph {
   struct Node {
     std::vector<Link> links{};
     PlainArray<Part> users{};
-    std::vector<Path> secret_paths{};
+    /// For each kind of `Marks`.
+    std::vector<Path> secret_paths[2]{};
     bool has_login = false;
     bool fills_placeholders = false;
   };
   struct Mark {
     Part part;
     Path path;
+    Marks marks;
   };
 
+  [[nodiscard]] const std::vector<Path>& secret_paths(Part part, Marks marks) const noexcept {
+    return parts_[part].secret_paths[static_cast<std::size_t>(marks)];
+  }
+
   /// Passes on the `secret` path of a value to one of its parts.
-  void follow(const Link& link, const Path& secret) {
+  void follow(const Link& link, const Path& secret, Marks marks) {
     const bool is_any = !secret.empty() && secret[0] == any_key;
     if (link.role == Role::member && !secret.empty() && !is_any && link.path[0] != any_key &&
         link.path[0] != secret[0])
@@ -112,17 +127,18 @@ class SecretGraph {
     for (std::size_t i = takes_step ? 1 : 0;
          link.role != Role::operand && i < secret.size() && path.size() < longest_path; ++i)
       path.push_back(secret[i]);
-    pending_.push_back({link.part, std::move(path)});
+    pending_.push_back({link.part, std::move(path), marks});
   }
 
   void spread() {
     while (!pending_.empty()) {
       Mark next = std::move(pending_.back());
       pending_.pop_back();
-      std::vector<Path>& known = parts_[next.part].secret_paths;
-      if (is_secret(next.part) || std::ranges::count(known, next.path) != 0) continue;
+      std::vector<Path>& known =
+          parts_[next.part].secret_paths[static_cast<std::size_t>(next.marks)];
+      if (is_secret(next.part, next.marks) || std::ranges::count(known, next.path) != 0) continue;
       known.push_back(known.size() == most_paths ? Path() : std::move(next.path));
-      for (const Link& each : parts_[next.part].links) follow(each, known.back());
+      for (const Link& each : parts_[next.part].links) follow(each, known.back(), next.marks);
     }
   }
 

@@ -41,6 +41,8 @@ class SecretLines {
     }
   }
 
+  /// Returns the secrets themselves, as views of the text.
+  [[nodiscard]] const std::vector<std::string_view>& values() const noexcept { return values_; }
   [[nodiscard]] bool has(std::size_t line) const { return is_secret_[line]; }
   /// Returns whether there is a line to hide and a line to show.
   [[nodiscard]] bool is_partial() const {
@@ -111,6 +113,7 @@ class SecretLines {
 
   void hide(std::string_view text, std::string_view value) {
     const char* const begin = text_.data() + (value.data() - text.data());
+    values_.emplace_back(begin, value.size());
     const auto ends_before = [&](std::string_view line) {
       return line.data() + line.size() <= begin;
     };
@@ -124,6 +127,7 @@ class SecretLines {
   std::string_view text_;
   text::Lines lines_;
   std::vector<bool> is_secret_{};
+  std::vector<std::string_view> values_{};
   std::set<std::string_view> words_{};
 };
 

@@ -2,9 +2,11 @@
 #pragma once
 
 #include <tfpp/impl/document/tape/cursor.hpp>
+#include <tfpp/syntax/tree.hpp>
 
 #include <set>
 #include <string>
+#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -19,13 +21,27 @@ struct SecretNodes {
   std::set<NodeRef> with_password{};
   /// The addresses of the blocks that have such a comment. The empty one stands for the file.
   std::set<std::string> commented{};
+  /// The secret literals and objects inside expressions. `no_node` stands for a whole node.
+  std::set<std::pair<NodeRef, SyntaxIndex>> pieces{};
 
   [[nodiscard]] bool is_wholly_secret(NodeRef node) const {
     return nodes.contains(node) && !with_password.contains(node);
   }
-  void hide_wholly(NodeRef node) {
+  /// @param piece The only part of the node that a report has to hide.
+  void hide_wholly(NodeRef node, SyntaxIndex piece = no_node) {
     nodes.insert(node);
     with_password.erase(node);
+    pieces.emplace(node, piece);
+  }
+  [[nodiscard]] bool has_pieces_in(NodeRef node) const {
+    const auto next = pieces.lower_bound({node, no_node});
+    return next != pieces.end() && next->first == node;
+  }
+  /// Returns whether `byte` lies in the nearest of `nodes` that starts before it.
+  [[nodiscard]] bool have_byte(const char* byte) const {
+    const NodeRef inner(NodeBytes{byte});
+    auto after = nodes.upper_bound(inner);
+    return after != nodes.begin() && (--after)->contains(inner);
   }
   /// Returns whether `node` is one of `nodes`, or has one inside it. Logarithmic.
   [[nodiscard]] bool are_in(NodeRef node) const {

@@ -7,10 +7,13 @@
 #include <tfpp/impl/document/model/generated_content.hpp>
 #include <tfpp/impl/language/grammar/provider_habits.hpp>
 #include <tfpp/impl/language/syntax/parser.hpp>
+#include <tfpp/impl/meaning/compare/guessed_secrets.hpp>
 #include <tfpp/impl/meaning/compare/secret_expressions.hpp>
 #include <tfpp/impl/meaning/compare/secret_nodes.hpp>
 #include <tfpp/impl/meaning/compare/sensitive_arguments.hpp>
 
+#include <cstddef>
+#include <cstdint>
 #include <set>
 #include <string>
 #include <string_view>
@@ -40,6 +43,9 @@ class Secrets {
     BlockRef body{};
     /// Whether this stands only for the passwords in a text.
     bool is_for_passwords = false;
+    /// The literal or object that this stands for, if the node is an expression.
+    SyntaxIndex piece = no_node;
+    bool is_object_piece = false;
   };
   /// They are valid as long as their document is. This object does not refer to the document.
   using Candidates = PlainArray<Candidate>;
@@ -61,6 +67,7 @@ class Secrets {
       if (schemas != nullptr)
         schemas->for_each_in(block,
                              [&](const ValueReader& value) { sensitive_.insert(value.node()); });
+      if (schemas == nullptr || !schemas->has_schema(block)) prepare_guesses(block);
       add_block(block);
       // A declaration that has not loaded whole may have lost its flag.
       if (block.row() == grammar::variable_block && !source.has_errors)
@@ -71,6 +78,9 @@ class Secrets {
     for (const ArgumentView& value : DocumentAccess::header(document).arguments())
       add_candidate(value.value.node(), add_input(value, /*is_declared_here=*/true));
     for (const CommentRef comment : document.header().items().comments()) add_comment(comment);
+    document.tree().for_each(
+        [&](std::size_t at) { add_comment(document.tape().cursor<ItemRef>(at)); },
+        [](std::uint32_t /*entry*/) {});
     if (holds_values(document.kind())) graph_.mark(comments_);
     finish_block();
     return std::exchange(candidates_, {});
@@ -84,14 +94,25 @@ class Secrets {
     inputs_.clear();
   }
 
+  /// Says that a report may print all of this block. If the block has no schema, and its type
+  /// suggests that it stores a secret, all its values are then guessed to be secret.
+  void expect_whole_block(const std::string& address) {
+    if (secret_stores_.contains(address)) graph_.guess(expressions_.named(address));
+  }
+
   /// Adds the candidates that are secret to `found`.
-  [[nodiscard]] SecretNodes among(const Candidates& candidates, SecretNodes found = {}) const {
+  [[nodiscard]] SecretNodes among(const Candidates& candidates, SecretNodes found = {},
+                                  SecretGraph::Marks marks = SecretGraph::Marks::certain) const {
     for (const Candidate& one : candidates) {
       // One secret member does not make the keys of its object secret.
-      const bool is_compound = !one.is_comment && one.node.as_value().is_compound();
-      if (!(is_compound ? graph_.is_secret(one.part) : graph_.is_reached(one.part))) continue;
-      if (!one.is_for_passwords) {
-        found.hide_wholly(one.node);
+      const bool is_compound =
+          one.is_object_piece || (!one.is_comment && one.node.as_value().is_compound());
+      if (!(is_compound ? graph_.is_secret(one.part, marks) : graph_.is_reached(one.part, marks)))
+        continue;
+      if (one.is_object_piece) {
+        found.pieces.emplace(one.node, one.piece);
+      } else if (!one.is_for_passwords) {
+        found.hide_wholly(one.node, one.piece);
       } else if (found.nodes.insert(one.node).second) {
         found.with_password.insert(one.node);
       }
@@ -138,6 +159,11 @@ class Secrets {
                 .strings = keeps_strings_ ? &strings_ : nullptr};
     comments_ = graph_.add();
     sensitive_.clear();
+  }
+
+  void prepare_guesses(const BlockView& block) {
+    context_.guessed_names = usually_sensitive_names(block);
+    if (may_store_secret(block)) secret_stores_.insert(block.address());
   }
 
   void finish_block() {
@@ -360,12 +386,19 @@ class Secrets {
   }
 
   /// Notes that the literals since the last call are written in `node`, and returns `part`.
+  /// `JsonSecrets` relies on the order of the candidates: passwords first, then literals as
+  /// written.
   /// @param is_text Whether its lines are those of its value, so that they can be hidden singly.
   Part with_literals(ValueRef node, bool is_text, Part part) {
-    if (std::exchange(context_.has_password, false))
-      candidates_.push_back({node, always_, block_, false, {}, is_text});
-    for (const Part literal : context_.literals) add_candidate(node, literal);
+    for (const SyntaxIndex index : context_.passwords)
+      candidates_.push_back({node, always_, block_, false, {}, is_text, index});
+    for (const SecretExpressions::Piece& literal : context_.literals)
+      candidates_.push_back({node, literal.part, block_, false, {}, false, literal.index});
+    for (const SecretExpressions::Piece& object : context_.objects)
+      candidates_.push_back({node, object.part, block_, false, {}, false, object.index, true});
+    context_.passwords.clear();
     context_.literals.clear();
+    context_.objects.clear();
     return part;
   }
 
@@ -380,6 +413,8 @@ class Secrets {
   /// The addresses of the declared variables, and of those that get a value and should be declared.
   std::set<std::string> declared_{};
   std::set<std::string> inputs_{};
+  /// The addresses of the blocks without a schema whose types suggest that they store a secret.
+  std::set<std::string> secret_stores_{};
 
   // The document and the top-level block that `add` is reading.
   Candidates candidates_{};

@@ -37,6 +37,9 @@ class SensitiveArguments {
   /// Calls `found` with the value of each such argument of a top-level block, at any depth.
   virtual void for_each_in(const BlockView& block, Found found) const = 0;
 
+  /// Returns whether a top-level block has a schema, so that `for_each_in` misses nothing.
+  [[nodiscard]] virtual bool has_schema(const BlockView& block) const = 0;
+
   /// Returns whether `text`, which need not parse, has the name of such an argument.
   [[nodiscard]] virtual bool are_named_in(std::string_view text) const = 0;
 

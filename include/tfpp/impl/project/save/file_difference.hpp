@@ -50,9 +50,9 @@ class FileDifferences {
         return "it starts with a byte order mark; save the file as UTF-8 without one\n";
     }
     if (!old_file || !new_file) return std::string(lines_not_shown);
-    const Difference changes(
-        secrets_.changes(prefix_ + path, *old_file, *new_file, /*with_comments=*/true));
-    if (!changes.empty()) return changes.text();
+    std::string report =
+        secrets_.report(prefix_ + path, *old_file, *new_file, /*with_comments=*/true);
+    if (!report.empty()) return report;
     return secrets_.may_show(prefix_ + path, new_file) ? by_line(before, after)
                                                        : std::string(lines_not_shown);
   }

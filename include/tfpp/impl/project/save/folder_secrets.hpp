@@ -9,6 +9,7 @@
 #include <tfpp/impl/project/real_path.hpp>
 #include <tfpp/load.hpp>
 
+#include <cstdint>
 #include <filesystem>
 #include <set>
 #include <string>
@@ -28,8 +29,13 @@ inline constexpr std::string_view lines_not_shown =
 /// depth. It reads the folders only once there is something to show.
 class FolderSecrets {
  public:
+  /// What becomes of the values of variables whose declarations are missing.
+  enum class UndeclaredInputs : std::uint8_t { hidden, shown };
+
   /// @param schemas May be null, and must outlive this object.
-  explicit FolderSecrets(const Schemas* schemas) : schemas_(schemas) {}
+  explicit FolderSecrets(const Schemas* schemas,
+                         UndeclaredInputs undeclared = UndeclaredInputs::hidden)
+      : schemas_(schemas), undeclared_(undeclared) {}
 
   /// Adds a file that is about to be written, which may be a template.
   void add_data(const std::string& path, std::string_view text) { templates_.add_file(path, text); }
@@ -60,12 +66,13 @@ class FolderSecrets {
     if (seen_.insert(real).second) pending_.push_back(real + '/');
   }
 
-  /// Returns the changes between two versions of the file at `path`, without their secrets.
-  std::vector<Change> changes(const std::string& path, const Document& before,
-                              const Document& after, bool with_comments) {
-    if (changes_between(before, after, with_comments).empty()) return {};
+  /// Returns the report on two versions of the file at `path`, without their secrets. It is empty
+  /// if they are equal.
+  std::string report(const std::string& path, const Document& before, const Document& after,
+                     bool with_comments) {
+    if (equal_documents(before, after, with_comments)) return {};
     const std::pair own(add_file(path, before), add_file(path, after));
-    return screened_changes(before, after, with_comments, secrets(), own);
+    return screened_changes(before, after, {.with_comments = with_comments}, secrets(), own).report;
   }
 
   /// Returns whether a message may show the lines of a Terraform file as they are written.
@@ -85,7 +92,7 @@ class FolderSecrets {
 
  private:
   /// Reads the folders that have been added.
-  const Secrets& secrets() {
+  Secrets& secrets() {
     while (!pending_.empty()) {
       const std::string folder = std::move(pending_.back());
       pending_.pop_back();
@@ -94,11 +101,12 @@ class FolderSecrets {
         if (FileName(name).is_configuration()) add_file(path, *load_file(path));
       });
     }
-    secrets_.hide_undeclared_inputs();
+    if (undeclared_ == UndeclaredInputs::hidden) secrets_.hide_undeclared_inputs();
     return secrets_;
   }
 
   const Schemas* schemas_;
+  UndeclaredInputs undeclared_;
   Secrets secrets_{};
   SecretTemplates templates_{};
   std::set<std::string> seen_{};

@@ -246,7 +246,7 @@ class FolderUpdate {
     }
     const Loaded found = load(edited.str(), {.name = path, .schemas = schemas_});
     const Loaded wanted = load(content->text.str(), {.name = path, .schemas = schemas_});
-    return found && wanted && changes_between(*found, *wanted, /*with_comments=*/true).empty();
+    return found && wanted && equal_documents(*found, *wanted, /*with_comments=*/true);
   }
 
   FileDifferences& differences() {

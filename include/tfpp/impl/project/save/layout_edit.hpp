@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/compare.hpp>
 #include <tfpp/impl/base/file_text.hpp>
-#include <tfpp/impl/meaning/compare/secret_changes.hpp>
 #include <tfpp/impl/project/save/moved_file.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/rewrite.hpp>
@@ -64,7 +64,7 @@ class LayoutEdit {
     const std::string first = text_in_syntax(a, options, file_syntax(path_));
     const std::string second = text_in_syntax(b, options, file_syntax(path_));
     // Trimming also changes heredocs, so the values are compared without it.
-    return changes_between(*loaded(first), *loaded(second), /*with_comments=*/false).empty() &&
+    return equal_documents(*loaded(first), *loaded(second), /*with_comments=*/false) &&
            are_equal(*loaded(without_final_spaces(first)), *loaded(without_final_spaces(second)));
   }
 
@@ -78,7 +78,7 @@ class LayoutEdit {
   }
 
   static bool are_equal(const Document& a, const Document& b) {
-    return changes_between(a, b, /*with_comments=*/true).empty();
+    return equal_documents(a, b, /*with_comments=*/true);
   }
 
   std::string path_;

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/access.hpp>
+#include <tfpp/grammar.hpp>
+
+#include <string>
+#include <string_view>
+
+/// Guesses which arguments are sensitive, for a report on blocks that have no schema.
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The sensitive arguments of the types that start with `prefix`, at any depth.
+struct SensitiveNames {
+  std::string_view prefix;
+  std::string_view names;
+};
+
+/// Common arguments that a provider's schema marks as sensitive, and that `names_credential`
+/// misses.
+inline constexpr SensitiveNames usually_sensitive[] = {
+    {"aws_api_gateway_api_key", "value"},
+    {"aws_appconfig_", "content"},
+    {"aws_appflow_connector_profile", "credentials_map"},
+    {"aws_cloudwatch_event_connection", "value"},
+    {"aws_dms_", "certificate_pem certificate_wallet security_db_encryption"},
+    {"aws_elasticache_user", "passwords"},
+    {"aws_glue_connection", "athena_properties authorization_code connection_properties"},
+    {"aws_kms_", "key_material_base64"},
+    {"aws_memorydb_user", "passwords"},
+    {"aws_mwaa_environment", "airflow_configuration_options"},
+    {"aws_pinpoint_", "certificate service_json token_key"},
+    {"aws_sns_platform_application", "platform_credential platform_principal"},
+    {"aws_ssm_maintenance_window_task", "input payload"},
+    {"aws_transfer_", "host_key host_key_body host_key_body_wo"},
+    {"azurerm_",
+     "application_insights_key application_key authorization_key custom_data instrumentation_key "
+     "pfx_blob pfx_certificate primary_key protected_settings sas_key sas_uri sas_url "
+     "secondary_key secret_values secure_environment_variables secure_value "
+     "sensitive_environment_variables service_principal_key shared_access_policy_key "
+     "ssh_private_key_base64 storage_account_url storage_container_sas_key storage_key "
+     "workspace_key"},
+    {"azurerm_api_management", "certificate data encoded_certificate"},
+    {"azurerm_api_management_named_value", "value"},
+    {"azurerm_application_gateway", "data"},
+    {"azurerm_automation_", "base64 uri"},
+    {"azurerm_eventgrid_", "value"},
+    {"azurerm_key_vault_certificate", "contents"},
+    {"cloudflare_", "custom_key destination_conf key_base64 key_jwk ownership_challenge psk"},
+    {"cloudflare_pages_project", "value"},
+    {"cloudflare_worker", "text"},
+    {"github", "pem_file"},
+    {"github_organization_webhook", "url"},
+    {"github_repository_webhook", "url"},
+    {"google_",
+     "disk_encryption_key_raw disk_encryption_key_rsa key_value parameter_data raw_key "
+     "rsa_encrypted_key service_key"},
+    {"google_storage_bucket_object", "content"},
+    {"kubernetes_secret", "binary_data binary_data_wo data data_wo"},
+    {"local_file", "sensitive_content"},
+    {"local_sensitive_file", "content content_base64"},
+};
+
+/// Returns whether the first label of a block is a type that a provider defines.
+inline bool has_provider_type(const BlockView& block) {
+  return block.row() == grammar::resource_block || block.row() == grammar::data_block ||
+         block.row() == grammar::ephemeral_block;
+}
+
+/// Returns whether a block's type has the word `secret`, as `vault_generic_secret` does.
+inline bool may_store_secret(const BlockView& block) {
+  return has_provider_type(block) && block.label(0).find("secret") != std::string_view::npos;
+}
+
+inline bool is_text_among(const ValueReader& value, std::string_view words) {
+  return value && value.node().is_text() && grammar::has_word(words, value.node().text());
+}
+
+/// Returns the names of a block's arguments that its schema would probably call sensitive, with
+/// spaces between them.
+inline std::string usually_sensitive_names(const BlockView& block) {
+  std::string names;
+  const ValueReader type = block.get("type");
+  // A computed type may be `SecureString` too.
+  const bool may_be_secure =
+      block.label(0) == "aws_ssm_parameter" && !is_text_among(type, "String StringList");
+  if (may_be_secure || is_text_among(type, "SecureString")) names = "value value_wo ";
+  if (!has_provider_type(block) && block.row() != grammar::provider_block) return names;
+  if (is_text_among(block.get("manifest")["kind"], "Secret")) names += "data stringData ";
+  for (const SensitiveNames& entry : usually_sensitive)
+    if (block.label(0).starts_with(entry.prefix)) (names += entry.names) += ' ';
+  return names;
+}
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/impl/document/model/comment_lines.hpp>
+#include <tfpp/impl/meaning/compare/report/reported_nodes.hpp>
+#include <tfpp/impl/meaning/compare/report/text_changes.hpp>
+#include <tfpp/impl/meaning/compare/report/value_changes.hpp>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Returns what a report calls the comment on the item at `path` of the body at `body_path`.
+inline std::string comment_subject(std::string_view body_path, std::string_view path) {
+  if (body_path.empty() && path.empty()) return "comment";
+  const bool needs_dot = !body_path.empty() && !path.empty() && !path.starts_with('[');
+  return joined({"comment on ", body_path, needs_dot ? "." : "", path});
+}
+
+/// Prints the lines that differ between two comments, of which one may be empty.
+inline void print_comment_change(ReportText& out, std::size_t indentation, std::string_view subject,
+                                 std::string_view before, std::string_view after) {
+  std::string_view sign = "~ ";
+  if (before.empty()) sign = "+ ";
+  if (after.empty()) sign = "- ";
+  const LineStart start{indentation, joined({sign, subject, ":"})};
+  const std::string_view only = text::without_newline(before.empty() ? after : before);
+  if (sign != "~ " && only.find('\n') == std::string_view::npos) return out.add(start, only);
+  out.add(start);
+  print_line_changes(out, indentation + 4, nullptr, before, after);
+}
+
+/// Prints what differs between the comments of two bodies, item by item.
+class CommentChanges {
+ public:
+  /// @param body_path the path of the bodies in their top-level block
+  CommentChanges(ReportText& out, const ReportedNodes& nodes, std::size_t indentation,
+                 std::string_view body_path) noexcept
+      : out_(out), nodes_(nodes), indentation_(indentation), body_path_(body_path) {}
+
+  void print(const CommentLines& before, const CommentLines& after) {
+    const Lines olds = by_path(before);
+    const Lines news = by_path(after);
+    const std::size_t from = out_.size();
+    for (std::size_t i = 0, j = 0; i < olds.size() || j < news.size();) {
+      const bool is_old = j == news.size() || (i < olds.size() && olds[i].path < news[j].path);
+      const std::string_view path = is_old ? olds[i].path : news[j].path;
+      const Comment old_comment = take(olds, i, path);
+      const Comment new_comment = take(news, j, path);
+      print_item(comment_subject(body_path_, path), old_comment, new_comment);
+    }
+    if (out_.size() == from)
+      out_.add({indentation_, joined({"~ ", comment_subject(body_path_, {}), ":"})},
+               "its spelling or its order differs");
+  }
+
+ private:
+  using Lines = PlainArray<CommentLines::Line>;
+
+  /// All that is said about one item.
+  struct Comment {
+    std::string text{};
+    /// What JSON has under `"//"` besides strings.
+    ReportedValue values{.kind = ReportedValue::Kind::list};
+    bool is_secret = false;
+  };
+
+  static Lines by_path(const CommentLines& comments) {
+    const Lines& lines = comments.lines();
+    return sorted_copy(lines,
+                       [&](std::size_t a, std::size_t b) { return lines[a].path < lines[b].path; });
+  }
+
+  Comment take(const Lines& lines, std::size_t& at, std::string_view path) const {
+    Comment comment;
+    for (; at < lines.size() && lines[at].path == path; ++at) {
+      comment.is_secret = comment.is_secret || nodes_.is_secret(lines[at]);
+      if (lines[at].value) {
+        comment.values.parts.push_back(
+            nodes_.value(lines[at].value, grammar::Reading::literal_data));
+      } else {
+        (comment.text += lines[at].text) += '\n';
+      }
+    }
+    hash_parts(comment.values);
+    return comment;
+  }
+
+  /// A secret in either version hides both, because the other may hold it too.
+  void print_item(const std::string& subject, const Comment& before, const Comment& after) {
+    if (before.text == after.text && before.values.hash == after.values.hash) return;
+    if (before.is_secret || after.is_secret)
+      return out_.add({indentation_, joined({"~ ", subject, ":"})}, hidden_text);
+    if (before.text != after.text)
+      print_comment_change(out_, indentation_, subject, before.text, after.text);
+    print_values(subject, before.values, after.values);
+  }
+
+  void print_values(const std::string& subject, const ReportedValue& before,
+                    const ReportedValue& after) {
+    if (before.hash == after.hash) return;
+    ValueChanges changes(out_);
+    if (before.parts.size() == 1 && after.parts.size() == 1) {
+      out_.add({indentation_, joined({"~ ", subject, ":"})});
+      return changes.print({indentation_ + 4, {}, /*is_inside=*/true}, before.parts[0],
+                           after.parts[0]);
+    }
+    for (const ReportedValue& value : before.parts)
+      changes.print_whole("-", {indentation_, subject}, value);
+    for (const ReportedValue& value : after.parts)
+      changes.print_whole("+", {indentation_, subject}, value);
+  }
+
+  ReportText& out_;
+  const ReportedNodes& nodes_;
+  std::size_t indentation_;
+  std::string_view body_path_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

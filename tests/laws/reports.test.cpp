@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: BSL-1.0
+// Law V1: a report shows every change, and little else. Each value of a document has a word of its
+// own. Some words are replaced, and the report is searched for all of them.
+// Law S4 for reports: whichever form a change takes, the report holds no secret.
+#include "support/hostile_text.hpp"
+#include <tfpp/diff.hpp>
+#include <tfpp/impl/base/text/lines.hpp>
+#include <tfpp/load.hpp>
+#include <tfpp/tfpp.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace laws_reports_tests {
+
+using namespace tfpp;
+
+/// The bodies of resources, in which `@` stands for a word, and `~` for a long stretch of text.
+constexpr const char* bodies[] = {
+    "a = \"@\"",
+    "a = [\"@\", \"@\", var.@]",
+    "a = { @ = 1, b = { c = \"@\" } }",
+    "rule {\n a = \"@\"\n}\nrule {\n a = \"@\"\n inner { b = \"@\" }\n}",
+    "a = \"@~@~@\"",
+    "a = <<E\n@\n~@~@\n@\nE",
+    "a = jsonencode([{ a = \"@\", b = [\"@\"] }, { a = \"@\" }])",
+    R"(a = "{\"a\": \"@\", \"b\": [\"${var.@}\", {\"@\": 1}]}")",
+    "a = var.@ ? merge(var.@, { a = \"@\" }) : { for k in var.@ : k => \"~@\" }",
+    "a = toset([\"@\", \"@\", \"@\"])",
+    "# @\n# ~@~\na = 1 # @",
+    "dynamic d {\n for_each = var.@\n content { a = \"@\" }\n}",
+};
+
+/// Replaces each `@` with the next result of `word`.
+template <class Word>
+std::string filled(std::string_view pattern, const Word& word) {
+  std::string out;
+  for (const char c : pattern) {
+    if (c == '@') {
+      out += word();
+    } else if (c == '~') {
+      for (int i = 0; i < 16; ++i) out += " and so on ";
+    } else {
+      out += c;
+    }
+  }
+  return out;
+}
+
+Document in_syntax(const std::string& hcl, bool is_json) {
+  const Document native = load(hcl, {.name = "a.tf"}).value();
+  return is_json ? load(to_json(native)).value() : native;
+}
+
+bool has(const std::string& text, std::string_view part) {
+  return text.find(part) != std::string::npos;
+}
+
+void expect_short_lines(const std::string& report) {
+  for (const std::string_view line : detail::text::lines_of(report))
+    BOOST_TEST(line.size() <= 160U, line);
+}
+
+/// Two versions of a file, and the words that their report must and must not have.
+struct Edit {
+  std::string before{};
+  std::string after{};
+  std::vector<std::string> shown{};
+  std::vector<std::string> left_out{};
+
+  void add_block(tfpp_test::Random& random, std::size_t number) {
+    const std::string name = std::to_string(number);
+    const std::string pattern = "resource t" + name + " r {\n" + random.pick(bodies) + "\n}\n";
+    const int fate = random.between(0, 3);
+    const bool is_unchanged = fate == 0;
+    const bool is_added = fate == 1;
+    std::size_t count = 0;
+    const auto old_word = [&] { return "old" + name + "n" + std::to_string(count++) + "x"; };
+    if (!is_added) before += filled(pattern, old_word);
+    count = 0;
+    after += filled(pattern, [&] {
+      std::string word = old_word();
+      if (is_unchanged) return left_out.emplace_back(word);
+      if (!is_added && random.between(0, 2) != 0) return word;
+      if (!is_added) shown.push_back(word);
+      return shown.emplace_back(word.replace(0, 3, "new"));
+    });
+  }
+};
+
+/// Blocks in which `@` stands for a secret, and `$` for a value that a report may show.
+constexpr const char* secret_blocks[] = {
+    "resource t NAME {\n a = \"$\"\n password = \"@\"\n}",
+    "resource t NAME {\n a = \"$\"\n env = [{ name = \"TOKEN\", value = \"@\" }]\n}",
+    "resource t NAME {\n e { a = \"$\" }\n e {\n name = \"API_KEY\"\n value = \"@\"\n }\n}",
+    "resource t NAME {\n a = jsonencode({ a = \"$\", b = { client_secret = \"@\" } })\n}",
+    "resource t NAME {\n a = merge({ a = \"$\" }, sensitive({ @ = var.x }))\n}",
+    "resource t NAME {\n a = concat([\"$\"], [\"--token\", \"@\"], [\"TOKEN=@\"])\n}",
+    "resource t NAME {\n a = \"$\"\n b = var.x ? { token = \"@\" } : null\n}",
+    "resource t NAME {\n a = \"$\"\n b = join(\"\", [\"pg://u:\", \"@\", \"\\u0040h\"])\n}",
+    "resource t NAME {\n a = \"$\"\n b = \"~ TOKEN=@ ~\"\n}",
+    "resource t NAME {\n a = <<E\n$\nexport DB_PASSWORD=@\nE\n}",
+    "resource t NAME {\n a = \"$\"\n b = base64encode(<<E\nx\nTOKEN=@\nE\n)\n}",
+    "resource t NAME {\n a = <<E\n{\"a\": \"$\", \"l\": [{\"value\": \"@\", \"name\": "
+    "\"TOKEN\"}]}\nE\n}",
+    "resource t NAME {\n a = <<E\n{\"a\": \"$\", \"b\": \"{\\\"token\\\": \\\"@\\\"}\"}\nE\n}",
+    "resource t NAME {\n a = \"$\"\n # token = \"@\"\n b = 1\n}",
+    "resource t NAME { a = \"$\" }\n\n# token = \"@\"\n\nlocals {}",
+    "variable NAME {\n description = \"$\"\n default = { a = \"@\" }\n sensitive = true\n}",
+    "resource aws_ssm_parameter NAME {\n name = \"$\"\n type = \"SecureString\"\n value = \"@\"\n}",
+    "resource aws_api_gateway_api_key NAME {\n name = \"$\"\n value = var.NAME\n}\n"
+    "variable NAME { default = \"@\" }",
+    "resource kubernetes_secret NAME { data = { a = \"@\" } }\noutput NAME { value = \"$\" }",
+};
+
+std::string secret_block(std::string pattern, const std::string& name, const std::string& version) {
+  for (std::size_t at = 0; (at = pattern.find("NAME")) != std::string::npos;)
+    pattern.replace(at, 4, name);
+  pattern.replace(pattern.find('$'), 1, "plain" + version);
+  return filled(pattern, [&] { return "hunter" + version; }) + '\n';
+}
+
+BOOST_AUTO_TEST_SUITE(laws_reports)
+
+BOOST_AUTO_TEST_CASE(a_report_has_every_edited_word_and_none_of_an_unchanged_block,
+                     *tfpp_test::random_test()) {
+  tfpp_test::Random random(1130);
+  for (std::size_t round = 0; round < 40 * tfpp_test::test_rounds(); ++round) {
+    Edit edit;
+    for (std::size_t number = 0; number < 6; ++number) edit.add_block(random, number);
+    const bool is_json = round % 2 == 0;
+    const std::string report =
+        diff(in_syntax(edit.before, is_json), in_syntax(edit.after, is_json)).text();
+    for (const std::string& word : edit.shown)
+      BOOST_TEST(has(report, word), word << '\n' << report);
+    for (const std::string& word : edit.left_out)
+      BOOST_TEST(!has(report, word), word << '\n' << report);
+    expect_short_lines(report);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_report_leaves_out_the_distant_parts_of_a_long_value) {
+  for (const char* pattern :
+       {"\"far~@~far\"", "<<E\nfar\nfar~@~far\nfar\nE", "f(far, \"~@~\", far)",
+        "[\"far\", \"@\", \"far\"]", "1\n# far\n# far~@~far\nb = 1"}) {
+    const auto version = [&](const char* word) {
+      return in_syntax("locals {\na = " + filled(pattern, [&] { return word; }) + "\n}\n", false);
+    };
+    const std::string report = diff(version("one"), version("two")).text();
+    BOOST_TEST((has(report, "one") && has(report, "two") && !has(report, "far")), report);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_report_shows_the_values_next_to_a_secret_but_never_the_secret) {
+  for (const char* pattern : secret_blocks) {
+    const std::string after = secret_block(pattern, "a", "2");
+    for (const std::string& before :
+         {std::string(), secret_block(pattern, "a", "1"), secret_block(pattern, "b", "1")}) {
+      for (const bool is_json : {false, true}) {
+        const std::string report =
+            diff(in_syntax(before, is_json), in_syntax(after, is_json)).text();
+        BOOST_TEST((has(report, "plain2") && !has(report, "hunter")), after << report);
+      }
+    }
+  }
+}
+
+BOOST_AUTO_TEST_CASE(an_added_or_renamed_block_whose_type_says_secret_hides_all_its_values) {
+  const std::string old_block =
+      "resource acme_secret a {\n blob = \"hunter1\"\n n = 1\n m = 2\n}\n";
+  const std::string new_block =
+      "resource acme_secret b {\n part { text = local.a }\n n = 1\n m = 2\n}\n"
+      "locals { a = \"hunter2\" }\n";
+  for (const std::string& before : {std::string(), old_block}) {
+    const std::string report = diff(in_syntax(before, false), in_syntax(new_block, false)).text();
+    BOOST_TEST((has(report, "local.a") && !has(report, "hunter")), report);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_secret_that_moves_to_a_harmless_member_stays_hidden) {
+  const Document before = in_syntax("locals { a = f({ token = \"hunter\" }) }", false);
+  for (const char* value : {"f({ b = \"hunter\" })", "\"hunter\"", "g({ b = \"hunter\" })"}) {
+    const Document after = in_syntax(std::string("locals { a = ") + value + " }", false);
+    BOOST_TEST(!has(diff(before, after).text() + diff(after, before).text(), "hunter"), value);
+  }
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace laws_reports_tests
