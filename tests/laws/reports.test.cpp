@@ -114,6 +114,13 @@ constexpr const char* secret_blocks[] = {
     "resource aws_ssm_parameter NAME {\n name = \"$\"\n type = \"SecureString\"\n value = \"@\"\n}",
     "resource aws_api_gateway_api_key NAME {\n name = \"$\"\n value = var.NAME\n}\n"
     "variable NAME { default = \"@\" }",
+    "resource t NAME {\n a = \"$\"\n b = jsonencode({ password = \"@\", c = \"sql -p@\" })\n}",
+    "resource t NAME {\n a = \"$\"\n secret {\n name = \"db\"\n value = \"@\"\n }\n}",
+    "resource t NAME {\n a = \"$\"\n value = \"@\"\n sensitive = true\n}",
+    "resource t NAME {\n a = \"$\"\n sensitive_vars = { b = \"@\" }\n}",
+    "resource t NAME {\n a = \"$\"\n yaml_body = \"kind: Secret\\ndata:\\n a: @\"\n}",
+    "resource t NAME {\n a = \"$\"\n manifest = { kind = \"Secret\", data = { a = \"@\" } }\n}",
+    "module NAME {\n source = \"a/b/$\"\n type = \"SecureString\"\n value = \"@\"\n}",
     "resource kubernetes_secret NAME { data = { a = \"@\" } }\noutput NAME { value = \"$\" }",
 };
 
@@ -187,6 +194,16 @@ BOOST_AUTO_TEST_CASE(a_secret_that_moves_to_a_harmless_member_stays_hidden) {
     const Document after = in_syntax(std::string("locals { a = ") + value + " }", false);
     BOOST_TEST(!has(diff(before, after).text() + diff(after, before).text(), "hunter"), value);
   }
+}
+
+BOOST_AUTO_TEST_CASE(an_added_secret_does_not_hide_the_values_that_name_it) {
+  const std::string report =
+      diff(in_syntax("locals { env = \"dev\" }", false),
+           in_syntax(
+               "locals { env = \"prod\" }\nresource a_secret a { name = \"${local.env}-hunter\" }",
+               false))
+          .text();
+  BOOST_TEST((has(report, R"("dev" -> "prod")") && !has(report, "hunter")), report);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

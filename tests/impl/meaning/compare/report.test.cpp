@@ -255,6 +255,27 @@ BOOST_AUTO_TEST_CASE(a_difference_from_changes_prints_them_and_equals_the_origin
   BOOST_TEST(rebuilt.text() == "~ t.r\n    ~ v: f(1) -> [2]\n+ var.v\n");
 }
 
+BOOST_AUTO_TEST_CASE(a_new_element_does_not_change_the_comments_after_it) {
+  BOOST_TEST(below("[\n1, # a\n2, # b\n]", "[\n0, # new\n1, # a\n2, # b\n]") ==
+             "+ comment on v[0]: new\n"
+             "~ comment: the comments on 2 list elements have new indexes\n"
+             "+ v[0]: 0\n");
+}
+
+BOOST_AUTO_TEST_CASE(an_element_that_keeps_its_index_has_not_moved) {
+  BOOST_TEST(below("[1, 2, 3]", "[3, 2, 1]") ==
+             "~ v[0]: 3 moved from [2]\n~ v[2]: 1 moved from [0]\n");
+}
+
+BOOST_AUTO_TEST_CASE(text_that_looks_like_a_renamed_address_is_a_change) {
+  const auto file = [](const std::string& first, const std::string& second) {
+    return resource(first, "n = 1") +
+           resource(second, "v = \"see t." + first + " ${t." + first + ".id}\"");
+  };
+  BOOST_TEST(has(between_files(file("a", "c"), file("b", "d")).text(),
+                 "\"see t.a ${t.b.id}\" -> \"see t.b"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace report_tests

@@ -64,6 +64,15 @@ inline PlainArray<SiblingIndexes> paired_siblings(const Siblings& siblings) {
     }
   }
   add_removed_before(siblings.old_count);
+  // A sibling may cross others and still keep its index. It is then clearer to name all that do
+  // not.
+  bool moves_in_place = false;
+  for (const SiblingIndexes& one : all)
+    moves_in_place = moves_in_place || (one.has_moved && one.before == one.after);
+  for (SiblingIndexes& one : all) {
+    if (moves_in_place && one.before != unmatched && one.after != unmatched)
+      one.has_moved = one.before != one.after;
+  }
   return all;
 }
 

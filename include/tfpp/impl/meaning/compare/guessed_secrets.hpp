@@ -3,11 +3,14 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/grammar.hpp>
+#include <tfpp/impl/base/text/identifier.hpp>
 
+#include <cstddef>
 #include <string>
 #include <string_view>
 
-/// Guesses which arguments are sensitive, for a report on blocks that have no schema.
+/// Guesses which arguments are sensitive, for a report on blocks whose schemas are missing or
+/// cannot say.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
@@ -39,7 +42,7 @@ inline constexpr SensitiveNames usually_sensitive[] = {
      "application_insights_key application_key authorization_key custom_data instrumentation_key "
      "pfx_blob pfx_certificate primary_key protected_settings sas_key sas_uri sas_url "
      "secondary_key secret_values secure_environment_variables secure_value "
-     "sensitive_environment_variables service_principal_key shared_access_policy_key "
+     "service_principal_key shared_access_policy_key "
      "ssh_private_key_base64 storage_account_url storage_container_sas_key storage_key "
      "workspace_key"},
     {"azurerm_api_management", "certificate data encoded_certificate"},
@@ -59,7 +62,6 @@ inline constexpr SensitiveNames usually_sensitive[] = {
      "rsa_encrypted_key service_key"},
     {"google_storage_bucket_object", "content"},
     {"kubernetes_secret", "binary_data binary_data_wo data data_wo"},
-    {"local_file", "sensitive_content"},
     {"local_sensitive_file", "content content_base64"},
 };
 
@@ -72,6 +74,32 @@ inline bool has_provider_type(const BlockView& block) {
 /// Returns whether a block's type has the word `secret`, as `vault_generic_secret` does.
 inline bool may_store_secret(const BlockView& block) {
   return has_provider_type(block) && block.label(0).find("secret") != std::string_view::npos;
+}
+
+/// Returns whether an argument of such a block usually names or describes the secret. Other blocks
+/// often share its value, as in `tags = local.tags`.
+inline bool describes_secret(std::string_view name) {
+  return name.ends_with("name") || name.ends_with("_id") || name.ends_with("_arn") ||
+         grammar::has_word(
+             "annotations count depends_on description environment labels location metadata "
+             "mount name_prefix namespace path policy project provider recovery_window_in_days "
+             "region replica "
+             "replication repository tags",
+             name);
+}
+
+/// Returns whether a string or an expression has `kind: Secret`, in YAML, JSON or HCL.
+inline bool spells_secret_kind(const ValueReader& value) {
+  if (!value || !(value.node().is_text() || value.node().is_expression())) return false;
+  constexpr std::string_view kind = "Secret";
+  const std::string_view text = value.node().text();
+  for (std::size_t at = 0; (at = text.find(kind, at)) != std::string_view::npos;
+       at += kind.size()) {
+    const std::string_view before = text.substr(0, at);
+    const std::string_view key = before.substr(0, before.find_last_not_of(" :='\"\\") + 1);
+    if (key.ends_with("kind") && text::identifier_end(text, at) == at + kind.size()) return true;
+  }
+  return false;
 }
 
 inline bool is_text_among(const ValueReader& value, std::string_view words) {
@@ -89,6 +117,10 @@ inline std::string usually_sensitive_names(const BlockView& block) {
   if (may_be_secure || is_text_among(type, "SecureString")) names = "value value_wo ";
   if (!has_provider_type(block) && block.row() != grammar::provider_block) return names;
   if (is_text_among(block.get("manifest")["kind"], "Secret")) names += "data stringData ";
+  if (spells_secret_kind(block.get("manifest")) || spells_secret_kind(block.get("yaml_body")))
+    names += "manifest yaml_body ";
+  for (const std::string_view flag : {"masked", "secret", "secured", "sensitive"})
+    if (block.get(flag).try_as<bool>() == true) names += "value ";
   for (const SensitiveNames& entry : usually_sensitive)
     if (block.label(0).starts_with(entry.prefix)) (names += entry.names) += ' ';
   return names;

@@ -107,10 +107,15 @@ class SecretExpressions {
                   Context& context) {
     graph_.link(object, Role::member, value, {std::string(key)});
     mark_environment(key, value, context);
-    if (!key.empty() && grammar::has_word(context.guessed_names, key)) graph_.guess(value);
+    guess_by_name(key, value, context);
     if (!is_among(harmless_members_of(holder.name), key) &&
         (is_pair_value(key) ? holder.is_credential_pair : names_credential(key, context.scope)))
       mark(value, context);
+  }
+
+  void guess_by_name(std::string_view name, Part value, const Context& context) {
+    if (name.starts_with("sensitive_") || grammar::has_word(context.guessed_names, name))
+      graph_.guess(value);
   }
 
   /// Marks the `env` of a login command, if `value` is one.

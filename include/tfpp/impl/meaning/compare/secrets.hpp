@@ -14,6 +14,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -67,7 +68,9 @@ class Secrets {
       if (schemas != nullptr)
         schemas->for_each_in(block,
                              [&](const ValueReader& value) { sensitive_.insert(value.node()); });
-      if (schemas == nullptr || !schemas->has_schema(block)) prepare_guesses(block);
+      context_.guessed_names = usually_sensitive_names(block);
+      if (may_store_secret(block) && (schemas == nullptr || !schemas->has_schema(block)))
+        stored_ = stored_in(block.address());
       add_block(block);
       // A declaration that has not loaded whole may have lost its flag.
       if (block.row() == grammar::variable_block && !source.has_errors)
@@ -96,18 +99,16 @@ class Secrets {
 
   /// Says that a report may print all of this block. If the block has no schema, and its type
   /// suggests that it stores a secret, all its values are then guessed to be secret.
-  void expect_whole_block(const std::string& address) {
-    if (secret_stores_.contains(address)) graph_.guess(expressions_.named(address));
-  }
+  void expect_whole_block(const std::string& address) { graph_.guess(stored_in(address)); }
 
   /// Adds the candidates that are secret to `found`.
   [[nodiscard]] SecretNodes among(const Candidates& candidates, SecretNodes found = {},
                                   SecretGraph::Marks marks = SecretGraph::Marks::certain) const {
     for (const Candidate& one : candidates) {
-      // One secret member does not make the keys of its object secret.
+      // One secret member does not make the keys of its object secret, and neither does a guess.
       const bool is_compound =
           one.is_object_piece || (!one.is_comment && one.node.as_value().is_compound());
-      if (!(is_compound ? graph_.is_secret(one.part, marks) : graph_.is_reached(one.part, marks)))
+      if (!(is_compound ? graph_.is_secret(one.part) : graph_.is_reached(one.part, marks)))
         continue;
       if (one.is_object_piece) {
         found.pieces.emplace(one.node, one.piece);
@@ -159,11 +160,16 @@ class Secrets {
                 .strings = keeps_strings_ ? &strings_ : nullptr};
     comments_ = graph_.add();
     sensitive_.clear();
+    stored_.reset();
   }
 
-  void prepare_guesses(const BlockView& block) {
-    context_.guessed_names = usually_sensitive_names(block);
-    if (may_store_secret(block)) secret_stores_.insert(block.address());
+  /// Returns the part that leads to what a block stores, if its type suggests a secret.
+  Part stored_in(const std::string& address) { return expressions_.named("stored in " + address); }
+
+  /// Notes that the block may store this argument or nested block, and so all that flows into it.
+  void link_stored(const BlockView& body, std::string_view name, Part value) {
+    if (stored_ && body.node() == block_ && !describes_secret(name))
+      graph_.link(*stored_, Role::operand, value);
   }
 
   void finish_block() {
@@ -204,6 +210,7 @@ class Secrets {
     define(joined({"var.", input.name}), value);
     if (is_declared_here) inputs_.insert(joined({"var.", input.name}));
     if (names_credential(input.name)) expressions_.mark(value, context_);
+    expressions_.guess_by_name(input.name, value, context_);
     return value;
   }
 
@@ -281,6 +288,7 @@ class Secrets {
       }
       const Part value = add_value(argument.name, argument.value);
       expressions_.add_member(part, argument.name, value, holder, context_);
+      link_stored(body, argument.name, value);
       if (body.row() == grammar::locals_block) define(joined({"local.", argument.name}), value);
     }
     for (const BlockView& nested : body.blocks()) {
@@ -292,6 +300,9 @@ class Secrets {
       const std::string type(is_dynamic ? nested.label(0) : nested.type());
       graph_.link(part, Role::member, expressions_.wrap(Role::element, own), {type});
       expressions_.mark_environment(type, own, context_);
+      link_stored(body, type, own);
+      // As in `secret { name = "db"  value = "x" }`.
+      if (names_credential(type)) graph_.guess(expressions_.wrap(Role::source, own, {"value"}));
       if (names_credential_block(type, context_.scope)) expressions_.mark(own, context_);
     }
     for (const CommentRef comment : body.node().items().comments()) add_comment(comment);
@@ -392,8 +403,10 @@ class Secrets {
   Part with_literals(ValueRef node, bool is_text, Part part) {
     for (const SyntaxIndex index : context_.passwords)
       candidates_.push_back({node, always_, block_, false, {}, is_text, index});
-    for (const SecretExpressions::Piece& literal : context_.literals)
+    for (const SecretExpressions::Piece& literal : context_.literals) {
       candidates_.push_back({node, literal.part, block_, false, {}, false, literal.index});
+      if (stored_) graph_.link(*stored_, Role::operand, literal.part);
+    }
     for (const SecretExpressions::Piece& object : context_.objects)
       candidates_.push_back({node, object.part, block_, false, {}, false, object.index, true});
     context_.passwords.clear();
@@ -413,8 +426,6 @@ class Secrets {
   /// The addresses of the declared variables, and of those that get a value and should be declared.
   std::set<std::string> declared_{};
   std::set<std::string> inputs_{};
-  /// The addresses of the blocks without a schema whose types suggest that they store a secret.
-  std::set<std::string> secret_stores_{};
 
   // The document and the top-level block that `add` is reading.
   Candidates candidates_{};
@@ -426,6 +437,8 @@ class Secrets {
   Part comments_ = 0;
   /// The values of the block that its schema calls sensitive.
   std::set<NodeRef> sensitive_{};
+  /// See `stored_in`. It is empty for other blocks.
+  std::optional<Part> stored_{};
 };
 
 }  // namespace detail

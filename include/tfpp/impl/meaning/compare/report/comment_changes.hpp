@@ -7,9 +7,11 @@
 #include <tfpp/impl/meaning/compare/report/value_changes.hpp>
 
 #include <cstddef>
+#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -22,12 +24,15 @@ inline std::string comment_subject(std::string_view body_path, std::string_view 
   return joined({"comment on ", body_path, needs_dot ? "." : "", path});
 }
 
+constexpr std::string_view sign_between(std::string_view before, std::string_view after) noexcept {
+  if (before.empty() == after.empty()) return "~ ";
+  return before.empty() ? "+ " : "- ";
+}
+
 /// Prints the lines that differ between two comments, of which one may be empty.
 inline void print_comment_change(ReportText& out, std::size_t indentation, std::string_view subject,
                                  std::string_view before, std::string_view after) {
-  std::string_view sign = "~ ";
-  if (before.empty()) sign = "+ ";
-  if (after.empty()) sign = "- ";
+  const std::string_view sign = sign_between(before, after);
   const LineStart start{indentation, joined({sign, subject, ":"})};
   const std::string_view only = text::without_newline(before.empty() ? after : before);
   if (sign != "~ " && only.find('\n') == std::string_view::npos) return out.add(start, only);
@@ -44,15 +49,15 @@ class CommentChanges {
       : out_(out), nodes_(nodes), indentation_(indentation), body_path_(body_path) {}
 
   void print(const CommentLines& before, const CommentLines& after) {
-    const Lines olds = by_path(before);
-    const Lines news = by_path(after);
+    std::vector<Item> items = changed_items(by_path(before), by_path(after));
+    const std::size_t shifted = drop_shifted(items);
     const std::size_t from = out_.size();
-    for (std::size_t i = 0, j = 0; i < olds.size() || j < news.size();) {
-      const bool is_old = j == news.size() || (i < olds.size() && olds[i].path < news[j].path);
-      const std::string_view path = is_old ? olds[i].path : news[j].path;
-      const Comment old_comment = take(olds, i, path);
-      const Comment new_comment = take(news, j, path);
-      print_item(comment_subject(body_path_, path), old_comment, new_comment);
+    for (const Item& item : items)
+      print_item(comment_subject(body_path_, item.path), item.before, item.after);
+    if (shifted != 0) {
+      out_.add(
+          {indentation_, joined({"~ ", comment_subject(body_path_, {}), ":"})},
+          joined({"the comments on ", std::to_string(shifted), " list elements have new indexes"}));
     }
     if (out_.size() == from)
       out_.add({indentation_, joined({"~ ", comment_subject(body_path_, {}), ":"})},
@@ -69,6 +74,56 @@ class CommentChanges {
     ReportedValue values{.kind = ReportedValue::Kind::list};
     bool is_secret = false;
   };
+
+  struct Item {
+    std::string_view path;
+    Comment before;
+    Comment after;
+  };
+
+  [[nodiscard]] std::vector<Item> changed_items(const Lines& olds, const Lines& news) const {
+    std::vector<Item> items;
+    for (std::size_t i = 0, j = 0; i < olds.size() || j < news.size();) {
+      const bool is_old = j == news.size() || (i < olds.size() && olds[i].path < news[j].path);
+      const std::string_view path = is_old ? olds[i].path : news[j].path;
+      Item item{path, take(olds, i, path), take(news, j, path)};
+      if (item.before.text != item.after.text || item.before.values.hash != item.after.values.hash)
+        items.push_back(std::move(item));
+    }
+    return items;
+  }
+
+  /// A new element changes the paths of the comments after it. This removes each comment that both
+  /// sides have at different indexes, and returns their number.
+  static std::size_t drop_shifted(std::vector<Item>& items) {
+    const auto key_of = [](const Item& item, const Comment& comment) {
+      std::string key;
+      for (std::size_t at = 0; at < item.path.size(); ++at) {
+        key += item.path[at];
+        if (item.path[at] == '[') at = item.path.find_first_not_of("0123456789", at + 1) - 1;
+      }
+      return joined({key, "\n", comment.text});
+    };
+    std::map<std::string, std::size_t> unpaired;
+    std::map<std::string, std::size_t> paired;
+    for (const Item& item : items) ++unpaired[key_of(item, item.before)];
+    std::size_t count = 0;
+    for (Item& item : items) {
+      const std::string key = key_of(item, item.after);
+      if (item.after.text.empty() || unpaired[key] == 0) continue;
+      --unpaired[key];
+      ++paired[key];
+      ++count;
+      item.after.text.clear();
+    }
+    for (Item& item : items) {
+      std::size_t& left = paired[key_of(item, item.before)];
+      if (left == 0) continue;
+      --left;
+      item.before.text.clear();
+    }
+    return count;
+  }
 
   static Lines by_path(const CommentLines& comments) {
     const Lines& lines = comments.lines();
@@ -95,7 +150,8 @@ class CommentChanges {
   void print_item(const std::string& subject, const Comment& before, const Comment& after) {
     if (before.text == after.text && before.values.hash == after.values.hash) return;
     if (before.is_secret || after.is_secret)
-      return out_.add({indentation_, joined({"~ ", subject, ":"})}, hidden_text);
+      return out_.add({indentation_, joined({sign_between(before.text, after.text), subject, ":"})},
+                      hidden_text);
     if (before.text != after.text)
       print_comment_change(out_, indentation_, subject, before.text, after.text);
     print_values(subject, before.values, after.values);

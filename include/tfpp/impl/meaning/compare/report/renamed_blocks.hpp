@@ -3,6 +3,7 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/document.hpp>
+#include <tfpp/expr/visit.hpp>
 #include <tfpp/impl/base/likeness.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
@@ -62,22 +63,19 @@ class RenamedBlocks {
   [[nodiscard]] const Block& operator[](std::size_t index) const noexcept { return blocks_[index]; }
 
   /// Returns the source of an old expression, with the new addresses of the renamed blocks.
-  [[nodiscard]] std::string with_new_addresses(std::string_view source) const {
+  [[nodiscard]] std::string with_new_addresses(std::string_view source,
+                                               const SyntaxTree& tree) const {
     std::string out;
-    for (std::size_t at = 0; at < source.size();) {
-      const bool starts_reference = at == 0 || source[at - 1] != '.';
-      const auto [index, size] = starts_reference ? address_at(source.substr(at)) : Found{};
-      if (index != none) {
-        out += blocks_[blocks_[index].partner].address;
-        at += size;
-        continue;
-      }
-      const std::size_t end = text::identifier_end(source, at);
-      const std::string_view passed = source.substr(at, end == at ? 1 : end - at);
-      out += passed;
-      at += passed.size();
-    }
-    return out;
+    std::size_t copied = 0;
+    visit(tree.root(), [&](const SyntaxNode& node) {
+      const std::size_t begin = node.begin_offset();
+      if (node.kind() != SyntaxKind::reference || begin < copied) return;
+      const auto [index, size] = address_at(source.substr(begin));
+      if (index == none) return;
+      (out += source.substr(copied, begin - copied)) += blocks_[blocks_[index].partner].address;
+      copied = begin + size;
+    });
+    return out += source.substr(copied);
   }
 
  private:

@@ -145,7 +145,9 @@ class ReportWriter final : public ChangeListener {
   void print_contents(ReportText& out, BlockRef added) const {
     constexpr std::size_t most_lines_of_value = 60;
     constexpr std::size_t most_lines = 120;
-    const ReportedValue body = new_nodes_.body(added);
+    ReportedValue body = new_nodes_.body(added);
+    ReportedValue nothing;
+    SecretCopies::hide(nothing, body);
     std::map<std::string, std::size_t> counts;
     for (const ReportedValue& item : body.parts) counts[item.key] += 1;
     std::map<std::string, std::size_t> next_indexes;

@@ -108,9 +108,12 @@ class ReportedNodes {
 
   /// New addresses have as many steps as the old ones, so the indexes of secret pieces stay valid.
   [[nodiscard]] ParsedSyntax parse_node(ValueRef node, bool is_template) const {
-    const std::string source =
-        renamed_ != nullptr ? renamed_->with_new_addresses(node.text()) : std::string(node.text());
-    return is_template ? parse_template(source) : parse_expression(source);
+    const auto parsed = [&](std::string_view source) {
+      return is_template ? parse_template(source) : parse_expression(source);
+    };
+    ParsedSyntax own = parsed(node.text());
+    if (renamed_ == nullptr || !own.ok()) return own;
+    return parsed(renamed_->with_new_addresses(node.text(), own.tree()));
   }
 
   [[nodiscard]] ReportedValue single(ValueRef node, grammar::Reading reading) const {
