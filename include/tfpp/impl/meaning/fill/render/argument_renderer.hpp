@@ -15,49 +15,51 @@ inline namespace v1 {
 namespace detail {
 
 /// What the renderers of all blocks share.
-struct Rendering {
+struct RenderContext {
   const Document& model;
   FilledVariables& variables;
-  TemplateScope& scope;
-  TermSpeller& speller;
+  RenderScope& scope;
+  TermPrinter& printer;
 };
 
 /// Renders the arguments in one top-level block.
 class ArgumentRenderer {
  public:
-  ArgumentRenderer(const Rendering& rendering, BlockRef top_level, Instances instances,
+  ArgumentRenderer(const RenderContext& context, BlockRef top_level, Instances instances,
                    KnownInstances& known, RenderErrors& errors)
-      : rendering_(rendering),
+      : context_(context),
         top_level_(top_level),
         instances_(instances),
         known_(known),
-        guard_(rendering.variables, top_level, instances),
+        guard_(context.variables, top_level, instances),
         errors_(errors) {}
 
-  /// Says whether the next arguments are in a `dynamic` block that stays, and returns the old
+  /// Says whether the next arguments are in a `dynamic` block that is kept, and returns the old
   /// setting. Terraform evaluates those only for an element.
-  bool set_generated(bool is_generated) { return std::exchange(is_generated_, is_generated); }
+  bool set_in_dynamic_block(bool is_in_dynamic_block) {
+    return std::exchange(is_in_dynamic_block_, is_in_dynamic_block);
+  }
 
   [[nodiscard]] bool is_certainly_evaluated() const {
-    return instances_ == Instances::some && !is_generated_;
+    return instances_ == Instances::some && !is_in_dynamic_block_;
   }
 
   TermPart reduce(BlockRef block, const CommentedItem& item) {
     errors_.visit(item.item);
-    TermPart part = reduce_argument(rendering_.scope, block, item);
+    TermPart part = reduce_argument(context_.scope, block, item);
     const ValuePlace place = place_of(block, item.item.as_argument());
-    if (!is_generated_ && !guard_.covers(place)) errors_.reject_failure(part.term);
+    if (!is_in_dynamic_block_ && !guard_.covers(place)) errors_.reject_failure(part.term);
     return part;
   }
 
   /// Returns whether Terraform's validation may reject the argument although no instance uses it.
   [[nodiscard]] bool needs_guard(BlockRef block, ArgumentRef argument, const Term& term) const {
     const ValuePlace place = place_of(block, argument);
-    if (is_generated_ || !term.is_affected || !guard_.covers(place)) return false;
+    if (is_in_dynamic_block_ || !term.depends_on_values || !guard_.covers(place)) return false;
     if (term.failure) return true;
     const bool is_validated = !is_built_in_resource(block);
     if (instances_ == Instances::none && is_validated && is_null_or_empty(term.value)) return true;
-    if (instances_ == Instances::maybe && term.is_decided()) return false;
+    if (instances_ == Instances::maybe && term.has_constant_value()) return false;
     return guard_.is_needed({argument.value(), place}, is_validated);
   }
 
@@ -71,24 +73,24 @@ class ArgumentRenderer {
     const TermPart part = reduce(block, item);
     if (block.row() == grammar::import_block && place.name == "to") check_import_target(part.term);
     if (takes_null_for_unset(place) && known_.are_all_null(block, item, part.term)) return;
-    append(out, block, item, part, need_of_argument(place, part.term));
+    append(out, block, item, part, argument_requirements(place, part.term));
   }
 
   /// Appends an argument that is reduced already.
   void append(Tape& out, BlockRef block, const CommentedItem& item, const TermPart& part,
-              const Need& need) {
+              const TypeRequirements& requirements) {
     const ArgumentRef argument = item.item.as_argument();
     const ValuePlace place = place_of(block, argument);
     const Term& term = part.term;
-    ArgumentWriter writer(rendering_.speller, block, item);
+    ArgumentWriter writer(context_.printer, block, item);
     if (needs_guard(block, argument, term))
-      return writer.append(out, guarded(block, term, need), part.comments);
-    if (term.is_affected && term.is_decided() && term.value.is_null() &&
+      return writer.append(out, guarded(block, term, requirements), part.comments);
+    if (term.depends_on_values && term.has_constant_value() && term.value.is_null() &&
         takes_null_for_unset(place))
       return;
-    if (term.is_affected && place.role() == grammar::Role::condition)
+    if (term.depends_on_values && place.role() == grammar::Role::condition)
       return writer.append(out, condition(term), part.comments);
-    writer.append(out, part, need);
+    writer.append(out, part, requirements);
   }
 
  private:
@@ -108,20 +110,20 @@ class ArgumentRenderer {
     return !listed->required && listed->role == grammar::Role::none;
   }
 
-  Value spelled(const Term& term, const Need& need) {
-    return ArgumentWriter::expression_of(rendering_.speller.spell(term, need));
+  Value printed(const Term& term, const TypeRequirements& requirements) {
+    return ArgumentWriter::expression_of(context_.printer.print(term, requirements));
   }
 
-  Value guarded(BlockRef block, const Term& term, const Need& need) {
+  Value guarded(BlockRef block, const Term& term, const TypeRequirements& requirements) {
     // A provisioner for destroying still runs for the instances that a state has.
     const bool is_for_provider =
         grammar::unlisted_block(block.row()) != nullptr || block.row() == grammar::dynamic_block;
     if (instances_ == Instances::none && is_for_provider) return guard_.no_value();
-    return guard_.around(spelled(term, need));
+    return guard_.around(printed(term, requirements));
   }
 
   Value condition(const Term& term) {
-    Value value = spelled(term, {});
+    Value value = printed(term, {});
     if (top_level_.row() != grammar::variable_block) return with_reference(value);
     // A validation must refer to its own variable.
     const std::string own = joined({"var.", top_level_.label(0)});
@@ -131,16 +133,17 @@ class ArgumentRenderer {
   }
 
   /// Returns whether the address at the start of a reference names nothing in the result.
-  [[nodiscard]] bool is_gone(const Term& reference) const {
+  [[nodiscard]] bool is_removed(const Term& reference) const {
     if (reference.form != TermForm::reference) return false;
-    const Meaning* const meaning =
-        rendering_.scope.find(read_address(reference.node()).address.text());
-    if (meaning == nullptr) return false;
-    return meaning->replaces_name || (meaning->term.is_affected && meaning->term.is_decided());
+    const NameBinding* const binding =
+        context_.scope.find(read_address(reference.node()).address.text());
+    if (binding == nullptr) return false;
+    return binding->replaces_name ||
+           (binding->term.depends_on_values && binding->term.has_constant_value());
   }
 
   void check_import_target(const Term& target) const {
-    if (is_gone(target))
+    if (is_removed(target))
       fail({"its target has no instances; give the import a for_each that is empty in that case"});
   }
 
@@ -152,13 +155,13 @@ class ArgumentRenderer {
     std::vector<Value> added;
     bool is_changed = false;
     for (const TermPart& element : list.term.parts()) {
-      if (!is_gone(element.term)) {
+      if (!is_removed(element.term)) {
         kept.parts.push_back(element);
         continue;
       }
       is_changed = true;
       const FilledVariable* const variable =
-          rendering_.variables.find(read_address(element.term.node()).address);
+          context_.variables.find(read_address(element.term.node()).address);
       if (variable == nullptr) continue;
       for (const std::string& address : variable->dependencies()) added.emplace_back(expr(address));
     }
@@ -166,17 +169,17 @@ class ArgumentRenderer {
     for (const Value& address : added)
       if (seen.emplace(address.text()).second) kept.parts.push_back({{.stored = address.node()}});
     if (is_changed && kept.parts.empty()) return;
-    if (is_changed) list.term = affected(list_term(std::move(kept)));
-    ArgumentWriter(rendering_.speller, block, item).append(out, list, {});
+    if (is_changed) list.term = mark_dependent_and_fold(list_term(std::move(kept)));
+    ArgumentWriter(context_.printer, block, item).append(out, list, {});
   }
 
-  const Rendering& rendering_;
+  const RenderContext& context_;
   BlockRef top_level_;
   Instances instances_;
   KnownInstances& known_;
   InstanceGuard guard_;
   RenderErrors& errors_;
-  bool is_generated_ = false;
+  bool is_in_dynamic_block_ = false;
 };
 
 }  // namespace detail

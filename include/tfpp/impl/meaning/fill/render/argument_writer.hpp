@@ -4,7 +4,7 @@
 #include <tfpp/impl/document/model/argument_comments.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/document/write/assumed_blocks.hpp>
-#include <tfpp/impl/meaning/fill/render/term_speller.hpp>
+#include <tfpp/impl/meaning/fill/render/term_printer.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -19,20 +19,20 @@ namespace detail {
 /// them, so that JSON shows them as its own.
 class ArgumentWriter {
  public:
-  ArgumentWriter(TermSpeller& speller, BlockRef block, const CommentedItem& model)
-      : speller_(speller), block_(block), model_(model), argument_(model.item.as_argument()) {}
+  ArgumentWriter(TermPrinter& printer, BlockRef block, const CommentedItem& model)
+      : printer_(printer), block_(block), model_(model), argument_(model.item.as_argument()) {}
 
-  void append(Tape& out, const TermPart& part, const Need& need) {
-    if (!part.term.is_affected) {
+  void append(Tape& out, const TermPart& part, const TypeRequirements& requirements) {
+    if (!part.term.depends_on_values) {
       // This notes the local values that it uses.
-      speller_.spell(part.term, need);
+      printer_.print(part.term, requirements);
       return out.append(model_.items);
     }
-    append_part(part, need);
+    append_part(part, requirements);
     finish(out);
   }
 
-  /// Gives the argument a value that has been spelled already.
+  /// Gives the argument a value that has been printed already.
   void append(Tape& out, const Value& value, const std::vector<TermComment>& comments) {
     note(comments, 0);
     value_.append(value.node());
@@ -40,9 +40,10 @@ class ArgumentWriter {
   }
 
   /// Returns a term as a value for a new argument.
-  static Value value_of(TermSpeller& speller, const Term& term, const Need& need) {
-    ArgumentWriter writer(speller, {}, {});
-    writer.append_term(term, need);
+  static Value value_of(TermPrinter& printer, const Term& term,
+                        const TypeRequirements& requirements) {
+    ArgumentWriter writer(printer, {}, {});
+    writer.append_term(term, requirements);
     return Stored{writer.value_.cursor<ValueRef>()};
   }
 
@@ -81,10 +82,10 @@ class ArgumentWriter {
     attach_comments(out, at, comments);
   }
 
-  void append_part(const TermPart& part, const Need& need) {
+  void append_part(const TermPart& part, const TypeRequirements& requirements) {
     if (part.key) append_key(*part.key);
     note(part.comments, value_.size());
-    append_term(part.term, need);
+    append_term(part.term, requirements);
   }
 
   void append_key(const Term& key) {
@@ -95,29 +96,30 @@ class ArgumentWriter {
     append_term(key, {});
   }
 
-  void append_term(const Term& term, const Need& need) {
+  void append_term(const Term& term, const TypeRequirements& requirements) {
     const bool is_bare_constant =
-        term.form == TermForm::constant && !(term.value.is_null() && need.exact);
+        term.form == TermForm::constant && !(term.value.is_null() && requirements.exact_type);
     if (term.stored && is_bare_constant) return value_.append(term.stored);
-    if (term.stored && !term.is_affected) {
-      speller_.spell(term, need);
+    if (term.stored && !term.depends_on_values) {
+      printer_.print(term, requirements);
       return value_.append(term.stored);
     }
-    if (is_bare_constant && term.value.is_known()) return append_constant(term.value, need);
-    if (term.is_compound()) return append_compound(term, need);
-    if (term.form == TermForm::text) return append_text(term, need);
-    append_expression(term, need);
+    if (is_bare_constant && term.value.is_known()) return append_constant(term.value, requirements);
+    if (term.is_compound()) return append_compound(term, requirements);
+    if (term.form == TermForm::string_template) return append_text(term, requirements);
+    append_expression(term, requirements);
   }
 
-  void append_constant(const EvaluatedValue& value, const Need& need) {
+  void append_constant(const EvaluatedValue& value, const TypeRequirements& requirements) {
     if (!value.is_null() && !value.type().is_primitive())
-      return append_compound(compound_of(value), need);
+      return append_compound(compound_of(value), requirements);
     value_.append(TypedSpelling::untyped(value).node());
   }
 
-  void append_compound(const Term& term, const Need& need) {
-    const CompoundNeed own(term, need);
-    if (own.is_cast || term.content->repeats_key) return append_expression(term, need);
+  void append_compound(const Term& term, const TypeRequirements& requirements) {
+    const CompoundRequirements own(term, requirements);
+    if (own.needs_conversion_call || term.content->repeats_key)
+      return append_expression(term, requirements);
     TapeBuilder builder(value_);
     const std::size_t at =
         term.form == TermForm::list ? builder.open_list() : builder.open_object();
@@ -126,22 +128,22 @@ class ArgumentWriter {
     builder.close_value(at);
   }
 
-  void append_text(const Term& term, const Need& need) {
-    const TextSpeller text = speller_.spell_text(term);
-    if (const std::optional<Code> lone = text.lone_expression(need))
+  void append_text(const Term& term, const TypeRequirements& requirements) {
+    const StringTemplatePrinter text = printer_.print_string_template(term);
+    if (const std::optional<Code> lone = text.lone_expression(requirements))
       return value_.append(expression_of(*lone).node());
     value_.append(Value(Expr(ExprView{text.unquoted(), Precedence::primary, true})).node());
   }
 
-  void append_expression(const Term& term, const Need& need) {
-    const Code code = speller_.spell(term, need);
+  void append_expression(const Term& term, const TypeRequirements& requirements) {
+    const Code code = printer_.print(term, requirements);
     if (term.stored && code.is_as_written && code.is_of(term, term.node()))
       return value_.append(term.stored);
     if (code.text == "null") return TapeBuilder(value_).null();
     value_.append(expression_of(code).node());
   }
 
-  TermSpeller& speller_;
+  TermPrinter& printer_;
   BlockRef block_;
   CommentedItem model_;
   ArgumentRef argument_;

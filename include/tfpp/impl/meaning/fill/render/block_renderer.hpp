@@ -18,23 +18,23 @@ namespace detail {
 class BlockRenderer {
  public:
   /// @param repetition what decides the block's instances, or null
-  BlockRenderer(const Rendering& rendering, BlockRef block, const Definition* repetition)
-      : rendering_(rendering),
+  BlockRenderer(const RenderContext& context, BlockRef block, const Definition* repetition)
+      : context_(context),
         top_level_(block),
         repetition_(repetition),
         instances_(repetition == nullptr ? Instances::some : repetition->instances),
-        errors_(rendering.model, block),
-        known_(rendering.scope, block, repetition),
-        arguments_(rendering, block, instances_, known_, errors_) {}
+        errors_(context.model, block),
+        known_(context.scope, block, repetition),
+        arguments_(context, block, instances_, known_, errors_) {}
 
   /// Gives the block further nested blocks, after its own. `blocks` must outlive this object.
-  void take_over(std::span<const BlockRef> blocks) { taken_over_ = blocks; }
+  void add_nested_blocks(std::span<const BlockRef> blocks) { added_blocks_ = blocks; }
 
   /// Appends nothing if the block is dropped.
   void append_to(Tape& out) {
     errors_.locate(BlockAddress::of(top_level_).text(), [&] {
       if (instances_ == Instances::none && !matters_without_instances()) return;
-      TemplateScope::Iterators iterators(rendering_.scope);
+      RenderScope::Iterators iterators(context_.scope);
       if (has_one_counted_instance())
         iterators.keep("count", EvaluatedValue::object({{"index", EvaluatedValue::count(0)}}),
                        nullptr);
@@ -53,11 +53,11 @@ class BlockRenderer {
     return {};
   }
 
-  /// The values then decide `var.names[count.index]` too.
+  /// With `count = 1`, `var.names[count.index]` can be evaluated too.
   [[nodiscard]] bool has_one_counted_instance() const {
     if (repetition_ == nullptr || repetition_->role() != grammar::Role::count) return false;
     const Term& count = repetition_->reduced.term;
-    return count.is_affected && string_of(count) == "1";
+    return count.depends_on_values && string_of(count) == "1";
   }
 
   static bool runs_at_destruction(BlockRef block) {
@@ -97,11 +97,11 @@ class BlockRenderer {
     const std::size_t at = TapeBuilder(out).open_like(block);
     render_items(out, block, block.items());
     if (block == top_level_)
-      for (const BlockRef nested : taken_over_) render_block(out, nested);
+      for (const BlockRef nested : added_blocks_) render_block(out, nested);
     const BlockRef rendered = TapeBuilder(out).close_block(at);
-    const bool is_only_a_frame =
+    const bool is_removed_if_empty =
         block.row().name == "lifecycle" || block.row() == grammar::check_block;
-    if (is_only_a_frame && has_content(block) && !has_content(rendered)) out.truncate(at);
+    if (is_removed_if_empty && has_content(block) && !has_content(rendered)) out.truncate(at);
   }
 
   static bool has_content(BlockRef block) {
@@ -129,7 +129,7 @@ class BlockRenderer {
     }
   }
 
-  /// JSON spells nested blocks like values. Returns whether such a value needs rendering as blocks.
+  /// JSON writes nested blocks like values. Returns whether such a value needs rendering as blocks.
   bool must_be_blocks(BlockRef block, const CommentedItem& item, AssumedBlocks& assumed) {
     const ArgumentRef argument = item.item.as_argument();
     const ValueRef value = argument.value();
@@ -155,19 +155,20 @@ class BlockRenderer {
     if (!item.item) return false;
     const std::optional<bool> truth = truth_of(arguments_.reduce(block, item).term);
     // A failed assertion is only a warning, and a check with a data source needs an assertion.
-    if (block.row() == grammar::assert_block) return truth == true && !is_only_frame_of_data(block);
+    if (block.row() == grammar::assert_block)
+      return truth == true && !is_last_assert_for_data_source(block);
     if (truth != false || !arguments_.is_certainly_evaluated()) return truth == true;
     std::optional<std::string> message;
     if (const CommentedItem text = argument_in(block, "error_message"); text.item) {
-      const Term term = reduce_argument(rendering_.scope, block, text).term;
-      if (!term.is_affected || !rendering_.scope.hides_values()) message = string_of(term);
+      const Term term = reduce_argument(context_.scope, block, text).term;
+      if (!term.depends_on_values || !context_.scope.hides_values()) message = string_of(term);
     }
     fail({"a ", block.type(), " fails", message ? ": " + *message : ""});
   }
 
   /// Returns whether `assertion` is the last one of a check with a data source, and all others
   /// hold.
-  bool is_only_frame_of_data(BlockRef assertion) {
+  bool is_last_assert_for_data_source(BlockRef assertion) {
     if (!top_level_.items().block("data") || top_level_.items().after(assertion).block("assert"))
       return false;
     for (const BlockRef other : top_level_.items().before(assertion).blocks())
@@ -177,8 +178,8 @@ class BlockRenderer {
 
   // ---- Iteration
 
-  /// Renders a top-level or `dynamic` block whose `for_each` stays. That comes last, because the
-  /// uses of the iterator say how much of its type matters.
+  /// Renders a top-level or `dynamic` block whose `for_each` is kept. That comes last, because the
+  /// uses of the iterator determine its type requirements.
   void render_with_iterator(Tape& out, BlockRef block, const CommentedItem& for_each,
                             TermPart collection) {
     const std::size_t at = TapeBuilder(out).open_like(block);
@@ -192,8 +193,8 @@ class BlockRenderer {
                    items.from(after_argument_comments(items, for_each.item.as_argument())));
     });
     if (is_dynamic) known_.leave();
-    const Need need = use.fit(collection.term);
-    arguments_.append(out, block, for_each, collection, need);
+    const TypeRequirements requirements = use.prune_unread_defaults(collection.term);
+    arguments_.append(out, block, for_each, collection, requirements);
     out.append(rest.items());
     TapeBuilder(out).close_block(at);
   }
@@ -205,14 +206,14 @@ class BlockRenderer {
     if (!is_dynamic && block.row() != grammar::import_block)
       key = EvaluatedValue::starting_with("");
     EvaluatedValue element;
-    if (collection.is_affected) element = any_element_of(collection.value);
-    TemplateScope::Iterators iterators(rendering_.scope);
+    if (collection.depends_on_values) element = any_element_of(collection.value);
+    RenderScope::Iterators iterators(context_.scope);
     iterators.keep(name, EvaluatedValue::object({{"key", key}, {"value", element}}), block.id());
-    rendering_.speller.uses().enter(name, block.id());
-    const bool was_generated = arguments_.set_generated(is_dynamic);
+    context_.printer.uses().enter(name, block.id());
+    const bool was_in_dynamic_block = arguments_.set_in_dynamic_block(is_dynamic);
     render();
-    arguments_.set_generated(was_generated);
-    return rendering_.speller.uses().leave();
+    arguments_.set_in_dynamic_block(was_in_dynamic_block);
+    return context_.printer.uses().leave();
   }
 
   void render_dynamic(Tape& out, BlockRef block) {
@@ -228,11 +229,12 @@ class BlockRenderer {
     if (all.failure || arguments_.needs_guard(block, for_each.item.as_argument(), all))
       return render_with_iterator(out, block, for_each, collection);
     if (is_empty_collection(all.value) || known_.are_all_empty(block, for_each, all)) return;
-    const Term* const holder = holder_of_elements(all);
-    const bool is_known = holder != nullptr && (all.is_affected || all.is_decided());
+    const Term* const container = known_collection_of(all);
+    const bool is_known =
+        container != nullptr && (all.depends_on_values || all.has_constant_value());
     if (!is_known || !has_plain_form(block))
       return render_with_iterator(out, block, for_each, collection);
-    for (std::size_t i = 0; i < holder->value.size(); ++i) generate(out, block, *holder, i);
+    for (std::size_t i = 0; i < container->value.size(); ++i) generate(out, block, *container, i);
   }
 
   /// A plain block takes no labels, and one named like `lifecycle` would be Terraform's own.
@@ -245,11 +247,11 @@ class BlockRenderer {
   }
 
   /// Appends the plain block for element `i`. The first gets the comments of the `dynamic` block.
-  void generate(Tape& out, BlockRef dynamic, const Term& holder, std::size_t i) {
+  void generate(Tape& out, BlockRef dynamic, const Term& container, std::size_t i) {
     const BlockRef content = dynamic.items().block("content");
-    const TermPart element = element_of(holder, i);
-    TemplateScope::Iterators iterators(rendering_.scope);
-    iterators.replace(iterator_of(dynamic), iterator_for(holder, i));
+    const TermPart element = element_of(container, i);
+    RenderScope::Iterators iterators(context_.scope);
+    iterators.replace(iterator_of(dynamic), iterator_for(container, i));
 
     TapeBuilder builder(out);
     const std::size_t at =
@@ -263,14 +265,14 @@ class BlockRenderer {
     builder.close_block(at);
   }
 
-  const Rendering& rendering_;
+  const RenderContext& context_;
   BlockRef top_level_;
   const Definition* repetition_;
   Instances instances_;
   RenderErrors errors_;
   KnownInstances known_;
   ArgumentRenderer arguments_;
-  std::span<const BlockRef> taken_over_{};
+  std::span<const BlockRef> added_blocks_{};
 };
 
 }  // namespace detail

@@ -14,7 +14,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Removes the arguments of a call that no longer matter, and carries out the functions that only
+/// Removes the arguments of a call that no longer matter, and inlines the functions that only
 /// choose or join parts. Unlike the evaluator, it keeps unknown parts, their order and comments.
 class CallReducer {
  public:
@@ -23,32 +23,33 @@ class CallReducer {
       : call_(call), name_(call.content->function), arguments_(call.parts()) {}
 
   Term reduce() {
-    if (call_.failure || !expand_last_argument() || arguments_.empty()) return settled(call_);
+    if (call_.failure || !expand_last_argument() || arguments_.empty())
+      return constant_folded(call_);
     if (name_ == "try") return reduced_try();
-    const std::optional<Term> result = with_type_of_call(carried_out());
-    if (result && call_.is_affected && (result->is_decided() || !opens_local_))
-      return with_marks(affected(*result), call_.value.marks());
+    const std::optional<Term> result = with_type_of_call(inlined_call());
+    if (result && call_.depends_on_values && (result->has_constant_value() || !inlines_local_))
+      return with_marks(mark_dependent_and_fold(*result), call_.value.marks());
     Term out = call_;
-    if (call_.is_affected && !call_.is_decided()) out = without_idle_arguments();
+    if (call_.depends_on_values && !call_.has_constant_value()) out = without_ignored_arguments();
     if (result && call_.value.marks() == EvaluatedMarks::none) {
       out.value = result->value;
-      set_target(out, *result);
+      set_equivalent(out, *result);
     }
-    return settled(std::move(out));
+    return constant_folded(std::move(out));
   }
 
  private:
   [[nodiscard]] const Term& argument(std::size_t i) const { return arguments_[i].term; }
 
-  std::optional<Term> open(const Term& term) {
+  std::optional<Term> expand(const Term& term) {
     // A local value with unknown parts stays, so those parts need no copy.
-    if (term.target && !term.is_decided()) opens_local_ = true;
-    return opened(term);
+    if (term.equivalent && !term.has_constant_value()) inlines_local_ = true;
+    return as_list_or_object(term);
   }
 
   bool expand_last_argument() {
     if (!call_.node().expands()) return true;
-    const std::optional<Term> last = open(arguments_.back().term);
+    const std::optional<Term> last = expand(arguments_.back().term);
     if (!last || (name_ != "merge" && name_ != "concat")) return false;
     arguments_.pop_back();
     for (const TermPart& part : last->parts()) arguments_.push_back(part);
@@ -72,20 +73,22 @@ class CallReducer {
     } else if (converts_arguments()) {
       return std::nullopt;
     }
-    if (call_.is_decided() && equal(call_.value, result->value) != true) return std::nullopt;
+    if (call_.has_constant_value() && equal(call_.value, result->value) != true)
+      return std::nullopt;
     return result;
   }
 
-  // ---- Functions that are carried out
+  // ---- Functions that are inlined
 
-  std::optional<Term> carried_out() {
+  std::optional<Term> inlined_call() {
     if (name_ == "merge" || name_ == "concat") return joined_arguments(0, arguments_.size());
     if (name_ == "coalesce" || name_ == "coalescelist") return first_present();
     if (name_ == "lookup") return looked_up();
-    if (name_ == "can" && argument(0).is_safe) return constant_term(EvaluatedValue::boolean(true));
+    if (name_ == "can" && argument(0).cannot_fail)
+      return constant_term(EvaluatedValue::boolean(true));
     if (!grammar::has_word("element flatten one tolist tomap toset values", name_))
       return std::nullopt;
-    const std::optional<Term> first = open(argument(0));
+    const std::optional<Term> first = expand(argument(0));
     if (!first) return std::nullopt;
     if (name_ == "element") return part_at(*first, argument(1));
     if (name_ == "one") return part_at(*first, constant_term(EvaluatedValue::count(0)));
@@ -107,8 +110,8 @@ class CallReducer {
     const TermForm form = name_ == "merge" ? TermForm::object : TermForm::list;
     TermContent content;
     for (std::size_t i = first; i < end; ++i) {
-      if (is_idle(argument(i))) continue;
-      const std::optional<Term> compound = open(argument(i));
+      if (is_ignored(argument(i))) continue;
+      const std::optional<Term> compound = expand(argument(i));
       if (!compound || compound->form != form) return std::nullopt;
       const std::size_t start = content.parts.size();
       for (const TermPart& part : compound->parts()) content.parts.push_back(part);
@@ -140,7 +143,7 @@ class CallReducer {
   [[nodiscard]] std::optional<Term> first_present() const {
     for (const TermPart& part : arguments_) {
       if (is_present(part.term)) return part.term;
-      if (!is_idle(part.term)) break;
+      if (!is_ignored(part.term)) break;
     }
     return std::nullopt;
   }
@@ -148,7 +151,7 @@ class CallReducer {
   std::optional<Term> looked_up() {
     const EvaluatedValue& map = argument(0).value;
     if (std::optional<Term> member = part_at(argument(0), argument(1))) {
-      opens_local_ = argument(0).target != nullptr;
+      inlines_local_ = argument(0).equivalent != nullptr;
       return member;
     }
     if (arguments_.size() != 3 || !map.has_content() || map.type().is_sequence())
@@ -164,7 +167,7 @@ class CallReducer {
     for (const TermPart& part : list.parts()) {
       const EvaluatedValue& value = part.term.value;
       if (value.type().is_sequence()) {
-        const std::optional<Term> inner = open(part.term);
+        const std::optional<Term> inner = expand(part.term);
         if (!inner || !flatten_into(out, *inner)) return false;
         continue;
       }
@@ -174,10 +177,10 @@ class CallReducer {
     return true;
   }
 
-  // ---- Calls that stay
+  // ---- Calls that are kept
 
-  /// Returns whether the function passes over an argument.
-  [[nodiscard]] bool is_idle(const Term& term) const {
+  /// Returns whether the function ignores an argument, as `merge` ignores `{}`.
+  [[nodiscard]] bool is_ignored(const Term& term) const {
     if (term.value.marks() != EvaluatedMarks::none) return false;
     if (name_ == "coalesce" || name_ == "compact")
       return term.value.is_null() || string_of(term) == "";
@@ -188,7 +191,7 @@ class CallReducer {
   /// Returns whether `coalesce` or `coalescelist` stops at an argument.
   [[nodiscard]] bool is_present(const Term& term) const {
     if (!name_.starts_with("coalesce") || term.value.marks() != EvaluatedMarks::none) return false;
-    return (term.value.has_content() && !is_idle(term)) || !term.value.known_prefix().empty();
+    return (term.value.has_content() && !is_ignored(term)) || !term.value.known_prefix().empty();
   }
 
   /// Returns the end of the written lists or objects that follow each other from argument `i` on.
@@ -196,7 +199,7 @@ class CallReducer {
     if (name_ != "merge" && name_ != "concat") return i;
     for (; i < arguments_.size(); ++i) {
       const bool is_written = argument(i).is_compound() || argument(i).form == TermForm::constant;
-      if (!is_idle(argument(i)) && (!is_written || holder_of_elements(argument(i)) == nullptr))
+      if (!is_ignored(argument(i)) && (!is_written || known_collection_of(argument(i)) == nullptr))
         break;
     }
     return i;
@@ -212,7 +215,7 @@ class CallReducer {
   static bool may_be_null_object(const Term& term) {
     if (is_never_null(term)) return false;
     if (term.value.kind() == EvaluatedKind::object) return true;
-    if (term.target) return may_be_null_object(*term.target);
+    if (term.equivalent) return may_be_null_object(*term.equivalent);
     if (term.form != TermForm::operation && term.form != TermForm::call) return false;
     // A null branch takes the type of the other, which may be written as an object.
     for (const TermPart& part : term.parts()) {
@@ -222,53 +225,53 @@ class CallReducer {
     return false;
   }
 
-  Term without_idle_arguments() {
-    if (name_ == "compact") return without_idle_elements();
+  Term without_ignored_arguments() {
+    if (name_ == "compact") return without_ignored_elements();
     if (!grammar::has_word("coalesce coalescelist concat merge", name_) || converts_arguments())
       return call_;
     std::vector<TermPart> kept;
     for (std::size_t i = 0; i < arguments_.size(); ++i) {
-      if (is_idle(argument(i))) continue;
+      if (is_ignored(argument(i))) continue;
       kept.push_back(arguments_[i]);
       if (is_present(argument(i))) break;
       const std::size_t end = end_of_joinable(i);
       if (end <= i + 1) continue;
       if (const std::optional<Term> all = joined_arguments(i, end)) {
-        kept.back() = {affected(*all)};
+        kept.back() = {mark_dependent_and_fold(*all)};
         i = end - 1;
       }
     }
     if (name_ == "merge" && may_all_be_null_objects(kept)) {
-      kept.insert(kept.begin(), {affected(object_term({}))});
+      kept.insert(kept.begin(), {mark_dependent_and_fold(object_term({}))});
       return with_arguments(std::move(kept));
     }
     if (kept.empty() || (kept.size() == arguments_.size() && !call_.node().expands())) return call_;
     return with_arguments(std::move(kept));
   }
 
-  [[nodiscard]] Term without_idle_elements() const {
+  [[nodiscard]] Term without_ignored_elements() const {
     if (argument(0).form != TermForm::list || argument(0).value.kind() == EvaluatedKind::set)
       return call_;
     TermContent kept;
     for (const TermPart& element : argument(0).parts())
-      if (!is_idle(element.term)) kept.parts.push_back(element);
+      if (!is_ignored(element.term)) kept.parts.push_back(element);
     if (kept.parts.size() == argument(0).parts().size()) return call_;
     return with_arguments({{list_term(std::move(kept))}});
   }
 
   [[nodiscard]] Term reduced_try() const {
     std::vector<TermPart> kept;
-    bool is_affected = call_.is_affected;
+    bool depends_on_values = call_.depends_on_values;
     for (const TermPart& part : arguments_) {
       if (part.term.failure) {
-        is_affected = true;
+        depends_on_values = true;
         continue;
       }
       kept.push_back(part);
-      if (part.term.is_safe) break;
+      if (part.term.cannot_fail) break;
     }
-    if (!is_affected || kept.empty()) return settled(call_);
-    if (kept.size() == 1) return affected(kept.front().term);
+    if (!depends_on_values || kept.empty()) return constant_folded(call_);
+    if (kept.size() == 1) return mark_dependent_and_fold(kept.front().term);
     if (kept.size() == arguments_.size()) return call_;
     return with_arguments(std::move(kept));
   }
@@ -276,18 +279,18 @@ class CallReducer {
   [[nodiscard]] Term with_arguments(std::vector<TermPart> arguments) const {
     TermContent content{std::move(arguments), call_.content->comments};
     content.function = name_;
-    content.whole_call = shared(call_);
+    content.original_call = shared(call_);
     Term out = term_of(TermForm::call, std::move(content));
     out.value = call_.value;
     out.depth = call_.depth + 1;
-    out.is_affected = true;
+    out.depends_on_values = true;
     return out;
   }
 
   const Term& call_;
   std::string_view name_;
   std::vector<TermPart> arguments_;
-  bool opens_local_ = false;
+  bool inlines_local_ = false;
 };
 
 }  // namespace detail

@@ -91,9 +91,9 @@ inline bool unify_without_types(const std::vector<EvaluatedValue>& values) {
 inline EvaluatedValue common_value(const std::vector<EvaluatedValue>& values) {
   if (values.empty()) return {};
   const EvaluatedValue& first = values.front();
-  const bool is_switch = first.is_null() || first.kind() == EvaluatedKind::boolean ||
-                         (!first.type().is_primitive() && first.size() == 0);
-  bool are_equal = is_switch && first.is_known();
+  const bool is_null_bool_or_empty = first.is_null() || first.kind() == EvaluatedKind::boolean ||
+                                     (!first.type().is_primitive() && first.size() == 0);
+  bool are_equal = is_null_bool_or_empty && first.is_known();
   bool have_content = true;
   for (const EvaluatedValue& value : values) {
     if (value.type() != first.type() || !value.has_known_kind()) return {};

@@ -48,12 +48,12 @@ inline Term object_term(TermContent content) {
   std::vector<EvaluatedValue::Member> members;
   bool has_wrong_key = false;
   bool has_failure = false;
-  bool is_affected = false;
+  bool depends_on_values = false;
   for (const TermPart& part : content.parts) {
     const EvaluatedValue& key = part.key->value;
     has_wrong_key |= key.is_null() || (key.is_known() && !key.type().is_primitive());
     has_failure |= part.term.failure != nullptr;
-    is_affected |= part.key->is_affected || part.term.is_affected;
+    depends_on_values |= part.key->depends_on_values || part.term.depends_on_values;
     if (std::optional<std::string> name = string_of(*part.key))
       members.push_back({std::move(*name), part.term.value});
   }
@@ -65,8 +65,8 @@ inline Term object_term(TermContent content) {
     index_members(content, value, members);
   }
   Term out = term_of(TermForm::object, std::move(content));
-  out.is_affected = is_affected;
-  out.is_safe &= value.is_known();
+  out.depends_on_values = depends_on_values;
+  out.cannot_fail &= value.is_known();
   out.value = std::move(value);
   if (has_wrong_key)
     set_failure(out, {rules::key_type, "A key is null or a collection; it must be a string."});
@@ -93,59 +93,61 @@ inline Term compound_of(const EvaluatedValue& value) {
 }
 
 /// Returns the term that has a part for each element of `term`, or a wholly known value; or null.
-inline const Term* holder_of_elements(const Term& term) {
-  const Term& holder = term.target ? *term.target : term;
-  const EvaluatedValue& value = holder.value;
+inline const Term* known_collection_of(const Term& term) {
+  const Term& container = term.equivalent ? *term.equivalent : term;
+  const EvaluatedValue& value = container.value;
   if (term.failure || !value.has_content() || value.type().is_primitive()) return nullptr;
   if (value.marks() != EvaluatedMarks::none || !value.has_known_order()) return nullptr;
-  if (holder.is_decided()) return &holder;
-  const bool has_parts = holder.is_compound() && value.kind() != EvaluatedKind::set;
-  return has_parts && holder.is_movable() ? &holder : nullptr;
+  if (container.has_constant_value()) return &container;
+  const bool has_parts = container.is_compound() && value.kind() != EvaluatedKind::set;
+  return has_parts && container.can_be_inlined() ? &container : nullptr;
 }
 
 /// The parts of a set are in their author's order, which is not that of its elements.
-inline bool has_part_for_each_element(const Term& holder) {
-  return holder.is_compound() && holder.value.kind() != EvaluatedKind::set && holder.is_movable();
+inline bool has_part_for_each_element(const Term& container) {
+  return container.is_compound() && container.value.kind() != EvaluatedKind::set &&
+         container.can_be_inlined();
 }
 
-/// Returns element `i` of the value of `holder`, which comes from `holder_of_elements`.
-inline TermPart element_of(const Term& holder, std::size_t i) {
-  if (!has_part_for_each_element(holder)) return {constant_term(holder.value.elements()[i])};
-  if (holder.form == TermForm::object) return holder.parts()[holder.content->part_of_element[i]];
-  return holder.parts()[i];
+/// Returns element `i` of the value of `container`, which comes from `known_collection_of`.
+inline TermPart element_of(const Term& container, std::size_t i) {
+  if (!has_part_for_each_element(container)) return {constant_term(container.value.elements()[i])};
+  if (container.form == TermForm::object)
+    return container.parts()[container.content->part_of_element[i]];
+  return container.parts()[i];
 }
 
 /// Returns the key that a loop gets for that element.
-inline Term key_of_element(const Term& holder, std::size_t i) {
-  const EvaluatedValue& all = holder.value;
+inline Term key_of_element(const Term& container, std::size_t i) {
+  const EvaluatedValue& all = container.value;
   if (all.kind() == EvaluatedKind::set) return constant_term(all.elements()[i]);
   if (all.type().is_sequence()) return constant_term(EvaluatedValue::count(i));
   return constant_term(EvaluatedValue::string(all.key(i)));
 }
 
 /// Returns an equal list or object, if there is one.
-inline std::optional<Term> opened(const Term& term) {
-  const Term* const holder = holder_of_elements(term);
-  if (holder == nullptr) return std::nullopt;
-  if (has_part_for_each_element(*holder)) return *holder;
-  return compound_of(holder->value);
+inline std::optional<Term> as_list_or_object(const Term& term) {
+  const Term* const container = known_collection_of(term);
+  if (container == nullptr) return std::nullopt;
+  if (has_part_for_each_element(*container)) return *container;
+  return compound_of(container->value);
 }
 
 /// Returns `term[key]`, if that exists and is a term of its own.
 inline std::optional<Term> part_at(const Term& term, const Term& key) {
-  const Term* const holder = holder_of_elements(term);
-  if (holder == nullptr || holder->value.kind() == EvaluatedKind::set) return std::nullopt;
+  const Term* const container = known_collection_of(term);
+  if (container == nullptr || container->value.kind() == EvaluatedKind::set) return std::nullopt;
   const std::optional<std::string> name = string_of(key);
   if (!name) return std::nullopt;
-  std::size_t i = holder->value.size();
-  if (holder->value.type().is_sequence()) {
+  std::size_t i = container->value.size();
+  if (container->value.type().is_sequence()) {
     const char* const end = name->data() + name->size();
     if (std::from_chars(name->data(), end, i).ptr != end) return std::nullopt;
   } else {
-    i = holder->value.find(*name);
+    i = container->value.find(*name);
   }
-  if (i >= holder->value.size()) return std::nullopt;
-  return element_of(*holder, i).term;
+  if (i >= container->value.size()) return std::nullopt;
+  return element_of(*container, i).term;
 }
 
 }  // namespace detail

@@ -39,7 +39,7 @@ struct Definition {
 class Definitions {
  public:
   /// Adds the local values and the blocks without instances to `scope`.
-  Definitions(const Document& model, TemplateScope& scope) : model_(model), scope_(scope) {
+  Definitions(const Document& model, RenderScope& scope) : model_(model), scope_(scope) {
     for (const BlockView& block : model.blocks()) collect(block.node(), block.node());
     states_.resize(all_.size());
     for (std::size_t i = 0; i < all_.size(); ++i) reduce_from(i);
@@ -131,7 +131,8 @@ class Definitions {
     if (definition.role() == grammar::Role::count) {
       RenderErrors::reject(check_count(term.value, /*may_be_ephemeral=*/true));
       size = value_as(term, EvaluatedType::number()).unmarked();
-      if (size.is_known() && term.is_affected) term = affected(constant_term(size));
+      if (size.is_known() && term.depends_on_values)
+        term = mark_dependent_and_fold(constant_term(size));
       nothing = EvaluatedValue::tuple({});
     } else if (definition.role() == grammar::Role::enabled) {
       RenderErrors::reject(check_enabled(term.value));
@@ -147,9 +148,9 @@ class Definitions {
     definition.instances = instances_for(size);
     if (definition.instances == Instances::none &&
         definition.top_level.row() != grammar::action_block)
-      scope_.define(definition.address, {affected(constant_term(nothing)), true});
+      scope_.define(definition.address, {mark_dependent_and_fold(constant_term(nothing)), true});
     // With `enabled`, a reference gives the instance itself.
-    if (term.is_affected && definition.role() != grammar::Role::enabled)
+    if (term.depends_on_values && definition.role() != grammar::Role::enabled)
       note_instances(definition.address, size);
   }
 
@@ -160,7 +161,7 @@ class Definitions {
   }
 
   const Document& model_;
-  TemplateScope& scope_;
+  RenderScope& scope_;
   std::vector<Definition> all_{};
   std::vector<State> states_{};
   std::unordered_map<std::string, std::size_t> by_address_{};

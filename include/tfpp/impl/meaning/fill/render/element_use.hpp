@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/meaning/fill/render/compound_terms.hpp>
-#include <tfpp/impl/meaning/fill/render/needs.hpp>
+#include <tfpp/impl/meaning/fill/render/type_requirements.hpp>
 
 #include <optional>
 #include <string>
@@ -18,58 +18,60 @@ namespace detail {
 class ElementUse {
  public:
   /// Notes a reference to the iterator, such as `each.value.name`.
-  void add(const SyntaxNode& reference, const Need& need) {
-    all_.add(need);
+  void add(const SyntaxNode& reference, const TypeRequirements& requirements) {
+    all_.add(requirements);
     const std::vector<SyntaxNode> steps = children_of(reference);
     if (!steps.empty() && steps[0].text() == "key") return;
     if (steps.size() >= 2 && steps[1].kind() == SyntaxKind::attribute) {
-      attributes_[std::string(steps[1].text())].add(need);
+      attributes_[std::string(steps[1].text())].add(requirements);
     } else {
       is_whole_ = true;
     }
   }
 
-  [[nodiscard]] Need of_collection() const { return all_.of_collection(); }
+  [[nodiscard]] TypeRequirements of_collection() const { return all_.of_collection(); }
 
-  /// Fits the `for_each` of a block to the attributes that the block reads, and returns its need.
-  Need fit(Term& collection) const {
-    if (is_whole_ || !collection.is_affected || !has_part_for_each_element(collection))
+  /// Removes the optional attributes that were not given and that the block never reads from its
+  /// `for_each`. Returns the type requirements for that collection.
+  TypeRequirements prune_unread_defaults(Term& collection) const {
+    if (is_whole_ || !collection.depends_on_values || !has_part_for_each_element(collection))
       return of_collection();
     TermContent elements = *collection.content;
     for (TermPart& element : elements.parts) {
       if (element.term.form != TermForm::object) return of_collection();
-      element.term = fitted(element.term);
+      element.term = without_unread_defaults(element.term);
     }
     const bool is_list = collection.form == TermForm::list;
-    collection =
-        affected(is_list ? list_term(std::move(elements)) : object_term(std::move(elements)));
-    Need need = of_collection();
-    need.exact = false;
-    need.pooled = false;
-    return need;
+    collection = mark_dependent_and_fold(is_list ? list_term(std::move(elements))
+                                                 : object_term(std::move(elements)));
+    TypeRequirements requirements = of_collection();
+    requirements.exact_type = false;
+    requirements.unified_with_others = false;
+    return requirements;
   }
 
  private:
   /// Leaves out the optional attributes that were not given, and that nothing reads.
-  [[nodiscard]] Term fitted(const Term& element) const {
+  [[nodiscard]] Term without_unread_defaults(const Term& element) const {
     TermContent members{.comments = element.content->comments};
     for (TermPart member : element.parts()) {
       const std::optional<std::string> name = string_of(*member.key);
       const auto use = attributes_.find(name.value_or(""));
       const bool is_read = use != attributes_.end();
-      Need need;
-      if (is_read) need = use->second;
-      if (!name) need = all_;
+      TypeRequirements requirements;
+      if (is_read) requirements = use->second;
+      if (!name) requirements = all_;
       const EvaluatedValue& value = member.term.value;
-      member.is_exact = need.exact || (need.pooled && !value.is_null() &&
-                                       CompoundNeed::has_null_for_compound(value));
+      member.needs_exact_type =
+          requirements.exact_type || (requirements.unified_with_others && !value.is_null() &&
+                                      CompoundRequirements::has_null_for_compound(value));
       if (is_read || !member.is_default) members.parts.push_back(std::move(member));
     }
     return object_term(std::move(members));
   }
 
-  Need all_{};
-  std::unordered_map<std::string, Need> attributes_{};
+  TypeRequirements all_{};
+  std::unordered_map<std::string, TypeRequirements> attributes_{};
   bool is_whole_ = false;
 };
 

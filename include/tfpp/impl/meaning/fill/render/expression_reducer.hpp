@@ -4,10 +4,10 @@
 #include <tfpp/impl/base/stack.hpp>
 #include <tfpp/impl/language/hcl/comments.hpp>
 #include <tfpp/impl/meaning/fill/render/call_reducer.hpp>
-#include <tfpp/impl/meaning/fill/render/decided_operations.hpp>
-#include <tfpp/impl/meaning/fill/render/instance_tests.hpp>
+#include <tfpp/impl/meaning/fill/render/instance_count_conditions.hpp>
 #include <tfpp/impl/meaning/fill/render/loop_reducer.hpp>
-#include <tfpp/impl/meaning/fill/render/step_reducer.hpp>
+#include <tfpp/impl/meaning/fill/render/short_circuits.hpp>
+#include <tfpp/impl/meaning/fill/render/traversal_reducer.hpp>
 
 #include <cstddef>
 #include <string>
@@ -67,13 +67,13 @@ class ExpressionReducer final : public Reduction {
 
   Term steps(const SyntaxNode& node) {
     const bool is_kept = node.index() == kept_reference_;
-    Term term = StepReducer(*this, node).reduce();
+    Term term = TraversalReducer(*this, node).reduce();
     if (is_kept && term.form == TermForm::reference) return term;
-    return settled(std::move(term));
+    return constant_folded(std::move(term));
   }
 
   Term literal(const SyntaxNode& node) {
-    Term term = at(node, {.is_safe = true});
+    Term term = at(node, {.cannot_fail = true});
     if (node.kind() != SyntaxKind::text) return evaluated(node, term);
     term.value = EvaluatedValue::string(node.text());
     note_quotes(term);
@@ -82,7 +82,7 @@ class ExpressionReducer final : public Reduction {
 
   Term operation(const SyntaxNode& node) {
     TermContent operands = reduce_operands(node);
-    if (node.op() == SyntaxOperator::none) decide_instance_test(*this, operands);
+    if (node.op() == SyntaxOperator::none) fold_instance_count_condition(*this, operands);
     const Term whole = evaluated(node, term_of(TermForm::operation, std::move(operands)));
     if (node.op() != SyntaxOperator::none)
       return unless_failure_is_lost(whole, reduced_operator(whole), whole.parts().size());
@@ -94,17 +94,17 @@ class ExpressionReducer final : public Reduction {
     TermContent content = commented_operands(node);
     const std::size_t count = content.parts.size();
     Term term = object_term(std::move(content));
-    if (term.parts().size() != count) return affected(term);
+    if (term.parts().size() != count) return mark_dependent_and_fold(term);
     return at(node, term);
   }
 
   Term template_text(const SyntaxNode& node) {
-    Term term = evaluated(node, term_of(TermForm::text, reduce_operands(node)));
+    Term term = evaluated(node, term_of(TermForm::string_template, reduce_operands(node)));
     note_quotes(term);
-    return settled(std::move(term));
+    return constant_folded(std::move(term));
   }
 
-  /// A branch of a directive may only seem quoted, but it is never spelled by itself.
+  /// A branch of a directive may only seem quoted, but it is never printed by itself.
   void note_quotes(Term& term) const {
     const std::string_view text = source().inner(term.node()).in(source().text());
     if (source().is_template() && depth_ == 1) {
@@ -136,9 +136,10 @@ class ExpressionReducer final : public Reduction {
       set_failure(term, {rules::function_error, "element needs a list that is not empty."},
                   source().stored());
     term.is_impure |= function_traits(name).is_impure;
-    term.keeps_spelling |= name == "jsonencode";
+    term.prefers_expression |= name == "jsonencode";
     for (const TermPart& argument : term.parts())
-      term.keeps_spelling |= argument.term.is_heredoc && term.value.kind() == EvaluatedKind::string;
+      term.prefers_expression |=
+          argument.term.is_heredoc && term.value.kind() == EvaluatedKind::string;
     if (catches) return CallReducer(term).reduce();
     return unless_failure_is_lost(term, CallReducer(term).reduce(), term.parts().size());
   }

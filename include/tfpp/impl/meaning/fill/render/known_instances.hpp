@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/meaning/fill/render/definitions.hpp>
-#include <tfpp/impl/meaning/fill/render/instance_tests.hpp>
+#include <tfpp/impl/meaning/fill/render/instance_count_conditions.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -14,30 +14,30 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns the iterator for element `i` of `holder`, which comes from `holder_of_elements`.
-inline Term iterator_for(const Term& holder, std::size_t i) {
+/// Returns the iterator for element `i` of `container`, which comes from `known_collection_of`.
+inline Term iterator_for(const Term& container, std::size_t i) {
   TermContent iterator;
-  iterator.parts.push_back({key_of_element(holder, i), key_term("key")});
-  iterator.parts.push_back({element_of(holder, i).term, key_term("value")});
-  return affected(object_term(std::move(iterator)));
+  iterator.parts.push_back({key_of_element(container, i), key_term("key")});
+  iterator.parts.push_back({element_of(container, i).term, key_term("value")});
+  return mark_dependent_and_fold(object_term(std::move(iterator)));
 }
 
 /// The instances that the values give a top-level block. The block keeps its `count` or `for_each`,
-/// but an argument that every instance leaves unset can go:
+/// but an argument that every instance leaves unset can be removed:
 ///
 ///     for_each = { a = { port = 80 }, b = { port = 443 } }
 ///     note     = try(each.value.note, null)
 class KnownInstances {
  public:
   /// @param repetition what decides the instances of `block`, or null
-  KnownInstances(TemplateScope& scope, BlockRef block, const Definition* repetition)
+  KnownInstances(RenderScope& scope, BlockRef block, const Definition* repetition)
       : scope_(scope), block_(block), repetition_(repetition) {}
 
-  /// These enclose the content of a `dynamic` block that stays.
+  /// These enclose the content of a `dynamic` block that is kept.
   void enter(BlockRef dynamic, const CommentedItem& for_each) {
-    generators_.push_back({dynamic, for_each});
+    dynamic_blocks_.push_back({dynamic, for_each});
   }
-  void leave() { generators_.pop_back(); }
+  void leave() { dynamic_blocks_.pop_back(); }
 
   /// Returns whether an argument is null in each instance.
   /// @param term the argument, reduced for any instance
@@ -63,34 +63,35 @@ class KnownInstances {
   static constexpr std::size_t most_attempts = 100;
 
   bool holds_for_all(const Argument& argument, const Term& term, Test test) {
-    if (repetition_ == nullptr || !repetition_->reduced.term.is_affected) return false;
+    if (repetition_ == nullptr || !repetition_->reduced.term.depends_on_values) return false;
     if (term.value.is_known() || term.failure || !may_vary(argument, term)) return false;
     // The iterators are declared again, which must not change what a name means.
     if (scope_.hides_iterator(iterator_name(), block_.id())) return false;
     const std::size_t count = instance_count();
     attempts_ = 0;
     for (std::size_t i = 0; i < count; ++i) {
-      TemplateScope::Iterators iterators(scope_);
+      RenderScope::Iterators iterators(scope_);
       iterators.replace(iterator_name(), iterator(i));
       if (!holds_inside(0, argument, test)) return false;
     }
     return count != 0;
   }
 
-  /// Tests the argument in each block that the generators from `level` on give one instance.
+  /// Tests the argument in each block that the `dynamic` blocks from `level` on generate.
   bool holds_inside(std::size_t level, const Argument& argument, Test test) {
-    if (level == generators_.size()) {
+    if (level == dynamic_blocks_.size()) {
       if (++attempts_ > most_attempts) return false;
       const Term own = reduced(argument);
-      return own.is_decided() && own.value.marks() == EvaluatedMarks::none && test(own.value);
+      return own.has_constant_value() && own.value.marks() == EvaluatedMarks::none &&
+             test(own.value);
     }
-    const Term collection = reduced(generators_[level]);
-    const Term* const holder = holder_of_elements(collection);
-    if (holder == nullptr) return false;
-    if (holder->value.size() == 0) return ++attempts_ <= most_attempts;
-    for (std::size_t i = 0; i < holder->value.size(); ++i) {
-      TemplateScope::Iterators iterators(scope_);
-      iterators.replace(iterator_of(generators_[level].block), iterator_for(*holder, i));
+    const Term collection = reduced(dynamic_blocks_[level]);
+    const Term* const container = known_collection_of(collection);
+    if (container == nullptr) return false;
+    if (container->value.size() == 0) return ++attempts_ <= most_attempts;
+    for (std::size_t i = 0; i < container->value.size(); ++i) {
+      RenderScope::Iterators iterators(scope_);
+      iterators.replace(iterator_of(dynamic_blocks_[level].block), iterator_for(*container, i));
       if (!holds_inside(level + 1, argument, test)) return false;
     }
     return true;
@@ -109,7 +110,7 @@ class KnownInstances {
     const std::optional<Reference> named = address_named_by(term);
     // Only Terraform knows the attributes of a block.
     if (named && named->address.kind != AddressKind::local) return false;
-    if (!generators_.empty()) return true;
+    if (!dynamic_blocks_.empty()) return true;
     // What all elements have in common is known already.
     if (term.form == TermForm::reference && term.parts().empty()) return false;
     return argument.item.item.may_hold_text(iterator_name());
@@ -120,24 +121,25 @@ class KnownInstances {
     const Term& all = repetition_->reduced.term;
     if (is_counted()) {
       const auto size = all.value.bounds();
-      if (!all.is_decided() || !size) return 0;
+      if (!all.has_constant_value() || !size) return 0;
       return size->low;
     }
-    const Term* const holder = holder_of_elements(all);
-    if (holder == nullptr) return 0;
-    return holder->value.size();
+    const Term* const container = known_collection_of(all);
+    if (container == nullptr) return 0;
+    return container->value.size();
   }
 
   [[nodiscard]] Term iterator(std::size_t i) const {
-    if (!is_counted()) return iterator_for(*holder_of_elements(repetition_->reduced.term), i);
-    return affected(constant_term(EvaluatedValue::object({{"index", EvaluatedValue::count(i)}})));
+    if (!is_counted()) return iterator_for(*known_collection_of(repetition_->reduced.term), i);
+    return mark_dependent_and_fold(
+        constant_term(EvaluatedValue::object({{"index", EvaluatedValue::count(i)}})));
   }
 
-  TemplateScope& scope_;
+  RenderScope& scope_;
   BlockRef block_;
   const Definition* repetition_;
   /// The `for_each` of each `dynamic` block around the current argument, from the outside in.
-  std::vector<Argument> generators_{};
+  std::vector<Argument> dynamic_blocks_{};
   std::size_t attempts_ = 0;
 };
 

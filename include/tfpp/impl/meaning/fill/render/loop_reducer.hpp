@@ -17,7 +17,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Reduces a `for` expression or a `%{ for }`. It is written out if the values decide its elements.
+/// Reduces a `for` expression or a `%{ for }`. It is unrolled if its elements are known.
 class LoopReducer {
  public:
   LoopReducer(Reduction& reduction, const SyntaxNode& node)
@@ -28,32 +28,32 @@ class LoopReducer {
 
   Term reduce() {
     collection_ = reduction_.reduce(operands_.front());
-    const std::optional<Term> written_out = write_out();
-    if (written_out && collection_.is_affected) return affected(*written_out);
+    const std::optional<Term> unrolled = unroll();
+    if (unrolled && collection_.depends_on_values) return mark_dependent_and_fold(*unrolled);
     Term loop = kept_loop();
-    if (written_out && loop.form == TermForm::loop) {
-      if (node_.has_condition() && loop.parts().back().term.is_affected)
-        return affected(*written_out);
-      loop.value = written_out->value;
-      loop.failure = written_out->failure;
-      set_target(loop, *written_out);
+    if (unrolled && loop.form == TermForm::loop) {
+      if (node_.has_condition() && loop.parts().back().term.depends_on_values)
+        return mark_dependent_and_fold(*unrolled);
+      loop.value = unrolled->value;
+      loop.failure = unrolled->failure;
+      set_equivalent(loop, *unrolled);
     }
-    return settled(std::move(loop));
+    return constant_folded(std::move(loop));
   }
 
  private:
   [[nodiscard]] bool has_keys() const { return node_.kind() == SyntaxKind::for_object; }
 
   [[nodiscard]] bool may_fail_noticeably() const {
-    return reduction_.is_catching() && !collection_.is_safe;
+    return reduction_.is_catching() && !collection_.cannot_fail;
   }
 
-  std::optional<Term> write_out() {
-    const Term* const holder = holder_of_elements(collection_);
-    if (holder == nullptr || may_fail_noticeably()) return std::nullopt;
+  std::optional<Term> unroll() {
+    const Term* const container = known_collection_of(collection_);
+    if (container == nullptr || may_fail_noticeably()) return std::nullopt;
     TermContent content;
-    for (const std::size_t i : order_of(*holder))
-      if (!reduction_.budget().spend(cost::member) || !iterate(*holder, i, content))
+    for (const std::size_t i : order_of(*container))
+      if (!reduction_.budget().spend(cost::member) || !iterate(*container, i, content))
         return std::nullopt;
     if (reduction_.budget().is_exhausted()) return std::nullopt;
     if (node_.kind() == SyntaxKind::template_for) return joined_text(std::move(content));
@@ -68,22 +68,23 @@ class LoopReducer {
   }
 
   /// Terraform goes by the keys. If the result is an object, the author's order means the same.
-  [[nodiscard]] std::vector<std::size_t> order_of(const Term& holder) const {
-    const bool keeps_order = has_keys() && !node_.groups() && holder.form == TermForm::object;
-    std::vector<std::size_t> order(holder.value.size());
+  [[nodiscard]] std::vector<std::size_t> order_of(const Term& container) const {
+    const bool keeps_order = has_keys() && !node_.groups() && container.form == TermForm::object;
+    std::vector<std::size_t> order(container.value.size());
     for (std::size_t i = 0; i < order.size(); ++i) {
-      const std::size_t place = keeps_order ? holder.content->part_of_element[i] : i;
+      const std::size_t place = keeps_order ? container.content->part_of_element[i] : i;
       order[place] = i;
     }
     return order;
   }
 
-  /// Appends the result for one element. Returns false if its key or its condition is open.
-  bool iterate(const Term& holder, std::size_t i, TermContent& out) {
-    TermPart result = element_of(holder, i);
-    TemplateScope::Iterators iterators(reduction_.scope());
-    if (names_.size() == 2) iterators.replace(names_.front(), affected(key_of_element(holder, i)));
-    iterators.replace(names_.back(), affected(result.term));
+  /// Appends the result for one element. Returns false if its key or its condition is unknown.
+  bool iterate(const Term& container, std::size_t i, TermContent& out) {
+    TermPart result = element_of(container, i);
+    RenderScope::Iterators iterators(reduction_.scope());
+    if (names_.size() == 2)
+      iterators.replace(names_.front(), mark_dependent_and_fold(key_of_element(container, i)));
+    iterators.replace(names_.back(), mark_dependent_and_fold(result.term));
     if (node_.has_condition()) {
       const Term condition = reduction_.reduce(operands_.back());
       if (!is_known_as(condition, EvaluatedType::boolean())) return false;
@@ -117,7 +118,7 @@ class LoopReducer {
   }
 
   Term joined_text(TermContent content) {
-    Term out = term_of(TermForm::text, std::move(content));
+    Term out = term_of(TermForm::string_template, std::move(content));
     std::string text;
     bool is_known = true;
     for (const TermPart& part : out.parts()) {
@@ -143,12 +144,12 @@ class LoopReducer {
   }
 
   Term kept_loop() {
-    TemplateScope::Iterators iterators(reduction_.scope());
-    const void* const binder = reduction_.source().id_of(node_);
-    if (names_.size() == 2) iterators.keep(names_.front(), {}, binder);
+    RenderScope::Iterators iterators(reduction_.scope());
+    const void* const iterator_owner = reduction_.source().id_of(node_);
+    if (names_.size() == 2) iterators.keep(names_.front(), {}, iterator_owner);
     EvaluatedValue element;
-    if (collection_.is_affected) element = any_element_of(collection_.value);
-    iterators.keep(names_.back(), element, binder);
+    if (collection_.depends_on_values) element = any_element_of(collection_.value);
+    iterators.keep(names_.back(), element, iterator_owner);
     TermContent content{{{collection_}}};
     for (std::size_t i = 1; i < operands_.size(); ++i)
       content.parts.push_back({reduction_.reduce(operands_[i])});
@@ -159,7 +160,7 @@ class LoopReducer {
     loop.value = loop.value.with_marks(collection_.value.marks());
     const bool takes_nothing = node_.has_condition() && truth_of(loop.parts().back().term) == false;
     if (loop.failure || !takes_nothing || may_fail_noticeably()) return loop;
-    return affected(has_keys() ? object_term({}) : list_term({}));
+    return mark_dependent_and_fold(has_keys() ? object_term({}) : list_term({}));
   }
 
   Reduction& reduction_;

@@ -14,12 +14,14 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Records which local values and iterators the spelled terms use, and what those places need.
-/// A local value or a collection is therefore spelled after its uses.
+/// Records which local values and iterators the printed terms use, and their type requirements.
+/// A local value or a collection is therefore printed after its uses.
 class NameUses {
  public:
-  /// Starts the scope of an iterator that stays.
-  void enter(std::string_view name, const void* binder) { iterators_.push_back({name, binder}); }
+  /// Starts the scope of an iterator that is kept.
+  void enter(std::string_view name, const void* iterator_owner) {
+    iterators_.push_back({name, iterator_owner});
+  }
 
   /// Ends the innermost scope, and returns how its iterator was used.
   ElementUse leave() {
@@ -28,36 +30,38 @@ class NameUses {
     return use;
   }
 
-  /// Calls `spell_body` in the scope of a loop's variables, and returns the need of its collection.
-  Need within(const Term& loop, FunctionRef<void()> spell_body) {
+  /// Calls `print_body` in the scope of a loop's variables, and returns the requirements for its
+  /// collection.
+  TypeRequirements within(const Term& loop, FunctionRef<void()> print_body) {
     const std::size_t outside = iterators_.size();
     for (const SyntaxNode child : loop.node())
       if (child.kind() == SyntaxKind::name) enter(child.text(), loop.source->id_of(loop.node()));
-    spell_body();
+    print_body();
     const ElementUse element = leave();
     iterators_.resize(outside);
     return element.of_collection();
   }
 
   /// @throws Error if the reference has moved into the scope of another iterator of its name.
-  void note(const Term& reference, Need need) {
+  void note(const Term& reference, TypeRequirements requirements) {
     const SyntaxNode node = reference.node();
     if (reference.value.type().is_primitive() && reference.value.is_never_null())
-      need = {need.strings};
+      requirements = {requirements.string_conversion};
     for (const SyntaxNode step : node)
-      if (step.kind() != SyntaxKind::attribute) need.sets = true;
+      if (step.kind() != SyntaxKind::attribute) requirements.set_conversion = true;
     for (std::size_t i = iterators_.size(); i != 0; --i) {
       KeptIterator& iterator = iterators_[i - 1];
       if (iterator.name != node.text()) continue;
-      if (iterator.binder == reference.binder) return iterator.use.add(node, need);
+      if (iterator.iterator_owner == reference.iterator_owner)
+        return iterator.use.add(node, requirements);
       fail({"the iterator ", iterator.name, " would capture ", read_address(node).address.text(),
             "; rename the iterator, or pass the reference through a local value"});
     }
-    if (node.text() == "local") locals_[read_address(node).address.name].add(need);
+    if (node.text() == "local") locals_[read_address(node).address.name].add(requirements);
   }
 
-  /// Returns null if no spelled term uses the local value.
-  [[nodiscard]] const Need* of_local(const std::string& name) const {
+  /// Returns null if no printed term uses the local value.
+  [[nodiscard]] const TypeRequirements* of_local(const std::string& name) const {
     const auto found = locals_.find(name);
     return found == locals_.end() ? nullptr : &found->second;
   }
@@ -65,12 +69,12 @@ class NameUses {
  private:
   struct KeptIterator {
     std::string_view name;
-    const void* binder;
+    const void* iterator_owner;
     ElementUse use{};
   };
 
   std::vector<KeptIterator> iterators_{};
-  std::unordered_map<std::string, Need> locals_{};
+  std::unordered_map<std::string, TypeRequirements> locals_{};
 };
 
 }  // namespace detail

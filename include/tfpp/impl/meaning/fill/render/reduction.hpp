@@ -3,7 +3,7 @@
 
 #include <tfpp/impl/language/grammar/function_table.hpp>
 #include <tfpp/impl/meaning/evaluate/evaluator.hpp>
-#include <tfpp/impl/meaning/fill/render/template_scope.hpp>
+#include <tfpp/impl/meaning/fill/render/render_scope.hpp>
 
 #include <cstddef>
 #include <memory>
@@ -19,13 +19,13 @@ namespace detail {
 /// The state of reducing one expression, which the reducers of steps and loops share.
 class Reduction : private EvaluationScope {
  public:
-  Reduction(TemplateScope& scope, std::shared_ptr<const ExpressionSource> source,
+  Reduction(RenderScope& scope, std::shared_ptr<const ExpressionSource> source,
             EvaluationBudget& budget)
       : scope_(scope), source_(std::move(source)), budget_(budget) {}
 
   virtual Term reduce(const SyntaxNode& node) = 0;
 
-  [[nodiscard]] TemplateScope& scope() const noexcept { return scope_; }
+  [[nodiscard]] RenderScope& scope() const noexcept { return scope_; }
   [[nodiscard]] const ExpressionSource& source() const noexcept { return *source_; }
   [[nodiscard]] EvaluationBudget& budget() const noexcept { return budget_; }
 
@@ -72,9 +72,10 @@ class Reduction : private EvaluationScope {
   /// notice.
   /// @param evaluated how many of the first operands Terraform certainly evaluates
   [[nodiscard]] Term unless_failure_is_lost(Term whole, Term simpler, std::size_t evaluated) const {
-    if (!is_catching_ || !(simpler.is_safe || simpler.is_decided())) return simpler;
+    if (!is_catching_ || !(simpler.cannot_fail || simpler.has_constant_value())) return simpler;
     for (std::size_t i = 0; i < evaluated; ++i) {
-      if (whole.part(i).is_safe || whole.part(i).is_decided() || whole.part(i).failure) continue;
+      if (whole.part(i).cannot_fail || whole.part(i).has_constant_value() || whole.part(i).failure)
+        continue;
       whole.value = EvaluatedValue().with_marks(whole.value.marks());
       return whole;
     }
@@ -100,7 +101,7 @@ class Reduction : private EvaluationScope {
   std::optional<grammar::Target> target() override { return grammar::Target(); }
   bool hides_values() override { return scope_.hides_values(); }
 
-  TemplateScope& scope_;
+  RenderScope& scope_;
   std::shared_ptr<const ExpressionSource> source_;
   EvaluationBudget& budget_;
   ReferencedValue named_{};

@@ -16,7 +16,7 @@ inline namespace v1 {
 namespace detail {
 
 /// Puts the rendered blocks and the comments between them together. Such a comment heads the blocks
-/// of its file up to the next one, and goes if they all do.
+/// of its file up to the next one, and is removed if they all are.
 class RemainingBlocks {
  public:
   /// Returns the new form of a top-level block, which is empty if the block is dropped.
@@ -37,7 +37,7 @@ class RemainingBlocks {
     for (std::size_t i = 0; i < items_.size(); ++i) {
       const Item& item = items_[i];
       if (const CommentRef comment = item.model.as_comment()) {
-        if (!is_left_over(comment, i + 1, file)) blocks.tape.append(comment);
+        if (!is_orphaned(comment, i + 1, file)) blocks.tape.append(comment);
         continue;
       }
       file = item.file;
@@ -79,7 +79,7 @@ class RemainingBlocks {
 
   /// @param next the index of the item after `comment`
   /// @param file that of the block before it
-  [[nodiscard]] bool is_left_over(CommentRef comment, std::size_t next, const char* file) const {
+  [[nodiscard]] bool is_orphaned(CommentRef comment, std::size_t next, const char* file) const {
     if (!is_native_text(comment) || is_license_notice(comment) || next == items_.size())
       return false;
     const BlockRef block = items_[next].model.as_block();

@@ -37,22 +37,22 @@ class TemplateInputs {
 
   [[nodiscard]] FilledVariables& variables() noexcept { return variables_; }
 
-  /// Returns the validations that a variable which stays takes over from those that go.
-  [[nodiscard]] std::span<const BlockRef> validations_left_to(std::string_view name) const {
-    const auto found = left_validations_.find(std::string(name));
-    if (found == left_validations_.end()) return {};
+  /// Returns the validations that move from substituted variables to the kept variable `name`.
+  [[nodiscard]] std::span<const BlockRef> validations_moved_to(std::string_view name) const {
+    const auto found = moved_validations_.find(std::string(name));
+    if (found == moved_validations_.end()) return {};
     return found->second;
   }
 
   /// Returns a scope in which the variables are defined.
-  TemplateScope make_scope() {
+  RenderScope make_scope() {
     std::size_t steps = EvaluationBudget::default_steps;
     bool has_credential = false;
     for (const FilledVariable* const variable : variables_.all()) {
       steps += 256 * variable->value.weight();
       has_credential |= holds_credential(variable->declaration.label(0), variable->value);
     }
-    TemplateScope scope(steps, has_credential);
+    RenderScope scope(steps, has_credential);
     for (const BlockView& declaration : model_.variables()) {
       if (variables_.find(declaration.label(0)) == nullptr)
         scope.define(address_of(declaration),
@@ -98,7 +98,7 @@ class TemplateInputs {
     for (const ObjectMember& member : values.members()) {
       const std::string address = address_of(variables_.declaration(member.name));
       if (member.value.is_expr() && to_native(member.value) == address) {
-        given_themselves_.insert(address);
+        explicitly_kept_.insert(address);
       } else {
         variables_.add(member.name, member.value);
       }
@@ -106,7 +106,7 @@ class TemplateInputs {
     std::string missing;
     for (const BlockView& variable : model_.variables()) {
       const bool stays = marks_of(variable) != EvaluatedMarks::none ||
-                         given_themselves_.contains(address_of(variable));
+                         explicitly_kept_.contains(address_of(variable));
       if (stays || variables_.find(variable.label(0)) != nullptr) continue;
       if (const ValueReader fallback = variable.get("default")) {
         variables_.add(variable.label(0), fallback);
@@ -122,16 +122,16 @@ class TemplateInputs {
   void validate(const FilledVariable& variable, const BlockView& validation) {
     const bool has_passed = variables_.passes(variable, validation);
     // The renderer drops one that has passed, so that the linked libraries change no byte.
-    if (const std::optional<std::string> heir = only_open_variable_in(validation)) {
-      left_validations_[*heir].push_back(validation.node());
+    if (const std::optional<std::string> kept_variable = only_kept_variable_in(validation)) {
+      moved_validations_[*kept_variable].push_back(validation.node());
     } else if (!has_passed) {
       variables_.reject_undecided(variable, validation);
     }
   }
 
-  /// Returns the variable that stays, if a validation reads nothing else but known values. With any
-  /// other reference, moving the validation could close a cycle.
-  [[nodiscard]] std::optional<std::string> only_open_variable_in(
+  /// Returns the variable that is kept, if a validation reads nothing else but known values. With
+  /// any other reference, moving the validation could close a cycle.
+  [[nodiscard]] std::optional<std::string> only_kept_variable_in(
       const BlockView& validation) const {
     std::optional<std::string> open;
     for (const auto& [name, value] : validation.arguments()) {
@@ -161,7 +161,7 @@ class TemplateInputs {
           variable->reject(
               {"the value refers to ", address,
                ", which exists only inside a block; render the template once for each element"});
-        if (!declared.contains(address) || given_themselves_.contains(address)) continue;
+        if (!declared.contains(address) || explicitly_kept_.contains(address)) continue;
         variable->reject({"the value refers to ", address,
                           ", which the template declares too; pass "
                           "scope.outer(value), and add the result through that Scope"});
@@ -176,7 +176,7 @@ class TemplateInputs {
     return names;
   }
 
-  static Term term_for(const FilledVariable& variable, TemplateScope& scope) {
+  static Term term_for(const FilledVariable& variable, RenderScope& scope) {
     const Term given = ValueReducer(scope, variable.given).reduce().term;
     // Only a known value shows what `any` stands for.
     const EvaluatedType& type =
@@ -189,7 +189,7 @@ class TemplateInputs {
            "is; pass the collection itself, whose members may be expressions, or call the template "
            "as a module"});
     }
-    return with_marks(affected(term), marks_of(variable.declaration));
+    return with_marks(mark_dependent_and_fold(term), marks_of(variable.declaration));
   }
 
   static bool converts_objects_in_collection(const Term& term) {
@@ -213,9 +213,9 @@ class TemplateInputs {
 
   const Document& model_;
   FilledVariables variables_;
-  /// The addresses of the variables that were given themselves.
-  std::unordered_set<std::string> given_themselves_{};
-  std::unordered_map<std::string, std::vector<BlockRef>> left_validations_{};
+  /// The addresses of the variables that the caller keeps by passing `var("NAME")`.
+  std::unordered_set<std::string> explicitly_kept_{};
+  std::unordered_map<std::string, std::vector<BlockRef>> moved_validations_{};
 };
 
 }  // namespace detail

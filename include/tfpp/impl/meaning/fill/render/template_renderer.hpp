@@ -26,8 +26,8 @@ class TemplateRenderer {
         scope_(inputs.make_scope()),
         definitions_(model, scope_),
         added_(model, inputs.variables()),
-        speller_(added_),
-        rendering_{model, inputs.variables(), scope_, speller_} {}
+        printer_(added_),
+        context_{model, inputs.variables(), scope_, printer_} {}
 
   Document render() {
     for (const BlockView& block : model_.blocks()) render_block(block.node());
@@ -37,8 +37,8 @@ class TemplateRenderer {
       gather_locals(block.node());
     const auto rendered = [this](BlockRef block) { return rendered_[block.id()].items(); };
     Document result = RemainingBlocks(model_, rendered).document();
-    for (const Tables::Table& table : speller_.tables().all())
-      added_.set(table.name, ArgumentWriter::value_of(speller_, table.term, table.need));
+    for (const LookupTables::Table& table : printer_.tables().all())
+      added_.set(table.name, ArgumentWriter::value_of(printer_, table.term, table.requirements));
     added_.add_to(result);
     return result;
   }
@@ -47,11 +47,11 @@ class TemplateRenderer {
   void render_block(BlockRef block) {
     note_used_locals(block);
     const bool is_filled = block.row() == grammar::variable_block &&
-                           rendering_.variables.find(block.label(0)) != nullptr;
+                           context_.variables.find(block.label(0)) != nullptr;
     if (is_filled || block.row() == grammar::locals_block) return;
-    BlockRenderer renderer(rendering_, block, definitions_.of(block));
+    BlockRenderer renderer(context_, block, definitions_.of(block));
     if (block.row() == grammar::variable_block)
-      renderer.take_over(inputs_.validations_left_to(block.label(0)));
+      renderer.add_nested_blocks(inputs_.validations_moved_to(block.label(0)));
     renderer.append_to(rendered_[block.id()]);
   }
 
@@ -68,14 +68,14 @@ class TemplateRenderer {
   /// A local value that the template itself never uses is there for its caller, and stays.
   void render_local(const Definition& local) {
     const std::string name(local.item.item.name());
-    const Need* const need = speller_.uses().of_local(name);
-    if (need == nullptr && used_by_model_.contains(name)) return;
+    const TypeRequirements* const requirements = printer_.uses().of_local(name);
+    if (requirements == nullptr && used_by_model_.contains(name)) return;
     RenderErrors errors(model_, local.top_level);
     errors.visit(local.item.item);
     errors.locate(local.address, [&] {
-      ArgumentWriter(speller_, local.block, local.item)
+      ArgumentWriter(printer_, local.block, local.item)
           .append(rendered_[local.item.item.id()], local.reduced,
-                  need == nullptr ? Need::data() : *need);
+                  requirements == nullptr ? TypeRequirements::for_encoding() : *requirements);
     });
   }
 
@@ -104,11 +104,11 @@ class TemplateRenderer {
 
   const Document& model_;
   const TemplateInputs& inputs_;
-  TemplateScope scope_;
+  RenderScope scope_;
   Definitions definitions_;
   AddedLocals added_;
-  TermSpeller speller_;
-  Rendering rendering_;
+  TermPrinter printer_;
+  RenderContext context_;
   /// The new form of each top-level block and local value, by its `id`. It is empty if dropped.
   std::unordered_map<const void*, Tape> rendered_{};
   std::unordered_set<std::string> used_by_model_{};

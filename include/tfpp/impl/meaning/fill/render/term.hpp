@@ -19,26 +19,26 @@
 ///     var.fifo ? [upper(var.name), aws_sqs_queue.a.id] : []
 ///
 /// is a `list` of the `constant` "JOBS" and a `reference`. Rendering first reduces an expression to
-/// a term, from the inside out. It then spells the term from the outside in, because the outside
-/// says how much of each type matters.
+/// a term, from the inside out. It then prints the term from the outside in, because the
+/// surrounding expression determines which type conversions are needed.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
 enum class TermForm : std::uint8_t {
   constant,
-  /// A name that stays. Its parts are the keys of its steps.
+  /// A reference that is kept in the output. Its parts are the keys of its `[key]` steps.
   reference,
-  /// Steps after the first part. The other parts are their keys.
-  steps,
+  /// Attribute, index or splat steps applied to the first part. The other parts are the index keys.
+  traversal,
   /// An operator, `? :` or `%{ if }`.
   operation,
   loop,
   call,
   list,
   object,
-  /// A template. Its parts are literals, interpolations and directives.
-  text,
+  /// A string template. Its parts are literals, interpolations and directives.
+  string_template,
   /// One part, which Terraform must convert to another type.
   conversion,
 };
@@ -65,8 +65,8 @@ struct Term {
   /// Is set if evaluating the term certainly fails.
   std::shared_ptr<const TermFailure> failure{};
   std::shared_ptr<const TermContent> content{};
-  /// An equal term whose parts can be seen, such as the definition of a local value.
-  std::shared_ptr<const Term> target{};
+  /// An equivalent term whose parts can be inspected, such as the definition of a local value.
+  std::shared_ptr<const Term> equivalent{};
 
   /// The node whose text the term keeps, if it has one.
   std::shared_ptr<const ExpressionSource> source{};
@@ -74,21 +74,21 @@ struct Term {
   /// The stored value that the term was read from, if it was.
   ValueRef stored{};
   /// Identifies the loop or the block that declares the name of a `reference`.
-  const void* binder = nullptr;
+  const void* iterator_owner = nullptr;
   /// The name of the variable whose value the term is, or is a part of.
   std::string_view variable{};
-  /// For `steps`, where the first one that remains is in the source.
+  /// For a `traversal`, the source offset of the first remaining step.
   std::size_t steps_begin = 0;
 
   std::size_t depth = 1;
   /// The number of terms in this one, up to `largest`.
   std::size_t size = 1;
-  /// Whether the values have a part in the term. If not, it stays as its author wrote it.
-  bool is_affected = false;
+  /// Whether the term depends on the template's values. If not, its source text is kept.
+  bool depends_on_values = false;
   /// Whether evaluating the term certainly succeeds.
-  bool is_safe = false;
+  bool cannot_fail = false;
   /// Whether the term reads better than its value, as a call of `jsonencode` does.
-  bool keeps_spelling = false;
+  bool prefers_expression = false;
   /// Whether a copy would have another value, as one of `uuid()` has.
   bool is_impure = false;
   /// Whether the source of a string has its quotes, unlike a bare key or a piece of a template.
@@ -105,11 +105,11 @@ struct Term {
   [[nodiscard]] bool is_compound() const {
     return form == TermForm::list || form == TermForm::object;
   }
-  [[nodiscard]] bool is_decided() const {
+  [[nodiscard]] bool has_constant_value() const {
     return !failure && value.is_wholly_known() && value.has_known_type();
   }
   /// Returns whether the term's parts may be copied to other places.
-  [[nodiscard]] bool is_movable() const { return !is_impure && depth <= 64 && size < largest; }
+  [[nodiscard]] bool can_be_inlined() const { return !is_impure && depth <= 64 && size < largest; }
 };
 
 struct TermPart {
@@ -120,7 +120,7 @@ struct TermPart {
   /// Whether the part is an optional attribute that the value did not have.
   bool is_default = false;
   /// Whether its whole type matters, whatever holds for the other parts.
-  bool is_exact = false;
+  bool needs_exact_type = false;
 };
 
 struct TermContent {
@@ -133,8 +133,8 @@ struct TermContent {
   /// Whether the parts come from brackets that their author wrote on several lines.
   bool was_on_lines = false;
   std::string function{};
-  /// For a call that has lost arguments, the call with all of them.
-  std::shared_ptr<const Term> whole_call{};
+  /// For a call that had arguments removed, the call with all of them.
+  std::shared_ptr<const Term> original_call{};
   std::optional<TypedSpelling> conversion{};
 };
 
@@ -148,13 +148,13 @@ inline std::shared_ptr<const Term> shared(Term term) {
 /// Returns a term with these parts, and with an unknown value.
 inline Term term_of(TermForm form, TermContent content) {
   Term out{form};
-  out.is_safe = out.is_compound();
+  out.cannot_fail = out.is_compound();
   const auto add = [&out](const Term& part) {
     out.depth = (std::max)(out.depth, part.depth + 1);
     out.size = (std::min)(out.size + part.size, Term::largest);
-    out.is_affected |= part.is_affected;
-    out.is_safe &= part.is_safe;
-    out.keeps_spelling |= part.keeps_spelling;
+    out.depends_on_values |= part.depends_on_values;
+    out.cannot_fail &= part.cannot_fail;
+    out.prefers_expression |= part.prefers_expression;
     out.is_impure |= part.is_impure;
     if (out.is_compound() && !out.failure) out.failure = part.failure;
   };
@@ -168,14 +168,14 @@ inline Term term_of(TermForm form, TermContent content) {
 
 inline void set_failure(Term& term, const Finding& finding, ValueRef at = {}) {
   term.failure = std::make_shared<const TermFailure>(TermFailure{{finding}, at});
-  term.is_safe = false;
+  term.cannot_fail = false;
 }
 
-inline void set_target(Term& term, const Term& target) {
-  term.keeps_spelling = target.keeps_spelling;
-  if (!target.is_movable()) return;
-  term.target = target.target ? target.target : shared(target);
-  term.depth = (std::max)(term.depth, term.target->depth + 1);
+inline void set_equivalent(Term& term, const Term& target) {
+  term.prefers_expression = target.prefers_expression;
+  if (!target.can_be_inlined()) return;
+  term.equivalent = target.equivalent ? target.equivalent : shared(target);
+  term.depth = (std::max)(term.depth, term.equivalent->depth + 1);
 }
 
 /// Keeps a term sensitive although the secret that made it so has been dropped.
@@ -185,40 +185,40 @@ inline Term with_marks(const Term& term, EvaluatedMarks marks) {
   Term out = term_of(TermForm::call, {.parts = {{term}}, .function = "sensitive"});
   out.value = term.value.with_marks(sensitive);
   out.failure = term.failure;
-  out.is_safe = term.is_safe;
+  out.cannot_fail = term.cannot_fail;
   return out;
 }
 
 /// Secrets are always unknown while rendering, so a known value reveals none, even if it is marked.
 inline Term constant_term(const EvaluatedValue& value) {
-  return with_marks({.value = value.unmarked(), .is_safe = true}, value.marks());
+  return with_marks({.value = value.unmarked(), .cannot_fail = true}, value.marks());
 }
 
-/// Replaces a term by its value, if the template's values decide that.
-inline Term settled(Term term) {
-  if (!term.is_decided()) return term;
-  term.is_safe = true;
+/// Replaces a term by a constant if it depends on the template's values and its value is known.
+inline Term constant_folded(Term term) {
+  if (!term.has_constant_value()) return term;
+  term.cannot_fail = true;
   const bool has_text = term.value.kind() == EvaluatedKind::string && !term.value.is_null();
-  if (!has_text && term.value.size() == 0) term.keeps_spelling = false;
-  if (!term.is_affected || term.form == TermForm::constant || term.is_compound()) return term;
-  if (term.target) {
-    Term target = *term.target;
-    target.is_affected = true;
-    return settled(std::move(target));
+  if (!has_text && term.value.size() == 0) term.prefers_expression = false;
+  if (!term.depends_on_values || term.form == TermForm::constant || term.is_compound()) return term;
+  if (term.equivalent) {
+    Term target = *term.equivalent;
+    target.depends_on_values = true;
+    return constant_folded(std::move(target));
   }
   const bool is_number = term.value.kind() == EvaluatedKind::number && !term.value.is_null();
-  if (term.keeps_spelling || (is_number && term.value.as_number().is_infinite())) return term;
+  if (term.prefers_expression || (is_number && term.value.as_number().is_infinite())) return term;
   Term out = constant_term(term.value);
-  out.is_affected = true;
+  out.depends_on_values = true;
   out.is_heredoc = term.is_heredoc;
   out.heredoc_margin = term.heredoc_margin;
   return out;
 }
 
-/// Returns a term that the values have chosen or supplied.
-inline Term affected(Term term) {
-  term.is_affected = true;
-  return settled(std::move(term));
+/// Marks a term as depending on the template's values, then folds it to a constant if possible.
+inline Term mark_dependent_and_fold(Term term) {
+  term.depends_on_values = true;
+  return constant_folded(std::move(term));
 }
 
 /// Returns the value of a term as `type`. It has no content unless that is certain.
@@ -252,7 +252,7 @@ inline bool is_never_null(const Term& term) {
   if (term.form != TermForm::reference) return false;
   const SyntaxNode node = term.node();
   const bool is_splat = operand_precedence(node, closed_splat) != Precedence::primary;
-  return is_splat || (term.target && is_never_null(*term.target));
+  return is_splat || (term.equivalent && is_never_null(*term.equivalent));
 }
 
 }  // namespace detail

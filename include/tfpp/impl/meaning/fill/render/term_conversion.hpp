@@ -23,7 +23,7 @@ class TermConversion {
   /// @pre The value of `term` converts.
   [[nodiscard]] Term of(const Term& term) const {
     Term out = converted(term);
-    out.is_affected |= term.is_affected;
+    out.depends_on_values |= term.depends_on_values;
     return out;
   }
 
@@ -39,7 +39,7 @@ class TermConversion {
     if (type().is_primitive()) {
       const EvaluatedValue value = value_as(term, type());
       if (value.is_known()) return constant_term(value);
-    } else if (const std::optional<Term> compound = opened(term)) {
+    } else if (const std::optional<Term> compound = as_list_or_object(term)) {
       if (compound->value.type().is_sequence() == type().is_sequence())
         return of_compound(*compound);
     }
@@ -60,7 +60,7 @@ class TermConversion {
     const bool has_default = wanted_.fallback() != nullptr && !wanted_.fallback()->is_null();
     if (has_default || is_never_null(term)) out.value = out.value.never_null();
     out.failure = term.failure;
-    out.is_safe = term.is_safe;
+    out.cannot_fail = term.cannot_fail;
     return out;
   }
 

@@ -18,7 +18,7 @@ namespace detail {
 class ValueReducer {
  public:
   /// @param comments those of `value`
-  ValueReducer(TemplateScope& scope, const ValueReader& value, ValueComments comments = {})
+  ValueReducer(RenderScope& scope, const ValueReader& value, ValueComments comments = {})
       : scope_(scope),
         root_(value.node()),
         place_(value.place()),
@@ -92,11 +92,11 @@ class ValueReducer {
     Term term = is_address ? reducer.reduce_keys(root) : reducer.reduce(root);
     if (term.source == source && term.index == root.index()) term.stored = value;
     // The caller's expressions are evaluated before the template, so no `try` in it can catch them.
-    if (!place_.block) term.is_safe = true;
+    if (!place_.block) term.cannot_fail = true;
     return term;
   }
 
-  TemplateScope& scope_;
+  RenderScope& scope_;
   ValueRef root_;
   ValuePlace place_;
   ValueComments comments_;
@@ -104,7 +104,7 @@ class ValueReducer {
 };
 
 /// Reduces an argument of `block`, with its comments.
-inline TermPart reduce_argument(TemplateScope& scope, BlockRef block, const CommentedItem& item) {
+inline TermPart reduce_argument(RenderScope& scope, BlockRef block, const CommentedItem& item) {
   const ArgumentRef argument = item.item.as_argument();
   return ValueReducer(scope, {argument.value(), place_of(block, argument)}, comments_of(item))
       .reduce();

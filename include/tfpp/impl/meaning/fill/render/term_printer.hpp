@@ -2,9 +2,9 @@
 #pragma once
 
 #include <tfpp/impl/meaning/fill/render/compound_terms.hpp>
-#include <tfpp/impl/meaning/fill/render/conversion_speller.hpp>
-#include <tfpp/impl/meaning/fill/render/tables.hpp>
-#include <tfpp/impl/meaning/fill/render/text_speller.hpp>
+#include <tfpp/impl/meaning/fill/render/conversion_printer.hpp>
+#include <tfpp/impl/meaning/fill/render/lookup_tables.hpp>
+#include <tfpp/impl/meaning/fill/render/string_template_printer.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -16,58 +16,62 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Spells terms in native syntax. A term that has a source keeps that text around its operands.
-class TermSpeller {
+/// Prints terms in native syntax. A term that has a source keeps that text around its operands.
+class TermPrinter {
  public:
-  explicit TermSpeller(AddedLocals& added) : added_(added), tables_(added) {}
+  explicit TermPrinter(AddedLocals& added) : added_(added), tables_(added) {}
 
   [[nodiscard]] NameUses& uses() noexcept { return uses_; }
-  [[nodiscard]] const Tables& tables() const noexcept { return tables_; }
+  [[nodiscard]] const LookupTables& tables() const noexcept { return tables_; }
 
-  Code spell(const Term& term, const Need& need) {
+  Code print(const Term& term, const TypeRequirements& requirements) {
     // Line breaks make a string hard to read.
     const bool was_in_string = is_in_string_;
-    if (term.source && term.source->is_template() && term.form != TermForm::text)
+    if (term.source && term.source->is_template() && term.form != TermForm::string_template)
       is_in_string_ = true;
-    Code code = spell_by_form(term, need);
+    Code code = print_by_form(term, requirements);
     is_in_string_ = was_in_string;
     return code;
   }
 
-  TextSpeller spell_text(const Term& term) {
+  StringTemplatePrinter print_string_template(const Term& term) {
     const bool was_in_string = std::exchange(is_in_string_, true);
-    TextSpeller text(term, uses_,
-                     [this](const Term& part, const Need& need) { return spell(part, need); });
+    StringTemplatePrinter text(term, uses_,
+                               [this](const Term& part, const TypeRequirements& requirements) {
+                                 return print(part, requirements);
+                               });
     is_in_string_ = was_in_string;
     return text;
   }
 
  private:
-  Code spell_by_form(const Term& term, const Need& need) {
+  Code print_by_form(const Term& term, const TypeRequirements& requirements) {
     switch (term.form) {
       case TermForm::constant:
-        return constant(term, need);
+        return constant(term, requirements);
       case TermForm::reference:
-        uses_.note(term, need);
+        uses_.note(term, requirements);
         return with_keys(term, SourceEdit(term));
-      case TermForm::steps:
-        return steps(term, table(term.part(0), need.exact ? need.of_part() : need.of_collection()));
+      case TermForm::traversal:
+        return steps(term,
+                     table(term.part(0), requirements.exact_type ? requirements.of_part()
+                                                                 : requirements.of_collection()));
       case TermForm::operation:
-        return operation(term, need);
+        return operation(term, requirements);
       case TermForm::loop:
-        return loop(term, need);
+        return loop(term, requirements);
       case TermForm::call:
-        return call(term, need);
+        return call(term, requirements);
       case TermForm::list:
       case TermForm::object:
-        return compound(term, need);
-      case TermForm::text:
-        return template_text(term, need);
+        return compound(term, requirements);
+      case TermForm::string_template:
+        return template_text(term, requirements);
       case TermForm::conversion:
         break;
     }
-    const ConversionSpeller conversion(term, need);
-    return conversion.around(spell(term.part(0), conversion.inner_need()));
+    const ConversionPrinter conversion(term, requirements);
+    return conversion.around(print(term.part(0), conversion.inner_requirements()));
   }
 
   static bool has_native_source(const Term& term) {
@@ -77,20 +81,21 @@ class TermSpeller {
     return term.is_quoted;
   }
 
-  Code constant(const Term& term, const Need& need) {
+  Code constant(const Term& term, const TypeRequirements& requirements) {
     const EvaluatedValue& value = term.value;
     if (has_native_source(term)) return SourceEdit(term).finish();
-    if (value.is_null()) return code_of(TypedSpelling(value.type()).of(value, need.exact));
-    if (value.kind() == EvaluatedKind::string) return template_text(term, need);
+    if (value.is_null())
+      return code_of(TypedSpelling(value.type()).of(value, requirements.exact_type));
+    if (value.kind() == EvaluatedKind::string) return template_text(term, requirements);
     if (term.stored) return code_of(Value(Stored{term.stored}));
     if (value.type().is_primitive()) return code_of(TypedSpelling::untyped(value));
-    return compound(compound_of(value), need);
+    return compound(compound_of(value), requirements);
   }
 
-  Code template_text(const Term& term, const Need& need) {
-    const TextSpeller text = spell_text(term);
-    if (!term.is_affected && has_native_source(term)) return SourceEdit(term).finish();
-    if (std::optional<Code> lone = text.lone_expression(need)) return *lone;
+  Code template_text(const Term& term, const TypeRequirements& requirements) {
+    const StringTemplatePrinter text = print_string_template(term);
+    if (!term.depends_on_values && has_native_source(term)) return SourceEdit(term).finish();
+    if (std::optional<Code> lone = text.lone_expression(requirements)) return *lone;
     if (term.is_heredoc && !is_in_string_) return text.heredoc();
     return text.quoted();
   }
@@ -99,14 +104,14 @@ class TermSpeller {
   Code with_keys(const Term& term, SourceEdit edit, std::size_t first = 0) {
     const std::vector<SyntaxNode> operands = operands_of(term.node());
     for (std::size_t i = first; i < term.parts().size(); ++i)
-      edit.replace(operands[operands.size() + i - term.parts().size()], spell(term.part(i), {}));
+      edit.replace(operands[operands.size() + i - term.parts().size()], print(term.part(i), {}));
     return edit.finish();
   }
 
-  /// Spells a collection from which Terraform selects.
-  Code table(const Term& term, const Need& need) {
-    if (Tables::is_table(term)) return {tables_.reference_to(term, need)};
-    return spell(term, need);
+  /// Prints a collection from which Terraform selects.
+  Code table(const Term& term, const TypeRequirements& requirements) {
+    if (LookupTables::is_table(term)) return {tables_.reference_to(term, requirements)};
+    return print(term, requirements);
   }
 
   Code steps(const Term& term, const Code& base) {
@@ -127,29 +132,30 @@ class TermSpeller {
     return static_cast<Precedence>(static_cast<std::size_t>(precedence(operation.op())) + operand);
   }
 
-  Code operation(const Term& term, const Need& need) {
+  Code operation(const Term& term, const TypeRequirements& requirements) {
     SourceEdit edit(term);
     std::size_t i = 0;
     for (const SyntaxNode operand : term.node()) {
-      edit.replace(operand, spell(term.part(i), need_of_operand(term, i, need)),
+      edit.replace(operand, print(term.part(i), operand_requirements(term, i, requirements)),
                    minimum_for(term.node(), i));
       ++i;
     }
     return edit.finish();
   }
 
-  Code loop(const Term& term, const Need& need) {
+  Code loop(const Term& term, const TypeRequirements& requirements) {
     const SyntaxNode node = term.node();
     const std::vector<SyntaxNode> operands = operands_of(node);
-    const bool takes_all =
-        node.has_condition() && term.is_affected && truth_of(term.parts().back().term) == true;
+    const bool takes_all = node.has_condition() && term.depends_on_values &&
+                           truth_of(term.parts().back().term) == true;
     const std::size_t result = node.kind() == SyntaxKind::for_object ? 2 : 1;
     std::vector<Code> codes(takes_all ? operands.size() - 1 : operands.size());
-    const Need collection = uses_.within(term, [&] {
+    const TypeRequirements collection = uses_.within(term, [&] {
       for (std::size_t i = 1; i < codes.size(); ++i)
-        codes[i] = spell(term.part(i), i == result ? need.of_share() : Need());
+        codes[i] = print(term.part(i),
+                         i == result ? requirements.of_combined_input() : TypeRequirements());
     });
-    codes[0] = spell(term.part(0), collection);
+    codes[0] = print(term.part(0), collection);
     SourceEdit edit(term);
     for (std::size_t i = 0; i < codes.size(); ++i) {
       // A number must not touch the `...` that groups.
@@ -163,15 +169,15 @@ class TermSpeller {
 
   // ---- Calls
 
-  Code call(const Term& term, const Need& need) {
+  Code call(const Term& term, const TypeRequirements& requirements) {
     const std::string& name = term.content->function;
-    if (term.content->whole_call) {
+    if (term.content->original_call) {
       // An argument that adds no value may still add to the type.
-      if (need.exact && (name == "merge" || name == "concat"))
-        return call(*term.content->whole_call, need);
-      if (equals_its_argument(term, need)) return spell(term.part(0), need);
+      if (requirements.exact_type && (name == "merge" || name == "concat"))
+        return call(*term.content->original_call, requirements);
+      if (equals_its_argument(term, requirements)) return print(term.part(0), requirements);
     }
-    const std::vector<Code> codes = arguments(term, need);
+    const std::vector<Code> codes = arguments(term, requirements);
     if (term.source && !has_one_new_argument(term, codes)) return with_operands(term, codes);
     std::vector<std::string> items;
     items.reserve(codes.size());
@@ -182,19 +188,19 @@ class TermSpeller {
     return {name + layout.on_one_line()};
   }
 
-  std::vector<Code> arguments(const Term& call, const Need& need) {
+  std::vector<Code> arguments(const Term& call, const TypeRequirements& requirements) {
     const std::string& name = call.content->function;
     const bool was_in_try = is_in_try_;
     is_in_try_ |= function_traits(name).catches_errors;
-    const ArgumentNeeds needs(call, need);
+    const CallRequirements per_argument(call, requirements);
     std::vector<Code> codes;
     for (std::size_t i = 0; i < call.parts().size(); ++i) {
       if (i == 0 && name == "templatestring") {
         codes.push_back(pattern(call.part(i)));
       } else if (i == 0 && (name == "element" || name == "lookup")) {
-        codes.push_back(table(call.part(i), needs.of(i)));
+        codes.push_back(table(call.part(i), per_argument.of(i)));
       } else {
-        codes.push_back(spell(call.part(i), needs.of(i)));
+        codes.push_back(print(call.part(i), per_argument.of(i)));
       }
     }
     is_in_try_ = was_in_try;
@@ -202,15 +208,17 @@ class TermSpeller {
   }
 
   Code pattern(const Term& term) {
-    if (term.form == TermForm::steps) return steps(term, pattern(term.part(0)));
-    if (term.form == TermForm::reference || !term.is_affected) return spell(term, Need::data());
-    const Code code = spell(term, Need::data());
+    if (term.form == TermForm::traversal) return steps(term, pattern(term.part(0)));
+    if (term.form == TermForm::reference || !term.depends_on_values)
+      return print(term, TypeRequirements::for_encoding());
+    const Code code = print(term, TypeRequirements::for_encoding());
     if (const std::optional<std::string> text = string_of(term)) return {added_.pattern(*text)};
     return {added_.pattern(expr(code.as_operand()))};
   }
 
-  /// Returns whether a call that has lost all arguments but one can go too.
-  [[nodiscard]] bool equals_its_argument(const Term& call, const Need& need) const {
+  /// Returns whether a call that has only one argument left can be replaced by that argument.
+  [[nodiscard]] bool equals_its_argument(const Term& call,
+                                         const TypeRequirements& requirements) const {
     const std::string& name = call.content->function;
     if (call.parts().size() != 1 || name == "compact") return false;
     const Term& argument = call.part(0);
@@ -218,9 +226,10 @@ class TermSpeller {
     if (name != "merge") return !is_in_try_ || (name == "concat" && is_never_null(argument));
     // `merge` makes an empty object of null, which variables and their elements often are.
     if (is_never_null(argument)) return true;
-    const bool is_from_block = argument.form == TermForm::reference && argument.binder == nullptr &&
+    const bool is_from_block = argument.form == TermForm::reference &&
+                               argument.iterator_owner == nullptr &&
                                argument.node().text() != "var";
-    return !need.elements_only && (is_from_block || argument.form == TermForm::conversion);
+    return !requirements.elements_only && (is_from_block || argument.form == TermForm::conversion);
   }
 
   /// The line breaks around the old argument would not suit the new one.
@@ -230,7 +239,7 @@ class TermSpeller {
   }
 
   static bool has_line_for_each_argument(const Term& call) {
-    const Term* const whole = call.content->whole_call.get();
+    const Term* const whole = call.content->original_call.get();
     if (whole == nullptr) return false;
     const SyntaxNode node = whole->node();
     return has_line_break(
@@ -246,30 +255,31 @@ class TermSpeller {
 
   // ---- Lists and objects
 
-  Code compound(const Term& term, const Need& need) {
-    const CompoundNeed own(term, need);
+  Code compound(const Term& term, const TypeRequirements& requirements) {
+    const CompoundRequirements own(term, requirements);
     const TypedSpelling type(term.value.type());
-    if (own.is_cast && term.parts().empty() && need.exact && !need.elements_only)
+    if (own.needs_conversion_call && term.parts().empty() && requirements.exact_type &&
+        !requirements.elements_only)
       return code_of(type.of(term.value, true));
     std::vector<Code> codes;
     for (const TermPart& part : term.parts()) {
       if (part.key) codes.push_back(key(*part.key));
-      codes.push_back(spell(part.term, own.of(part)));
+      codes.push_back(print(part.term, own.of(part)));
     }
     Code code = term.source ? with_operands(term, codes) : laid_out(term, codes);
-    if (own.is_cast) return call_code(type.function(), code);
+    if (own.needs_conversion_call) return call_code(type.function(), code);
     return code;
   }
 
   Code key(const Term& term) {
     const std::optional<std::string> name = string_of(term);
-    Code code = spell(term, {});
+    Code code = print(term, {});
     if (name && term.form == TermForm::constant) {
       code.text = text::is_bare_key(*name) ? *name : to_native(*name);
-    } else if (term.form != TermForm::text || !code.text.starts_with('"')) {
+    } else if (term.form != TermForm::string_template || !code.text.starts_with('"')) {
       code.text = joined({"(", code.as_argument(), ")"});
     }
-    if (term.is_affected) return {code.text};
+    if (term.depends_on_values) return {code.text};
     return {code.text, Precedence::primary, term.source.get(), term.index, true};
   }
 
@@ -293,7 +303,7 @@ class TermSpeller {
   }
 
   AddedLocals& added_;
-  Tables tables_;
+  LookupTables tables_;
   NameUses uses_{};
   bool is_in_string_ = false;
   bool is_in_try_ = false;

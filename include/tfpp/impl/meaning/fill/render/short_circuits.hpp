@@ -12,7 +12,8 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Gives a branch the type that it has in common with the other. Returns nothing if that is open.
+/// Gives a branch the type that it has in common with the other. Returns nothing if that type is
+/// unknown.
 /// @param result the value of the whole conditional
 inline std::optional<Term> with_common_type(const Term& chosen, const Term& other,
                                             const EvaluatedValue& result) {
@@ -39,34 +40,34 @@ inline Term reduced_conditional(const Term& whole) {
   std::optional<bool> truth = truth_of(whole.part(0));
   const Term& yes = whole.part(1);
   const Term& no = whole.part(2);
-  const bool are_both_decided =
-      whole.is_affected && !whole.failure && yes.is_decided() && no.is_decided();
-  if (!truth && are_both_decided && equal(yes.value, no.value) == true) truth = true;
-  if (!truth) return settled(whole);
+  const bool are_both_constant = whole.depends_on_values && !whole.failure &&
+                                 yes.has_constant_value() && no.has_constant_value();
+  if (!truth && are_both_constant && equal(yes.value, no.value) == true) truth = true;
+  if (!truth) return constant_folded(whole);
   const Term& chosen = *truth ? yes : no;
   const Term& other = *truth ? no : yes;
-  if (chosen.failure || (whole.failure && other.failure)) return affected(chosen);
+  if (chosen.failure || (whole.failure && other.failure)) return mark_dependent_and_fold(chosen);
   if (whole.failure) return whole;
   const std::optional<Term> branch = with_common_type(chosen, other, whole.value);
   if (!branch) return whole;
-  return with_marks(affected(*branch), whole.value.marks());
+  return with_marks(mark_dependent_and_fold(*branch), whole.value.marks());
 }
 
 /// `true && a` and `false || a` become `a`. The evaluator decides the other cases.
 inline Term reduced_operator(const Term& whole) {
   const SyntaxOperator op = whole.node().op();
   const bool is_logical = op == SyntaxOperator::logical_and || op == SyntaxOperator::logical_or;
-  if (!is_logical || whole.failure || whole.is_decided() || !whole.is_affected)
-    return settled(whole);
+  if (!is_logical || whole.failure || whole.has_constant_value() || !whole.depends_on_values)
+    return constant_folded(whole);
   for (std::size_t i = 0; i < 2; ++i) {
     if (truth_of(whole.part(i)) != (op == SyntaxOperator::logical_and)) continue;
     const Term& rest = whole.part(1 - i);
     // These operators take null for false, but a condition does not.
-    const bool is_null_for_some_elements = rest.binder != nullptr &&
+    const bool is_null_for_some_elements = rest.iterator_owner != nullptr &&
                                            rest.value.kind() == EvaluatedKind::boolean &&
                                            !is_never_null(rest);
     if (is_null_for_some_elements) break;
-    return with_marks(affected(converted_term(rest, EvaluatedType::boolean())),
+    return with_marks(mark_dependent_and_fold(converted_term(rest, EvaluatedType::boolean())),
                       whole.value.marks());
   }
   return whole;

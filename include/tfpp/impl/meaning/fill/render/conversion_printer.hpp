@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/meaning/fill/render/code.hpp>
-#include <tfpp/impl/meaning/fill/render/needs.hpp>
+#include <tfpp/impl/meaning/fill/render/type_requirements.hpp>
 
 #include <string>
 
@@ -10,16 +10,16 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Spells a term of the form `conversion` with no more calls than its place needs.
-class ConversionSpeller {
+/// Prints a term of the form `conversion` with only the calls that its requirements demand.
+class ConversionPrinter {
  public:
-  ConversionSpeller(const Term& term, const Need& need)
-      : wanted_(*term.content->conversion), given_(term.part(0)), need_(need) {}
+  ConversionPrinter(const Term& term, const TypeRequirements& requirements)
+      : wanted_(*term.content->conversion), given_(term.part(0)), requirements_(requirements) {}
 
-  /// Returns what the conversion needs of the term that it converts.
-  [[nodiscard]] Need inner_need() const {
+  /// Returns the requirements for the term that is converted.
+  [[nodiscard]] TypeRequirements inner_requirements() const {
     if (wanted_.type().is_primitive()) return {};
-    return need_to_unify({}, need_);
+    return requirements_to_unify({}, requirements_);
   }
 
   [[nodiscard]] Code around(const Code& given) const {
@@ -33,20 +33,23 @@ class ConversionSpeller {
     const bool is_set = type.is(EvaluatedKind::set);
     if (!is_visible(type.element()) || has_element_type()) {
       const bool may_be_set = !is_never_null(given_) || given_.value.kind() == EvaluatedKind::set;
-      const bool needs_list = need_.sets && may_be_set && type.is(EvaluatedKind::list);
-      if (is_set || needs_list || need_.exact || type.has_dynamic())
+      const bool needs_list =
+          requirements_.set_conversion && may_be_set && type.is(EvaluatedKind::list);
+      if (is_set || needs_list || requirements_.exact_type || type.has_dynamic())
         return call_code(wanted_.function(), given);
       return {given.text, given.precedence};
     }
-    if (!need_.elements_only && !is_never_null(given_)) return in_full(given);
-    if (is_set || need_.exact) return call_code(wanted_.function(), each_element(given));
+    if (!requirements_.elements_only && !is_never_null(given_)) return in_full(given);
+    if (is_set || requirements_.exact_type)
+      return call_code(wanted_.function(), each_element(given));
     return each_element(given);
   }
 
  private:
-  /// Returns whether the place can tell if a value was converted to a primitive `type`.
+  /// Returns whether converting to a primitive `type` affects the surrounding expression.
   [[nodiscard]] bool is_visible(const EvaluatedType& type) const {
-    return !type.is_dynamic() && (need_.strings || type.is(EvaluatedKind::number));
+    return !type.is_dynamic() &&
+           (requirements_.string_conversion || type.is(EvaluatedKind::number));
   }
 
   [[nodiscard]] bool has_element_type() const {
@@ -70,7 +73,7 @@ class ConversionSpeller {
 
   const TypedSpelling& wanted_;
   const Term& given_;
-  Need need_;
+  TypeRequirements requirements_;
 };
 
 }  // namespace detail

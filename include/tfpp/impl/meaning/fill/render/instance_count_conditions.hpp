@@ -8,18 +8,19 @@
 #include <optional>
 #include <string>
 
-/// Decides a condition that asks whether a block has instances:
+/// Folds a condition that tests whether a block has instances:
 ///
 ///     length(aws_eip.own) > 0 ? aws_eip.own[0].id : null
 ///
-/// The condition is also a dependency. So it goes only if the remaining branch refers to the block.
+/// The condition is also a dependency. So it is removed only if the remaining branch refers to the
+/// block.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
 /// Returns the address that a term starts with, if it is a reference to no iterator.
 inline std::optional<Reference> address_named_by(const Term& term) {
-  if (term.form != TermForm::reference || !term.source || term.binder != nullptr)
+  if (term.form != TermForm::reference || !term.source || term.iterator_owner != nullptr)
     return std::nullopt;
   return read_address(term.node());
 }
@@ -43,13 +44,13 @@ inline std::optional<Address> address_measured_by(const Term& term) {
 }
 
 /// @param operands the condition and the branches of a conditional
-inline void decide_instance_test(Reduction& reduction, TermContent& operands) {
+inline void fold_instance_count_condition(Reduction& reduction, TermContent& operands) {
   Term& condition = operands.parts[0].term;
   const bool is_own_operation =
       condition.form == TermForm::operation && condition.source.get() == &reduction.source();
   if (!is_own_operation || condition.node().kind() != SyntaxKind::binary) return;
   const std::optional<Address> block = address_measured_by(condition.part(0));
-  if (!block || !condition.part(1).is_decided()) return;
+  if (!block || !condition.part(1).has_constant_value()) return;
   const std::optional<std::size_t> instances = reduction.scope().instances_of(block->text());
   if (!instances) return;
 
@@ -59,7 +60,7 @@ inline void decide_instance_test(Reduction& reduction, TermContent& operands) {
   const std::optional<bool> truth = truth_of(comparison);
   if (!truth) return;
   const Term& remaining = operands.parts[*truth ? 1 : 2].term;
-  if (refers_to(remaining, *block)) condition = affected(comparison);
+  if (refers_to(remaining, *block)) condition = mark_dependent_and_fold(comparison);
 }
 
 }  // namespace detail

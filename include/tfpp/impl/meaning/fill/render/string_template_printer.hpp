@@ -16,22 +16,22 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Spells a template, in which all that is decided has become text.
-class TextSpeller {
+/// Prints a string template, in which known interpolations have become literal text.
+class StringTemplatePrinter {
  public:
-  using SpellTerm = FunctionRef<Code(const Term&, const Need&)>;
+  using PrintTerm = FunctionRef<Code(const Term&, const TypeRequirements&)>;
 
-  /// @param spell spells the expressions that remain; only the constructor calls it
-  TextSpeller(const Term& text, NameUses& uses, SpellTerm spell)
-      : term_(text), uses_(uses), spell_(spell) {
+  /// @param print prints the expressions that remain; only the constructor calls it
+  StringTemplatePrinter(const Term& text, NameUses& uses, PrintTerm print)
+      : term_(text), uses_(uses), print_(print) {
     append(text);
   }
 
   /// Returns the expression if it is all that remains. `"${a}"` would not make it a string.
-  [[nodiscard]] std::optional<Code> lone_expression(const Need& need) const {
+  [[nodiscard]] std::optional<Code> lone_expression(const TypeRequirements& requirements) const {
     if (pieces_.size() != 2 || !lone_ || !pieces_[0].literal.empty() || !pieces_[1].literal.empty())
       return std::nullopt;
-    if (need.strings && !is_lone_string_) return call_code("tostring", *lone_);
+    if (requirements.string_conversion && !is_lone_string_) return call_code("tostring", *lone_);
     return Code{lone_->text, lone_->precedence};
   }
 
@@ -67,12 +67,12 @@ class TextSpeller {
   void append(const Term& term) {
     const bool is_directive = term.source && term.form != TermForm::constant &&
                               term.node().kind() >= SyntaxKind::template_if;
-    if (term.form == TermForm::text) {
+    if (term.form == TermForm::string_template) {
       for (const TermPart& part : term.parts()) append(part.term);
     } else if (term.form == TermForm::constant && string_of(term)) {
       pieces_.back().literal += *string_of(term);
     } else if (!is_directive) {
-      lone_ = spell_(term, {});
+      lone_ = print_(term, {});
       is_lone_string_ =
           term.value.kind() == EvaluatedKind::string && term.form != TermForm::conversion;
       append_sequence(joined({"${", lone_->as_argument(), "}"}));
@@ -89,7 +89,7 @@ class TextSpeller {
   }
 
   void append_condition(const Term& term) {
-    append_sequence(joined({"%{ if ", spell_(term.part(0), {}).as_operand(), " }"}));
+    append_sequence(joined({"%{ if ", print_(term.part(0), {}).as_operand(), " }"}));
     append(term.part(1));
     if (string_of(term.part(2)) != "") {
       append_sequence("%{ else }");
@@ -101,7 +101,7 @@ class TextSpeller {
   void append_loop(const Term& loop) {
     const std::size_t head = pieces_.size() - 1;
     append_sequence({});
-    const Need need = uses_.within(loop, [&] { append(loop.part(1)); });
+    const TypeRequirements requirements = uses_.within(loop, [&] { append(loop.part(1)); });
     append_sequence("%{ endfor }");
     std::string names;
     for (const SyntaxNode child : loop.node()) {
@@ -110,7 +110,7 @@ class TextSpeller {
       names += child.text();
     }
     pieces_[head].sequence =
-        joined({"%{ for ", names, " in ", spell_(loop.part(0), need).as_operand(), " }"});
+        joined({"%{ for ", names, " in ", print_(loop.part(0), requirements).as_operand(), " }"});
   }
 
   [[nodiscard]] std::string joined_pieces(void (*escape)(std::string&, std::string_view)) const {
@@ -128,7 +128,7 @@ class TextSpeller {
 
   const Term& term_;
   NameUses& uses_;
-  SpellTerm spell_;
+  PrintTerm print_;
   std::vector<Piece> pieces_{Piece()};
   /// The last interpolated expression.
   std::optional<Code> lone_{};

@@ -14,29 +14,29 @@ inline namespace v1 {
 namespace detail {
 
 /// Reduces a reference, or the steps after another expression.
-class StepReducer {
+class TraversalReducer {
  public:
-  StepReducer(Reduction& reduction, const SyntaxNode& node)
+  TraversalReducer(Reduction& reduction, const SyntaxNode& node)
       : reduction_(reduction), node_(node), steps_(children_of(node)) {}
 
-  /// The result is not yet `settled`.
+  /// The caller must still apply `constant_folded` to the result.
   Term reduce() {
     whole_ = term_of(TermForm::reference, reduction_.reduce_operands(node_));
     if (node_.kind() == SyntaxKind::postfix) return after_expression();
     Place start;
-    const Meaning* meaning = reduction_.scope().find_iterator(node_.text());
-    if (meaning == nullptr) {
+    const NameBinding* binding = reduction_.scope().find_iterator(node_.text());
+    if (binding == nullptr) {
       const Reference reference = read_address(node_);
-      meaning = reduction_.scope().find(reference.address.text());
+      binding = reduction_.scope().find(reference.address.text());
       while (start.step < steps_.size() && steps_[start.step].end_offset() <= reference.end)
         start = after(start);
     }
-    whole_.is_safe = start.step == steps_.size();
-    if (meaning == nullptr) return reduction_.evaluated(node_, whole_);
-    whole_ = reduction_.evaluated(node_, whole_, {meaning->term.value, start.step});
-    whole_.is_affected |= meaning->term.is_affected;
-    if (meaning->replaces_name) return with_base(meaning->term, start);
-    return with_name(*meaning, start);
+    whole_.cannot_fail = start.step == steps_.size();
+    if (binding == nullptr) return reduction_.evaluated(node_, whole_);
+    whole_ = reduction_.evaluated(node_, whole_, {binding->term.value, start.step});
+    whole_.depends_on_values |= binding->term.depends_on_values;
+    if (binding->replaces_name) return with_base(binding->term, start);
+    return with_name(*binding, start);
   }
 
  private:
@@ -53,23 +53,24 @@ class StepReducer {
   }
 
   Term after_expression() {
-    whole_.form = TermForm::steps;
+    whole_.form = TermForm::traversal;
     whole_ = reduction_.evaluated(node_, whole_);
     whole_.steps_begin = steps_[1].begin_offset();
-    const Term simpler = whole_.is_affected ? with_base(whole_.part(0), {1, 1}) : whole_;
+    const Term simpler = whole_.depends_on_values ? with_base(whole_.part(0), {1, 1}) : whole_;
     return reduction_.unless_failure_is_lost(whole_, simpler, 1);
   }
 
-  Term with_name(const Meaning& meaning, Place place) {
-    whole_.binder = meaning.binder;
-    whole_.is_safe = has_attributes(meaning.term.value, place);
-    const bool has_definition = meaning.term.form != TermForm::reference || meaning.term.source;
-    // A member that no element has is as decided as a null variable.
-    if (meaning.binder != nullptr && whole_.value.is_null()) whole_.is_affected = true;
+  Term with_name(const NameBinding& binding, Place place) {
+    whole_.iterator_owner = binding.iterator_owner;
+    whole_.cannot_fail = has_attributes(binding.term.value, place);
+    const bool has_definition = binding.term.form != TermForm::reference || binding.term.source;
+    // A member that is null in every element is folded like a null variable.
+    if (binding.iterator_owner != nullptr && whole_.value.is_null())
+      whole_.depends_on_values = true;
     if (!has_definition || whole_.failure) return whole_;
-    const Term part = follow(meaning.term, place);
+    const Term part = follow(binding.term, place);
     if (place.step == steps_.size()) {
-      set_target(whole_, part);
+      set_equivalent(whole_, part);
     } else {
       note_missing_element(whole_, part, place);
     }
@@ -99,12 +100,12 @@ class StepReducer {
   /// Puts `base` in place of all that precedes `place`.
   Term with_base(const Term& base, Place place) {
     Term part = follow(base, place);
-    part.is_affected |= whole_.is_affected;
+    part.depends_on_values |= whole_.depends_on_values;
     if (place.step == steps_.size()) return part;
-    TermContent content{{{settled(part)}}};
+    TermContent content{{{constant_folded(part)}}};
     for (std::size_t i = place.part; i < whole_.parts().size(); ++i)
       content.parts.push_back(whole_.parts()[i]);
-    Term out = reduction_.at(node_, term_of(TermForm::steps, std::move(content)));
+    Term out = reduction_.at(node_, term_of(TermForm::traversal, std::move(content)));
     out.value = whole_.value;
     out.failure = whole_.failure;
     out.steps_begin = steps_[place.step].begin_offset();
@@ -131,10 +132,11 @@ class StepReducer {
   }
 
   Term follow_splat(const Term& term, Place& place) const {
-    const bool is_open = steps_[place.step].is_attribute_only() || !whole_.value.has_content();
-    if (is_open || whole_.failure || term.value.is_null()) return term;
+    const bool is_unresolved =
+        steps_[place.step].is_attribute_only() || !whole_.value.has_content();
+    if (is_unresolved || whole_.failure || term.value.is_null()) return term;
     std::optional<Term> list = list_term({{{term}}});
-    if (term.value.type().is_sequence()) list = opened(term);
+    if (term.value.type().is_sequence()) list = as_list_or_object(term);
     if (!list || !term.value.is_never_null()) return term;
     TermContent content;
     for (const TermPart& element : list->parts()) {

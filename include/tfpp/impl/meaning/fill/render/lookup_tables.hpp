@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/meaning/fill/added_locals.hpp>
-#include <tfpp/impl/meaning/fill/render/needs.hpp>
+#include <tfpp/impl/meaning/fill/render/type_requirements.hpp>
 
 #include <cstddef>
 #include <string>
@@ -15,26 +15,26 @@ namespace detail {
 
 /// A large value from which Terraform selects, as in `var.rules[count.index].port`, would be
 /// repeated for each use. It becomes a local value that is named like its variable.
-class Tables {
+class LookupTables {
  public:
   struct Table {
     std::string name;
     Term term;
-    Need need;
+    TypeRequirements requirements;
   };
 
-  explicit Tables(AddedLocals& added) : added_(added) {}
+  explicit LookupTables(AddedLocals& added) : added_(added) {}
 
   static bool is_table(const Term& term) {
     return !term.variable.empty() && term.is_compound() && term.size > 5;
   }
 
-  std::string reference_to(const Term& term, const Need& need) {
+  std::string reference_to(const Term& term, const TypeRequirements& requirements) {
     const auto [found, is_new] = indexes_.emplace(term.content.get(), all_.size());
-    if (is_new) all_.push_back({added_.reserve(std::string(term.variable)), term, need});
+    if (is_new) all_.push_back({added_.reserve(std::string(term.variable)), term, requirements});
     Table& table = all_[found->second];
-    table.need.add(need);
-    table.need.elements_only &= need.elements_only;
+    table.requirements.add(requirements);
+    table.requirements.elements_only &= requirements.elements_only;
     return "local." + table.name;
   }
 
