@@ -309,6 +309,16 @@ BOOST_AUTO_TEST_CASE(terraform_converts_an_expression_to_uneven_objects, *needs_
   }
 }
 
+BOOST_AUTO_TEST_CASE(terraform_converts_a_call_to_uneven_objects, *needs_terraform()) {
+  Document doc = native(R"(
+    variable "hosts" { type = list(object({ id = number, ports = optional(list(number)) })) }
+    output "o" { value = jsonencode(var.hosts) })");
+  fill_variables(doc, {{"hosts", expr(R"(yamldecode(file("hosts.yaml")))")}});
+  const auto outputs = TerraformJudge::outputs(
+      {{"main.tf", to_hcl(doc)}, {"hosts.yaml", "[{id: 1}, {id: 2, ports: [80]}]"}});
+  BOOST_TEST(outputs.at("o").as_string() == R"([{"id":1,"ports":null},{"id":2,"ports":[80]}])");
+}
+
 BOOST_AUTO_TEST_CASE(refuses_a_conversion_that_would_spread_a_secret) {
   Document doc = native(R"(variable "a" { type = map(object({ password = string })) }
     locals { all = { a = { password = sensitive("x") } } }

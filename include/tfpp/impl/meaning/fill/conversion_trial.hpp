@@ -19,12 +19,13 @@ class ConversionTrial {
   /// @throws Error if no form has the value that a module's input would have.
   void choose_spelling() {
     const EvaluatedType& type = variable_.constraint.type();
-    if (type.depth() <= 2 || variable_.uses.empty()) return;
+    if (type.depth() <= 2 || !may_refer_to_anything(variable_.given.node())) return;
     const EvaluatedValue given = evaluate_value(variable_.given, variables_).value;
     EvaluatedArgument converted = evaluate_spelling();
     variable_.types_nulls = !converted.ok() || hides_shape(given, TypedSpelling(type), false);
     if (variable_.types_nulls) converted = evaluate_spelling();
-    const bool spreads_secret = !variable_.is_sensitive && converted.value.marks() != given.marks();
+    const bool spreads_secret = !variable_.is_sensitive && !variable_.uses.empty() &&
+                                converted.value.marks() != given.marks();
     if (converted.ok() && !spreads_secret) return;
     variable_.reject(
         {"no expression converts the value to the variable's type as a module's input "
