@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "render/rendering.hpp"
 #include "support/linked_libraries.hpp"
+#include "support/terraform.hpp"
 
+#include <boost/json/serialize.hpp>
 #include <boost/test/unit_test.hpp>
 
 #include <string>
+#include <vector>
 
 namespace rendered_expressions_tests {
 
@@ -115,6 +118,127 @@ BOOST_AUTO_TEST_CASE(a_call_loses_the_arguments_that_do_nothing) {
   BOOST_TEST(rest_of("try(var.empty[u.v.n], element(var.empty, u.v.n), 1)") == "1");
   BOOST_TEST(rest_of("try(var.tags.Other, var.id, 1)") == "c.d.id");
   BOOST_TEST(rest_of(R"(lookup(var.tags, "Other", u.v.id))") == "u.v.id");
+}
+
+BOOST_AUTO_TEST_CASE(merge_stays_where_null_would_differ_from_an_empty_map) {
+  const std::string merge = "merge(u.v.tags, var.on ? {} : var.tags)";
+  BOOST_TEST(rest_of("jsonencode(" + merge + ")") == "jsonencode(merge({}, u.v.tags))");
+  BOOST_TEST(rest_of("{ a = " + merge + " }") == "{\n  a = merge({}, u.v.tags)\n}");
+  const auto keeps_merge = [](const std::string& use) {
+    const std::string text = rendered_hcl(R"(variable "extra" { default = {} }
+      locals { tags = merge(var.extra, u.v.tags) }
+      resource "a_b" "first" { tags = local.tags }
+      )" + use,
+                                          Object());
+    return text.find("merge(") != std::string::npos;
+  };
+  BOOST_TEST(!keeps_merge(""));
+  BOOST_TEST(keeps_merge(R"(resource "a_b" "r" { x = lookup(local.tags, "a", 1) })"));
+  BOOST_TEST(keeps_merge(R"(output "o" { value = local.tags })"));
+  BOOST_TEST(keeps_merge(R"(module "m" {
+    source = "./m"
+    tags   = local.tags
+  })"));
+}
+
+BOOST_AUTO_TEST_CASE(a_removed_part_converts_a_reference_where_that_matters) {
+  BOOST_TEST(rest_of("(var.on ? u.v.set : var.empty)[0]") == "tolist(u.v.set)[0]");
+  BOOST_TEST(rest_of("coalesce(var.on ? null : var.empty, u.v.set)[0]") == "tolist(u.v.set)[0]");
+  BOOST_TEST(rest_of("var.on ? [for s in u.v.l : s] : toset([])") == "toset([for s in u.v.l : s])");
+  BOOST_TEST(rest_of(R"(jsonencode(var.on ? u.v.port : ""))") == "jsonencode(tostring(u.v.port))");
+  BOOST_TEST(rest_of("jsonencode(var.on ? u.v.ports : var.empty)") ==
+             R"(jsonencode(true ? u.v.ports : tolist([""])))");
+  BOOST_TEST(rest_of("jsonencode(concat(sort(var.zones), u.v.ports))") ==
+             R"(jsonencode(concat(tolist(["a", "b"]), u.v.ports)))");
+}
+
+BOOST_AUTO_TEST_CASE(a_removed_part_leaves_no_trace_where_its_type_changes_nothing) {
+  for (const char* removed : {R"("")", "var.empty", "var.zones", "var.tags", "[]"})
+    BOOST_TEST(rest_of("var.on ? u.v.x : " + std::string(removed)) == "u.v.x");
+  BOOST_TEST(rest_of(R"(jsonencode(var.on ? u.v[0].arn : ""))") == "jsonencode(u.v[0].arn)");
+  BOOST_TEST(rest_of("jsonencode(concat(var.empty, u.v[*].x))") == "jsonencode(u.v[*].x)");
+  BOOST_TEST(rest_of("toset(var.on ? u.v.x : var.empty)") == "toset(u.v.x)");
+  BOOST_TEST(rest_of("[for s in (var.on ? u.v.x : var.empty) : s]") == "[for s in u.v.x : s]");
+  BOOST_TEST(rest_of("(var.on ? u.v.x : var.zones)[0]") == "u.v.x[0]");
+}
+
+BOOST_AUTO_TEST_CASE(terraform_finds_the_same_values_without_the_removed_parts,
+                     *needs_terraform()) {
+  std::string text = R"(
+    variable "on" { default = true }
+    variable "extra" { default = {} }
+    resource "terraform_data" "a" {
+      input = {
+        set = toset(["b", "a"]), ports = tolist([10, 2]), port_set = toset([10, 2]), port = 5
+        tuple = ["b", "a", "b"], names = tolist(["b", "a", "b"]), map = tomap({ a = 1 })
+        null = null, null_object = true ? null : { a = 1 }, on = true
+        rules = toset([{ port = 1, hosts = toset(["a"]) }])
+      }
+    }
+    locals {
+      a     = terraform_data.a.input
+      ports = [local.a.port]
+    }
+  )";
+  for (const char* variable :
+       {"empty list(string) []", "strings list(string) [\"a\"]", "numbers list(number) [1]",
+        "no_list list(string) null", "no_string string null", "zones set(string) []",
+        "tags map(string) {}", "rules list(object({port=string,hosts=list(string)})) []"}) {
+    const std::string words = variable;
+    const std::size_t type = words.find(' ');
+    const std::size_t value = words.rfind(' ');
+    text += "variable \"" + words.substr(0, type) +
+            "\" {\ntype =" + words.substr(type, value - type) +
+            "\ndefault =" + words.substr(value) + "\n}\n";
+  }
+  const std::vector<std::string> cases = {
+      "merge(var.extra, local.a.null)",
+      "merge(var.extra, local.a.null_object)",
+      "try((var.on ? local.a.set : var.empty)[0], 0)",
+      "try(coalesce(var.no_list, local.a.set)[0], 0)",
+      "try(coalesce(local.a.set, var.strings)[0], 0)",
+      "try((local.a.on ? local.a.set : var.empty)[0], 0)",
+      "try((local.a.on ? local.a.set : var.strings)[0], 0)",
+      "try((var.on ? toset(local.a.names) : var.empty)[0], 0)",
+      "try((var.on ? local.a.rules : var.rules)[0].hosts[0], 0)",
+      "[for k, v in (var.on ? local.a.set : var.empty) : k]",
+      "var.on ? [for s in local.a.names : s] : toset([])",
+      "var.on ? [for s in local.a.ports : s] : var.zones",
+      "join(\",\", var.on ? local.a.tuple : var.zones)",
+      "var.on ? local.a.names : var.zones",
+      "var.on ? local.a.port_set : var.empty",
+      "var.on ? local.a.ports : [\"a\"]",
+      "var.on ? local.a.map : var.tags",
+      "var.on ? local.a.rules : var.rules",
+      "var.on ? local.a.port : \"\"",
+      "var.on ? [local.a.port] : var.empty",
+      "var.on ? { a = local.a.port } : { a = \"\" }",
+      "var.on ? local.ports : var.strings",
+      "[for p in (var.on ? local.ports : var.strings) : p]",
+      "local.a.on ? local.a.port : var.no_string",
+      "coalesce(var.no_string, local.a.port)",
+      "coalesce(var.no_string, local.a.null, local.a.port)",
+      "coalesce(var.no_list, [local.a.port])",
+      "coalescelist(var.empty, local.a.ports)",
+      "concat(var.strings, local.a.ports)",
+      "concat(var.strings, var.strings, local.a.ports)",
+      "concat(var.numbers, local.a.names)",
+      "concat(var.empty, local.a.ports)",
+      "concat(var.empty, local.ports)",
+      "concat(var.on ? [] : [], local.a.ports, local.a.names)",
+  };
+  for (std::size_t i = 0; i < cases.size(); ++i) {
+    const std::string name = "c" + std::to_string(i);
+    text += "locals {\n" + name + " = " + cases[i] + "\n}\n";
+    text += "output \"" + name + "\" { value = local." + name + " }\n";
+  }
+  const auto expected = TerraformJudge::outputs({{"main.tf", text}});
+  const auto actual = TerraformJudge::outputs({{"main.tf", rendered_hcl(text, Object())}});
+  for (std::size_t i = 0; i < cases.size(); ++i) {
+    const std::string name = "c" + std::to_string(i);
+    BOOST_TEST_INFO(cases[i]);
+    BOOST_TEST(serialize(actual.at(name)) == serialize(expected.at(name)));
+  }
 }
 
 BOOST_AUTO_TEST_CASE(what_only_terraform_can_decide_stays) {

@@ -95,6 +95,16 @@ class TypedSpelling {
     return "to" + name.substr(0, name.find(' '));
   }
 
+  /// Returns a short value that has the whole type.
+  [[nodiscard]] Value sample() const {
+    if (type_.is(EvaluatedKind::string)) return "";
+    if (type_.is_primitive() || type_.is_dynamic()) return cast(nullptr);
+    Parts parts{type_.is_sequence()};
+    for (std::size_t i = 0; i < part_count(); ++i)
+      parts.named.emplace_back(part_name(i), part(i).sample());
+    return cast(parts);
+  }
+
  private:
   /// A list, whose names are ignored, or an object.
   struct Parts {
@@ -205,15 +215,6 @@ class TypedSpelling {
   /// No function gives null or an empty collection its whole type, but a conditional does.
   [[nodiscard]] Value like_sample(const ValueView& empty) const {
     return expr(joined({"true ? ", to_native(empty), " : ", to_native(sample())}));
-  }
-
-  [[nodiscard]] Value sample() const {
-    if (type_.is(EvaluatedKind::string)) return "";
-    if (type_.is_primitive() || type_.is_dynamic()) return cast(nullptr);
-    Parts parts{type_.is_sequence()};
-    for (std::size_t i = 0; i < part_count(); ++i)
-      parts.named.emplace_back(part_name(i), part(i).sample());
-    return cast(parts);
   }
 
   EvaluatedType type_;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/meaning/fill/render/term_conversion.hpp>
+#include <tfpp/impl/meaning/fill/render/removed_types.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -142,10 +143,24 @@ class CallReducer {
 
   [[nodiscard]] std::optional<Term> first_present() const {
     for (const TermPart& part : arguments_) {
-      if (is_present(part.term)) return part.term;
+      if (is_present(part.term)) return with_types_of_removed(part.term, {});
       if (!is_ignored(part.term)) break;
     }
     return std::nullopt;
+  }
+
+  /// Lets the arguments of `coalesce` convert `term`, unless one of `kept` has their type.
+  [[nodiscard]] Term with_types_of_removed(Term term, const std::vector<TermPart>& kept) const {
+    if (name_ != "coalesce") return term;
+    std::vector<EvaluatedType> seen{term.value.type()};
+    for (const TermPart& part : kept) seen.push_back(part.term.value.type());
+    for (const TermPart& part : arguments_) {
+      const EvaluatedType& type = part.term.value.type();
+      if (std::find(seen.begin(), seen.end(), type) != seen.end()) continue;
+      seen.push_back(type);
+      term = unified_with(term, type);
+    }
+    return term;
   }
 
   std::optional<Term> looked_up() {
@@ -215,6 +230,7 @@ class CallReducer {
   static bool may_be_null_object(const Term& term) {
     if (is_never_null(term)) return false;
     if (term.value.kind() == EvaluatedKind::object) return true;
+    if (term.form == TermForm::unification) return may_be_null_object(term.part(0));
     if (term.equivalent) return may_be_null_object(*term.equivalent);
     if (term.form != TermForm::operation && term.form != TermForm::call) return false;
     // A null branch takes the type of the other, which may be written as an object.
@@ -246,6 +262,12 @@ class CallReducer {
       return with_arguments(std::move(kept));
     }
     if (kept.empty() || (kept.size() == arguments_.size() && !call_.node().expands())) return call_;
+    // The call passes the type of one argument on to the others.
+    const auto unknown = std::find_if(kept.begin(), kept.end(), [](const TermPart& part) {
+      return !part.term.value.has_known_type() && !has_only_strings(part.term);
+    });
+    Term& converted = unknown == kept.end() ? kept.front().term : unknown->term;
+    converted = with_types_of_removed(converted, kept);
     return with_arguments(std::move(kept));
   }
 

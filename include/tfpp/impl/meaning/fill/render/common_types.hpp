@@ -29,6 +29,17 @@ inline void append_part_types(std::vector<EvaluatedType>& out, const EvaluatedTy
   for (const EvaluatedType::Attribute& attribute : type.attributes()) out.push_back(attribute.type);
 }
 
+/// Returns whether `type` or one of its parts, at any depth, is of this kind.
+inline bool contains_kind(const EvaluatedType& type, EvaluatedKind kind) {
+  if (type.is(kind)) return true;
+  if (type.depth() == 1) return false;
+  std::vector<EvaluatedType> parts;
+  append_part_types(parts, type);
+  for (const EvaluatedType& part : parts)
+    if (contains_kind(part, kind)) return true;
+  return false;
+}
+
 /// Returns whether giving values of these types a common one may change more than the names of
 /// their types, as it does for `1` and `"a"`. Unknown types do not count.
 inline bool unifying_changes_values(const std::vector<EvaluatedType>& types) {

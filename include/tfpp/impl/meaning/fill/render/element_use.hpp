@@ -21,7 +21,9 @@ class ElementUse {
   void add(const SyntaxNode& reference, const TypeRequirements& requirements) {
     all_.add(requirements);
     const std::vector<SyntaxNode> steps = children_of(reference);
-    if (!steps.empty() && steps[0].text() == "key") return;
+    const bool is_key = !steps.empty() && steps[0].text() == "key";
+    reads_key_ |= is_key || steps.empty() || steps[0].text() != "value";
+    if (is_key) return;
     if (steps.size() >= 2 && steps[1].kind() == SyntaxKind::attribute) {
       attributes_[std::string(steps[1].text())].add(requirements);
     } else {
@@ -29,7 +31,14 @@ class ElementUse {
     }
   }
 
-  [[nodiscard]] TypeRequirements of_collection() const { return all_.of_collection(); }
+  /// Returns the requirements for the collection of a block.
+  [[nodiscard]] TypeRequirements of_collection() const { return of_collection(reads_key_); }
+
+  [[nodiscard]] TypeRequirements of_collection(bool reads_key) const {
+    TypeRequirements requirements = all_.of_collection();
+    requirements.takes_set_for_list = !reads_key && !all_.set_conversion;
+    return requirements;
+  }
 
   /// Removes the optional attributes that were not given and that the block never reads from its
   /// `for_each`. Returns the type requirements for that collection.
@@ -73,6 +82,7 @@ class ElementUse {
   TypeRequirements all_{};
   std::unordered_map<std::string, TypeRequirements> attributes_{};
   bool is_whole_ = false;
+  bool reads_key_ = false;
 };
 
 }  // namespace detail

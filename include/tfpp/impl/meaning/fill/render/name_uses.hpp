@@ -38,8 +38,9 @@ class NameUses {
       if (child.kind() == SyntaxKind::name) enter(child.text(), loop.source->id_of(loop.node()));
     print_body();
     const ElementUse element = leave();
+    const bool has_key = iterators_.size() > outside;
     iterators_.resize(outside);
-    return element.of_collection();
+    return element.of_collection(has_key);
   }
 
   /// @throws Error if the reference has moved into the scope of another iterator of its name.
@@ -48,7 +49,7 @@ class NameUses {
     if (reference.value.type().is_primitive() && reference.value.is_never_null())
       requirements = {requirements.string_conversion};
     for (const SyntaxNode step : node)
-      if (step.kind() != SyntaxKind::attribute) requirements.set_conversion = true;
+      if (step.kind() != SyntaxKind::attribute) requirements.add({.set_conversion = true});
     for (std::size_t i = iterators_.size(); i != 0; --i) {
       KeptIterator& iterator = iterators_[i - 1];
       if (iterator.name != node.text()) continue;
@@ -57,7 +58,7 @@ class NameUses {
       fail({"the iterator ", iterator.name, " would capture ", read_address(node).address.text(),
             "; rename the iterator, or pass the reference through a local value"});
     }
-    if (node.text() == "local") locals_[read_address(node).address.name].add(requirements);
+    if (node.text() == "local") note_local(node, requirements);
   }
 
   /// Returns null if no printed term uses the local value.
@@ -72,6 +73,13 @@ class NameUses {
     const void* iterator_owner;
     ElementUse use{};
   };
+
+  void note_local(const SyntaxNode& node, TypeRequirements requirements) {
+    const Reference reference = read_address(node);
+    requirements.elements_only = false;
+    if (reference.end != node.end_offset()) requirements = requirements.of_part();
+    locals_.try_emplace(reference.address.name, requirements).first->second.add(requirements);
+  }
 
   std::vector<KeptIterator> iterators_{};
   std::unordered_map<std::string, TypeRequirements> locals_{};

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/meaning/evaluate/unify.hpp>
-#include <tfpp/impl/meaning/fill/render/term_conversion.hpp>
+#include <tfpp/impl/meaning/fill/render/removed_types.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -14,9 +14,10 @@ namespace detail {
 
 /// Gives a branch the type that it has in common with the other. Returns nothing if that type is
 /// unknown.
-/// @param result the value of the whole conditional
 inline std::optional<Term> with_common_type(const Term& chosen, const Term& other,
-                                            const EvaluatedValue& result) {
+                                            const Term& conditional) {
+  const EvaluatedValue& result = conditional.value;
+  const bool is_directive = conditional.node().kind() == SyntaxKind::template_if;
   const bool are_types_known = chosen.value.has_known_type() && other.value.has_known_type();
   if (result.has_known_type() && (are_types_known || result.is_wholly_known()))
     return converted_term(chosen, result.type());
@@ -30,8 +31,9 @@ inline std::optional<Term> with_common_type(const Term& chosen, const Term& othe
     if (other.value.kind() != EvaluatedKind::set) return chosen;
     return converted_term(chosen, other.value.type());
   }
-  const bool is_set_next_to_tuple = type.is(EvaluatedKind::set) && is_empty_collection(other.value);
-  if (is_set_next_to_tuple || !unifying_changes_values({type, other.value.type()})) return chosen;
+  const bool is_set_next_to_empty = type.is(EvaluatedKind::set) && is_empty_collection(other.value);
+  if (is_set_next_to_empty || !unifying_changes_values({type, other.value.type()}))
+    return is_directive ? chosen : unified_with(chosen, other.value.type());
   if (result.has_known_type()) return converted_term(chosen, result.type());
   return std::nullopt;
 }
@@ -48,7 +50,7 @@ inline Term reduced_conditional(const Term& whole) {
   const Term& other = *truth ? no : yes;
   if (chosen.failure || (whole.failure && other.failure)) return mark_dependent_and_fold(chosen);
   if (whole.failure) return whole;
-  const std::optional<Term> branch = with_common_type(chosen, other, whole.value);
+  const std::optional<Term> branch = with_common_type(chosen, other, whole);
   if (!branch) return whole;
   return with_marks(mark_dependent_and_fold(*branch), whole.value.marks());
 }

@@ -41,6 +41,9 @@ enum class TermForm : std::uint8_t {
   string_template,
   /// One part, which Terraform must convert to another type.
   conversion,
+  /// One part of unknown type, which Terraform must give the type that it has in common with a
+  /// removed operand.
+  unification,
 };
 
 struct TermComment {
@@ -135,6 +138,7 @@ struct TermContent {
   std::string function{};
   /// For a call that had arguments removed, the call with all of them.
   std::shared_ptr<const Term> original_call{};
+  /// The wanted type of a `conversion`, or the removed type of a `unification`.
   std::optional<TypedSpelling> conversion{};
 };
 
@@ -247,6 +251,7 @@ inline bool is_empty_collection(const EvaluatedValue& value) {
 
 inline bool is_never_null(const Term& term) {
   if (term.value.is_never_null() || term.is_compound() || term.form == TermForm::loop) return true;
+  if (term.form == TermForm::unification) return is_never_null(term.part(0));
   if (term.form == TermForm::call)
     return grammar::has_word("coalesce concat flatten merge zipmap", term.content->function);
   if (term.form != TermForm::reference) return false;

@@ -5,6 +5,7 @@
 #include <tfpp/impl/meaning/fill/render/conversion_printer.hpp>
 #include <tfpp/impl/meaning/fill/render/lookup_tables.hpp>
 #include <tfpp/impl/meaning/fill/render/string_template_printer.hpp>
+#include <tfpp/impl/meaning/fill/render/unification_printer.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -67,6 +68,10 @@ class TermPrinter {
         return compound(term, requirements);
       case TermForm::string_template:
         return template_text(term, requirements);
+      case TermForm::unification: {
+        const UnificationPrinter unification(term, requirements);
+        return unification.around(print(term.part(0), unification.inner_requirements()));
+      }
       case TermForm::conversion:
         break;
     }
@@ -172,8 +177,7 @@ class TermPrinter {
   Code call(const Term& term, const TypeRequirements& requirements) {
     const std::string& name = term.content->function;
     if (term.content->original_call) {
-      // An argument that adds no value may still add to the type.
-      if (requirements.exact_type && (name == "merge" || name == "concat"))
+      if (needs_removed_arguments(term, requirements))
         return call(*term.content->original_call, requirements);
       if (equals_its_argument(term, requirements)) return print(term.part(0), requirements);
     }
@@ -182,6 +186,7 @@ class TermPrinter {
     std::vector<std::string> items;
     items.reserve(codes.size());
     for (const Code& code : codes) items.push_back(code.as_argument());
+    if (needs_empty_object(term, requirements)) items.front().insert(0, "{}, ");
     const BracketLayout layout(*term.content, items, '(', ')');
     if (layout.has_comments() || (has_line_for_each_argument(term) && layout.is_long()))
       return {name + layout.on_lines()};
@@ -216,6 +221,16 @@ class TermPrinter {
     return {added_.pattern(expr(code.as_operand()))};
   }
 
+  /// An argument that adds no value may still add to the type.
+  static bool needs_removed_arguments(const Term& call, const TypeRequirements& requirements) {
+    const std::string& name = call.content->function;
+    if (name != "concat") return name == "merge" && requirements.exact_type;
+    const Term& original = *call.content->original_call;
+    if (requirements.exact_type || concat_needs_list_types(original, requirements)) return true;
+    // An empty tuple keeps the other arguments from converting each other.
+    return requirements.string_conversion && may_unify_lists(call) && !may_unify_lists(original);
+  }
+
   /// Returns whether a call that has only one argument left can be replaced by that argument.
   [[nodiscard]] bool equals_its_argument(const Term& call,
                                          const TypeRequirements& requirements) const {
@@ -224,12 +239,23 @@ class TermPrinter {
     const Term& argument = call.part(0);
     // These fail for null, which only `try` and `can` make use of.
     if (name != "merge") return !is_in_try_ || (name == "concat" && is_never_null(argument));
-    // `merge` makes an empty object of null, which variables and their elements often are.
-    if (is_never_null(argument)) return true;
-    const bool is_from_block = argument.form == TermForm::reference &&
-                               argument.iterator_owner == nullptr &&
-                               argument.node().text() != "var";
-    return !requirements.elements_only && (is_from_block || argument.form == TermForm::conversion);
+    // `merge` makes an empty object of null, and a provider takes either for no elements.
+    return is_never_null(argument) ||
+           (requirements.is_provider_argument && is_rarely_null(argument));
+  }
+
+  /// Variables and their elements often are null.
+  static bool is_rarely_null(const Term& term) {
+    if (term.form == TermForm::unification) return is_rarely_null(term.part(0));
+    if (term.form != TermForm::reference) return term.form == TermForm::conversion;
+    return term.iterator_owner == nullptr && term.node().text() != "var";
+  }
+
+  /// Terraform crashes if the only argument of `merge` is a null object, as an attribute may be.
+  static bool needs_empty_object(const Term& call, const TypeRequirements& requirements) {
+    if (!call.content->original_call || call.content->function != "merge") return false;
+    return call.parts().size() == 1 && !requirements.elements_only &&
+           call.part(0).value.type().is_dynamic() && is_rarely_null(call.part(0));
   }
 
   /// The line breaks around the old argument would not suit the new one.

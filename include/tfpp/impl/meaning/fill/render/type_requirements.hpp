@@ -3,7 +3,7 @@
 
 #include <tfpp/impl/language/grammar/function_table.hpp>
 #include <tfpp/impl/meaning/fill/render/common_types.hpp>
-#include <tfpp/impl/meaning/fill/render/term.hpp>
+#include <tfpp/impl/meaning/fill/render/term_types.hpp>
 
 #include <cstddef>
 #include <string_view>
@@ -29,6 +29,10 @@ struct TypeRequirements {
   bool unified_with_others = false;
   /// Whether only the elements are used, so the flags above apply to them. The term is not null.
   bool elements_only = false;
+  /// Whether a set will do for a list, because nothing indexes the term or reads its keys.
+  bool takes_set_for_list = false;
+  /// Whether the term is the whole value of an argument that a provider converts to its own type.
+  bool is_provider_argument = false;
 
   static constexpr TypeRequirements for_encoding() {
     return {.string_conversion = true, .set_conversion = true};
@@ -54,12 +58,18 @@ struct TypeRequirements {
     return {string_conversion, true, common_element_type, exact_type, unified_with_others, true};
   }
 
+  [[nodiscard]] constexpr bool tells_list_from_set() const {
+    return set_conversion && !takes_set_for_list;
+  }
+
   constexpr void add(const TypeRequirements& other) {
+    takes_set_for_list = !tells_list_from_set() && !other.tells_list_from_set();
     string_conversion |= other.string_conversion;
     set_conversion |= other.set_conversion;
     common_element_type |= other.common_element_type;
     exact_type |= other.exact_type;
     unified_with_others |= other.unified_with_others;
+    is_provider_argument &= other.is_provider_argument;
   }
 };
 
@@ -88,7 +98,63 @@ inline TypeRequirements argument_requirements(const ValuePlace& place, const Ter
   const TypeNeed level = need_of_provider(place);
   if (level == TypeNeed::exact) return TypeRequirements::all();
   if (level == TypeNeed::data) return TypeRequirements::for_encoding();
-  return {};
+  return {.is_provider_argument = true};
+}
+
+inline bool may_gain_strings(const Term& term, const EvaluatedType& other,
+                             const TypeRequirements& requirements) {
+  return (requirements.string_conversion || requirements.exact_type) &&
+         contains_kind(other, EvaluatedKind::string) && !has_only_strings(term);
+}
+
+/// Returns whether it may affect the surrounding expression that Terraform gives `term`, whose type
+/// is unknown, the type that it has in common with `other`.
+inline bool unifying_is_visible(const Term& term, const EvaluatedType& other,
+                                const TypeRequirements& requirements) {
+  if (may_gain_strings(term, other, requirements)) return true;
+  if (other.is(EvaluatedKind::set) && may_be_tuple(term))
+    return !requirements.is_provider_argument || kind_of(term) == EvaluatedKind::tuple;
+  if (requirements.exact_type && other.is_collection()) return kind_of(term) != other.kind();
+  if (!requirements.tells_list_from_set()) return false;
+  if (other.is(EvaluatedKind::list) && may_be_set(term)) return true;
+  if (other.depth() <= 2) return false;
+  std::vector<EvaluatedType> parts;
+  append_part_types(parts, other);
+  for (const EvaluatedType& part : parts)
+    if (contains_kind(part, EvaluatedKind::list) || contains_kind(part, EvaluatedKind::set))
+      return !has_only_strings(term);
+  return false;
+}
+
+/// Returns whether `term` converts `other` only if it is written with its type. A literal is no
+/// list, and null or an empty collection shows no type at all.
+inline bool needs_type_to_convert(const Term& term, const Term& other,
+                                  const TypeRequirements& outer) {
+  const EvaluatedValue& value = term.value;
+  if (!value.has_known_type() || other.failure || !other.value.type().is_dynamic()) return false;
+  const bool is_list_next_to_set = value.kind() == EvaluatedKind::list && may_be_set(other);
+  if (!is_list_next_to_set && !value.is_null() && !is_empty_collection(value)) return false;
+  return unifying_is_visible(other, value.type(), outer);
+}
+
+/// Returns whether `concat` may convert elements of unknown type. It does so only if all its
+/// arguments are lists.
+inline bool may_unify_lists(const Term& concat) {
+  for (const TermPart& part : concat.parts())
+    if (kind_of(part.term) == EvaluatedKind::tuple) return false;
+  return concat.parts().size() > 1 && !concat.value.has_known_type() && !has_only_strings(concat);
+}
+
+/// Returns whether a call of `concat` has a list that takes part in that conversion, but would not
+/// as a literal.
+inline bool concat_needs_list_types(const Term& concat, const TypeRequirements& outer) {
+  if (!outer.string_conversion || !may_unify_lists(concat)) return false;
+  for (const TermPart& part : concat.parts()) {
+    const EvaluatedValue& list = part.term.value;
+    if (list.kind() != EvaluatedKind::list) continue;
+    if (list.size() != 0 || contains_kind(list.type(), EvaluatedKind::string)) return true;
+  }
+  return false;
 }
 
 inline std::vector<EvaluatedType> types_of_parts(const Term& term, std::size_t first = 0) {
@@ -125,6 +191,8 @@ inline TypeRequirements operand_requirements(const Term& operation, std::size_t 
   if (node.kind() != SyntaxKind::conditional || i == 0) return {};
   const EvaluatedValue& other = operation.part(3 - i).value;
   if (other.is_null() && other.type().is_dynamic()) return outer.of_part();
+  if (needs_type_to_convert(operation.part(i), operation.part(3 - i), outer))
+    return TypeRequirements::all();
   // An empty tuple takes any element type.
   if (is_empty_collection(other) && other.type().depth() == 1)
     return requirements_to_unify({}, outer);
@@ -135,9 +203,10 @@ inline TypeRequirements operand_requirements(const Term& operation, std::size_t 
 class CallRequirements {
  public:
   CallRequirements(const Term& call, const TypeRequirements& outer)
-      : call_(call),
-        function_(find_function(call.content->function)),
-        untyped_(of_untyped(outer)) {}
+      : call_(call), function_(find_function(call.content->function)), untyped_(of_untyped(outer)) {
+    if (is("contains jsonencode setintersection setsubtract setunion toset yamlencode"))
+      untyped_.takes_set_for_list = true;
+  }
 
   [[nodiscard]] TypeRequirements of(std::size_t i) const {
     // A provider's function converts its arguments as a resource does.
@@ -166,6 +235,8 @@ class CallRequirements {
     if (is("ephemeralasnull nonsensitive sensitive try")) return outer;
     if (is("contains index") && call_.parts().size() == 2)
       return requirements_to_compare(any_element_of(call_.part(0).value), call_.part(1).value);
+    if (is("coalesce") && coalesce_needs_types(outer)) return TypeRequirements::all();
+    if (is("concat") && concat_needs_list_types(call_, outer)) return TypeRequirements::all();
     if (is("chunklist coalesce tolist tomap"))
       return requirements_to_unify(types_of_parts(call_), outer);
     if (is("distinct setintersection setproduct setsubtract setunion toset"))
@@ -176,6 +247,16 @@ class CallRequirements {
     if (is("coalescelist concat element flatten keys lookup merge one reverse slice values zipmap"))
       return of_forwarded_elements(outer);
     return TypeRequirements::all();
+  }
+
+  [[nodiscard]] bool coalesce_needs_types(const TypeRequirements& outer) const {
+    for (const TermPart& unknown : call_.parts()) {
+      if (!unknown.term.value.type().is_dynamic() || has_only_strings(unknown.term)) continue;
+      for (const TermPart& part : call_.parts())
+        if (needs_type_to_convert(part.term, unknown.term, outer)) return true;
+      break;
+    }
+    return false;
   }
 
   [[nodiscard]] TypeRequirements of_forwarded_elements(const TypeRequirements& outer) const {
