@@ -93,9 +93,11 @@
 #include <tfpp/impl/language/syntax/address/traversal.ipp>
 #include <tfpp/impl/meaning/compare/body_parts.ipp>
 #include <tfpp/impl/meaning/compare/change.ipp>
+#include <tfpp/impl/meaning/compare/change_listener.ipp>
 #include <tfpp/impl/meaning/compare/compare.ipp>
 #include <tfpp/impl/meaning/compare/diff.ipp>
 #include <tfpp/impl/meaning/compare/difference_recorder.ipp>
+#include <tfpp/impl/meaning/compare/secret_changes.ipp>
 #include <tfpp/impl/meaning/edit/block_pattern.ipp>
 #include <tfpp/impl/meaning/edit/comments.ipp>
 #include <tfpp/impl/meaning/edit/deep_merge.ipp>

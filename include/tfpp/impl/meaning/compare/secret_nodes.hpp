@@ -21,6 +21,8 @@ struct SecretNodes {
   std::set<NodeRef> with_password{};
   /// The addresses of the blocks that have such a comment. The empty one stands for the file.
   std::set<std::string> commented{};
+  /// The lines of those comments.
+  std::set<std::string> comment_lines{};
   /// The secret literals and objects inside expressions. `no_node` stands for a whole node.
   std::set<std::pair<NodeRef, SyntaxIndex>> pieces{};
 
@@ -36,12 +38,6 @@ struct SecretNodes {
   [[nodiscard]] bool has_pieces_in(NodeRef node) const {
     const auto next = pieces.lower_bound({node, no_node});
     return next != pieces.end() && next->first == node;
-  }
-  /// Returns whether `byte` lies in the nearest of `nodes` that starts before it.
-  [[nodiscard]] bool have_byte(const char* byte) const {
-    const NodeRef inner(NodeBytes{byte});
-    auto after = nodes.upper_bound(inner);
-    return after != nodes.begin() && (--after)->contains(inner);
   }
   /// Returns whether `node` is one of `nodes`, or has one inside it. Logarithmic.
   [[nodiscard]] bool are_in(NodeRef node) const {

@@ -4,6 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/impl/base/text/trim.hpp>
+#include <tfpp/impl/document/model/comment_lines.hpp>
 #include <tfpp/impl/document/model/generated_content.hpp>
 #include <tfpp/impl/language/grammar/provider_habits.hpp>
 #include <tfpp/impl/language/syntax/parser.hpp>
@@ -120,7 +121,7 @@ class Secrets {
     }
     for (const Candidate& one : candidates) {
       if (!one.is_comment || (!found.nodes.contains(one.node) && !found.are_in(one.body))) continue;
-      found.nodes.insert(one.node);
+      add_secret_comment(one.node, found);
       found.commented.insert(one.block ? BlockView(one.block).address() : std::string());
     }
     return found;
@@ -153,6 +154,20 @@ class Secrets {
  private:
   using Part = SecretGraph::Part;
   using Role = SecretGraph::Role;
+
+  static void add_secret_comment(NodeRef comment, SecretNodes& found) {
+    found.nodes.insert(comment);
+    CommentLines lines;
+    if (comment.as_comment()) {
+      lines.add_item(comment.as_comment());
+    } else {
+      lines.add_value(comment.as_value());
+    }
+    for (const CommentLines::Line& line : lines.lines()) {
+      if (line.value) found.nodes.insert(line.value);
+      if (!line.text.empty()) found.comment_lines.emplace(line.text);
+    }
+  }
 
   void start_block(BlockRef block, const SecretExpressions::TemplateTest* is_secret_template) {
     block_ = body_ = block;

@@ -54,8 +54,8 @@ class ReportedNodes {
 
   /// Returns whether a line belongs to a secret comment.
   [[nodiscard]] bool is_secret(const CommentLines::Line& line) const {
-    if (line.value) return secret_.are_in(line.value) || secret_.have_byte(line.value.first_byte());
-    return !line.text.empty() && secret_.have_byte(line.text.data());
+    if (line.value) return secret_.are_in(line.value);
+    return secret_.comment_lines.contains(std::string(line.text));
   }
 
  private:
