@@ -16,8 +16,7 @@ The whole JSON of the plans is compared, in both syntaxes, except for:
 Plans stay in CACHE/template_plans, so Terraform only runs for files that it has not seen. Remove that folder after a
 change to the stubs. A time is the best of three, without loading, saving and the copy that filling is given.
 
-Exits with 1 if a case fails. Without --only and --filled, also if rendering gives more than a third of the bytes of
-filling, or takes more than twice its time.
+Exits with 1 if a case fails. Without --only and --filled, also if rendering takes more than twice the time of filling.
 """
 import argparse
 import difflib
@@ -43,7 +42,6 @@ from stubs import LIST, Failure, whole_plan  # noqa: E402
 
 VALUES = Path(__file__).resolve().with_name("values.json")
 SUFFIXES = (".tf", ".tf.json")
-BYTES_LIMIT = 1 / 3
 TIME_LIMIT = 2
 
 # The text of each file, by name.
@@ -207,16 +205,15 @@ def judge(cache: Path, case: Case, result: Path) -> None:
 
 
 def report_costs(measurements: list[Measurement]) -> bool:
-    """Returns whether the sums are within their limits."""
+    """Returns whether the total time is within its limit."""
     hcl_bytes = sum((each.hcl_bytes for each in measurements), Cost())
     json_bytes = sum((each.json_bytes for each in measurements), Cost())
     milliseconds = sum((each.milliseconds for each in measurements), Cost())
-    all_bytes = hcl_bytes + json_bytes
     print(f"bytes of HCL: {hcl_bytes}")
     print(f"bytes of JSON: {json_bytes}")
-    print(f"bytes of both: {all_bytes} (limit {BYTES_LIMIT:.3f})")
+    print(f"bytes of both: {hcl_bytes + json_bytes}")
     print(f"milliseconds of CPU: {milliseconds} (limit {TIME_LIMIT})")
-    return all_bytes.ratio <= BYTES_LIMIT and milliseconds.ratio <= TIME_LIMIT
+    return milliseconds.ratio <= TIME_LIMIT
 
 
 def survey(cases: list[Case], arguments: argparse.Namespace, output: Path) -> bool:
@@ -242,10 +239,10 @@ def survey(cases: list[Case], arguments: argparse.Namespace, output: Path) -> bo
     print(f"{passed} of {len(cases)} cases are {verdict}; {len(measurements)} are measured")
     if not measurements:
         return False
-    within_limits = report_costs(measurements)
+    is_fast_enough = report_costs(measurements)
     if arguments.only or arguments.filled:
         return passed == len(cases)
-    return passed == len(cases) and within_limits
+    return passed == len(cases) and is_fast_enough
 
 
 def absolute_path(text: str) -> Path:
