@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/document.hpp>
+#include <tfpp/edit/rename_options.hpp>
 
 /// Renders a template: a Terraform file whose variables are the placeholders, and whose own
 /// conditions and loops are the logic.
@@ -35,6 +36,23 @@ inline namespace v1 {
 ///   literal for a sensitive or ephemeral variable, or a reference that a loop would capture. The
 ///   document is then unchanged.
 void fill_variables(Document& document, const ValueView& values);
+
+/// Removes each `count = 1` from `document`, and updates the references to those blocks so that
+/// they keep their values. Other documents are not updated. Takes linear time.
+///
+///     remove_single_counts(doc);
+///     // aws_eip.a[0].id        becomes  aws_eip.a.id
+///     // aws_eip.a[*].id        becomes  [aws_eip.a.id]
+///     // "web-${count.index}"   becomes  "web-0"
+///
+/// Terraform moves a resource from `a[0]` to `a` by itself, unless a `moved` block names it. Such a
+/// resource therefore gets a `moved` block for this change. If the call throws, the document is
+/// unchanged.
+///
+/// @param options Terraform destroys the objects of a module call whose address changes, so a
+///   module call keeps its `count` by default. With `.moved = true`, it loses its `count` and gets
+///   a `moved` block.
+void remove_single_counts(Document& document, const RenameOptions& options = {});
 
 }  // namespace v1
 }  // namespace tfpp

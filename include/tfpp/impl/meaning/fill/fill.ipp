@@ -7,6 +7,7 @@
 #include <tfpp/impl/meaning/fill/block_filler.hpp>
 #include <tfpp/impl/meaning/fill/conversion_trial.hpp>
 #include <tfpp/impl/meaning/fill/render/template_renderer.hpp>
+#include <tfpp/impl/meaning/fill/single_counts.hpp>
 
 #include <cstdint>
 #include <string_view>
@@ -51,6 +52,10 @@ TFPP_INLINE void fill_variables(Document& document, const ValueView& values) {
         return Fate::rewritten;
       });
   added.add_to(document);
+}
+
+TFPP_INLINE void remove_single_counts(Document& document, const RenameOptions& options) {
+  detail::SingleCountRemover(document, options).run();
 }
 
 }  // namespace v1

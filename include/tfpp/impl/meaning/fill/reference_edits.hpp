@@ -34,6 +34,13 @@ class ReferenceEdits {
     edits_.push_back(std::move(edit));
   }
 
+  /// Like `replace`, but inserts `source` as it is.
+  void replace_source(std::size_t begin, std::size_t end, std::string source) {
+    edits_.push_back({begin, end, std::move(source)});
+  }
+
+  [[nodiscard]] std::string source() const { return edited(nullptr); }
+
   [[nodiscard]] Value result() const {
     const std::string text = edited(nullptr);
     const ParsedSyntax parsed = parse_as(role_, text);

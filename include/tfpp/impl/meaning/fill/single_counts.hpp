@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/blocks/changes.hpp>
+#include <tfpp/edit/rename_options.hpp>
+#include <tfpp/impl/document/tape/content_key.hpp>
+#include <tfpp/impl/document/view/block_walk.hpp>
+#include <tfpp/impl/meaning/edit/document_editor.hpp>
+#include <tfpp/impl/meaning/fill/replaced_values.hpp>
+#include <tfpp/impl/meaning/fill/single_count_expression.hpp>
+#include <tfpp/impl/meaning/fill/single_count_moves.hpp>
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <unordered_set>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Implements `remove_single_counts`.
+class SingleCountRemover {
+ public:
+  SingleCountRemover(Document& document, const RenameOptions& options)
+      : document_(document), options_(options) {}
+
+  void run() {
+    MovesByBlock moves(document_);
+    for (const BlockTree::Entry& entry : document_.tree().entries()) {
+      const BlockRef block = block_of(document_, entry);
+      if (!has_single_count(block)) continue;
+      if (block.row() == grammar::module_block && !options_.moved) continue;
+      if (const std::optional<Address> address = BlockAddress::of(block).reference())
+        choose(block, address->text(), moves.of(address->text()));
+    }
+    if (addresses_.empty()) return;
+    Checkpoint::change_or_restore(document_, [this](const Watch&) {
+      DocumentEditor(document_).rebuild(
+          [this](BlockRef block, std::uint32_t, Tape& tape) { return rewrite(block, tape); });
+      document_.add(new_moves_);
+    });
+  }
+
+ private:
+  using Fate = DocumentEditor::Fate;
+
+  static bool has_single_count(BlockRef block) {
+    if (grammar::find_argument(block.row(), "count") == nullptr) return false;
+    const ValueRef count = block.items().value("count");
+    if (!count || block.items().argument("for_each")) return false;
+    if (count.tag() == Tag::number) return without_final_zeros(count.text()) == "1";
+    if (!count.is_text() && !count.is_expression()) return false;
+    const TextRole role = role_of(count, grammar::Reading::expression, /*is_key=*/false);
+    if (role == TextRole::data) return count.text() == "1";
+    const ParsedSyntax parsed = parse_as(role, count.text());
+    return parsed.ok() && parsed.tree().root().text() == "1";
+  }
+
+  /// Plans to remove the `count` of `block`, and to keep its objects.
+  void choose(BlockRef block, const std::string& address, const EarlierMoves& moves) {
+    if (moves.needs_count) return;
+    addresses_.insert(address);
+    blocks_.insert(block);
+    const bool is_module = block.row() == grammar::module_block;
+    if (!is_module && block.row() != grammar::resource_block) return;
+    dropped_moves_.insert(moves.adding_index.begin(), moves.adding_index.end());
+    if (moves.removes_index || (!is_module && !moves.is_named)) return;
+    const std::string instance = address + "[0]";
+    for (const BlockRef move : moves.from_other_instance) new_targets_.emplace(move, instance);
+    new_moves_.emplace_back(instance, address, options_.where);
+  }
+
+  Fate rewrite(BlockRef block, Tape& tape) const {
+    if (block.row() == grammar::moved_block) return rewrite_move(block, tape);
+    const bool is_single = blocks_.contains(block);
+    ReplacedValues values;
+    bool has_changed = is_single;
+    walk_block(block, [&](const ValuePosition& at) {
+      const std::optional<Value> value = updated(at, is_single);
+      if (!value) return;
+      values.replace(at.value.node(), {*value});
+      has_changed = true;
+    });
+    if (!has_changed) return Fate::kept;
+    Tape copy;
+    values.copy(copy, block);
+    BodyStore result = BodyStore::copy_of(copy.cursor<BlockRef>());
+    if (is_single) result.erase("count");
+    tape.append(result.node());
+    return Fate::rewritten;
+  }
+
+  /// The addresses in a move describe earlier states, so they keep their indexes.
+  Fate rewrite_move(BlockRef move, Tape& tape) const {
+    if (dropped_moves_.contains(move)) return Fate::dropped;
+    const auto target = new_targets_.find(move);
+    if (target == new_targets_.end()) return Fate::kept;
+    BodyStore result = BodyStore::copy_of(move);
+    result.set("to", target->second);
+    tape.append(result.node());
+    return Fate::rewritten;
+  }
+
+  /// Returns the new form of a value or key, or nothing if it does not change.
+  [[nodiscard]] std::optional<Value> updated(const ValuePosition& at, bool is_single) const {
+    const ValuePlace& place = at.value.place();
+    const TextRole role = role_at(at);
+    if (role == TextRole::data) return std::nullopt;
+    if (may_have_json_comments(place) && at.path.find("[\"//\"]") != std::string_view::npos)
+      return std::nullopt;
+    const SingleCountExpression expression(addresses_, at, role, is_single);
+    if (at.value.node().is_text() && role != TextRole::template_text) return expression.source();
+    std::optional<Value> value = expression.result();
+    if (!value) return std::nullopt;
+    if (place.role() == grammar::Role::condition) return with_reference(*value);
+    if (!at.is_key || value->node().is_text()) return value;
+    if (value->node().tag() == Tag::number) return Value(value->node().text());
+    return to_expr(*value);
+  }
+
+  Document& document_;
+  const RenameOptions& options_;
+  SingleBlocks addresses_{};
+  std::unordered_set<BlockRef, NodeHash> blocks_{};
+  std::unordered_set<BlockRef, NodeHash> dropped_moves_{};
+  /// The new `to` of existing moves.
+  std::unordered_map<BlockRef, std::string, NodeHash> new_targets_{};
+  std::vector<Moved> new_moves_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
