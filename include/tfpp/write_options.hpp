@@ -85,8 +85,9 @@ class Layout {
   static const Layout compact;
   /// The layout of the text that the document was loaded from. Unchanged parts stay the same byte
   /// for byte, and changed parts are formatted like their neighbors. `Order` is ignored. A document
-  /// that was not loaded, or was loaded from the other syntax, is written as `pretty`. Requires
-  /// <tfpp/rewrite.hpp>.
+  /// that was not loaded, or was loaded from the other syntax, is written as `pretty`. In native
+  /// syntax, a block that was added from a loaded file keeps the blank lines between its arguments,
+  /// unless the document was loaded from JSON. Requires <tfpp/rewrite.hpp>.
   static constexpr ProvidedBy<detail::RewriteHeader> as_loaded{};
 
   constexpr Layout() noexcept = default;

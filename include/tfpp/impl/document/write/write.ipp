@@ -21,7 +21,10 @@ TFPP_INLINE bool write_as_loaded(Output& out, const Document& document, const Wr
                                  Syntax syntax) {
   const auto rewriter = LayoutAccess::rewriter(options.layout);
   const Source& source = DocumentAccess::source(document);
-  if (rewriter == nullptr || !source.is_loaded || source.syntax != syntax) return false;
+  const bool has_own_text = source.is_loaded && source.syntax == syntax;
+  const bool restores_blank_lines = !source.is_loaded && !source.origins.empty() &&
+                                    syntax == Syntax::native && options.order != Order::sorted;
+  if (rewriter == nullptr || (!has_own_text && !restores_blank_lines)) return false;
   rewriter(out, document, options);
   return true;
 }

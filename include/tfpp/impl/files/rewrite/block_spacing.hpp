@@ -18,6 +18,14 @@ inline bool opens_block(std::string_view line) noexcept {
          line.find_first_of("=:(") == std::string_view::npos;
 }
 
+/// @param gap the text between two items, which starts and ends within their lines
+inline bool has_blank_line(std::string_view gap) noexcept {
+  take_line(gap);
+  while (has_line_break(gap))
+    if (without_outer_space(take_line(gap)).empty()) return true;
+  return false;
+}
+
 /// Counts how a text in native syntax sets off its nested blocks, so that a new one can do the
 /// same. If nothing is counted, each block gets its blank line.
 class BlockSpacing {
@@ -61,14 +69,6 @@ class BlockSpacing {
     /// Those without a blank line above them.
     std::size_t touching = 0;
   };
-
-  /// @param gap the text between two items, which starts and ends within their lines
-  static bool has_blank_line(std::string_view gap) noexcept {
-    take_line(gap);
-    while (has_line_break(gap))
-      if (without_outer_space(take_line(gap)).empty()) return true;
-    return false;
-  }
 
   Count after_block_{};
   Count after_argument_{};

@@ -11,6 +11,7 @@
 #include <tfpp/impl/document/write/list_blocks.hpp>
 #include <tfpp/impl/files/rewrite/hcl_insertion.hpp>
 #include <tfpp/impl/files/rewrite/hcl_value_rewriter.hpp>
+#include <tfpp/impl/files/rewrite/original_blank_lines.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -56,7 +57,8 @@ class HclRewriter {
     is_loaded_ = is_loaded;
     if (is_loaded) {
       for (const BlockTree::Entry& entry : document.tree().entries())
-        origins_[document.tape().cursor(entry.block)] = entry.origin;
+        entries_[document.tape().cursor(entry.block)] = entry;
+      blank_lines_.emplace(document);
     }
     const std::size_t start = editor_.line_begin(0);
     rewrite_items({.before = items_of_file(before_.document),
@@ -212,8 +214,8 @@ class HclRewriter {
     for (std::uint32_t i = 0; i < body.before.size(); ++i)
       if (body.before[i].tag() == Tag::block) blocks[place(body.before[i]).whole.begin] = i;
     for (std::size_t j = 0; j < matches.size(); ++j) {
-      const auto origin = origins_.find(body.after[j]);
-      const auto found = origin == origins_.end() ? blocks.end() : blocks.find(origin->second);
+      const auto entry = entries_.find(body.after[j]);
+      const auto found = entry == entries_.end() ? blocks.end() : blocks.find(entry->second.origin);
       if (found == blocks.end() || is_taken[found->second] ||
           body.before[found->second].as_block().label_count() !=
               body.after[j].as_block().label_count())
@@ -447,7 +449,10 @@ class HclRewriter {
     } else {
       writer_.write_argument({{}, item});
     }
-    return joined({writer_.take(), "\n"});
+    std::string text = joined({writer_.take(), "\n"});
+    const auto entry = entries_.find(item);
+    if (!blank_lines_ || entry == entries_.end()) return text;
+    return blank_lines_->restore(std::move(text), {&entry->second, 1});
   }
 
   WriteOptions options_;
@@ -460,8 +465,9 @@ class HclRewriter {
   HclValueWriter& writer_ = blocks_.values();
   HclCommentRewriter comments_{before_, editor_, writer_};
   HclValueRewriter values_{before_, editor_, writer_, comments_, options_.line_width};
-  /// Where each top-level block of the changed document began in the text.
-  std::unordered_map<NodeRef, std::uint32_t, NodeHash> origins_{};
+  /// The entry of each top-level block of the changed document, which says where it was loaded.
+  std::unordered_map<NodeRef, BlockTree::Entry, NodeHash> entries_{};
+  std::optional<OriginalBlankLines> blank_lines_{};
   std::unordered_map<NodeRef, CommentedItem, NodeHash> commented_{};
   std::deque<BlockExpansion> expansions_{};
   std::deque<Tape> respelled_{};

@@ -7,6 +7,7 @@
 #include <tfpp/impl/files/load/summaries.hpp>
 #include <tfpp/impl/files/rewrite/document_rewriter.hpp>
 #include <tfpp/impl/files/rewrite/hcl_rewriter.hpp>
+#include <tfpp/impl/files/rewrite/original_blank_lines.hpp>
 #include <tfpp/impl/language/hcl/respelling.hpp>
 #include <tfpp/rewrite.hpp>
 
@@ -24,6 +25,15 @@ inline void rewrite_source(const Source& source, const Document& document,
   if (source.syntax == Syntax::native)
     return HclRewriter(source, document.kind(), options).write(document, is_loaded, out);
   DocumentRewriter(source, options).write(document, is_loaded, out);
+}
+
+/// Writes a document that was not loaded itself, but has blocks from loaded files.
+inline void write_with_original_blank_lines(Output& out, const Document& document,
+                                            const WriteOptions& options) {
+  StringOutput plain(document.tape().size());
+  HclWriter(options).write_document(document, plain);
+  const PlainArray<BlockTree::Entry>& entries = document.tree().entries();
+  out.append(OriginalBlankLines(document).restore(plain.take(), {entries.data(), entries.size()}));
 }
 
 TFPP_INLINE std::string rewrite_saved(const std::string& path, const std::string& text,
@@ -80,7 +90,9 @@ TFPP_INLINE std::string rewrite(std::string_view text, const Document& document,
 
 TFPP_INLINE void detail::RewriteHeader::write(Output& out, const Document& document,
                                               const WriteOptions& options) {
-  rewrite_source(DocumentAccess::source(document), document, options, /*is_loaded=*/true, out);
+  const Source& source = DocumentAccess::source(document);
+  if (!source.is_loaded) return write_with_original_blank_lines(out, document, options);
+  rewrite_source(source, document, options, /*is_loaded=*/true, out);
 }
 
 }  // namespace v1
