@@ -108,8 +108,8 @@ class Document : public detail::Printable, private detail::Watched {
   }
 
   /// Adds copies of `parts`: documents, blocks, and ranges of either. A document brings its
-  /// comments, except for a header that this one already has. Its blocks keep their C++ lines and
-  /// file names.
+  /// comments, except for a header that this one already has. A `provider_meta` block that equals
+  /// an existing one is not repeated either. The blocks keep their C++ lines and file names.
   ///
   ///     doc.add(std::vector{Variable("a"), Variable("b")})  // {"variable": {"a": {}, "b": {}}}
   ///     doc.add(network(), Output("id").value(1))           // network() returns a Document

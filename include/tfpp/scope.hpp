@@ -59,7 +59,8 @@ class Scope {  // Write ::Scope for a type of your own.
   ///     blue.add(Resource("aws_instance", "web")).attr("id")  // aws_instance.blue_web.id
   ///
   /// @throws Error if the prefixed name is taken. The message names the C++ lines of both blocks.
-  ///   Also if an earlier block that refers to this one has been renamed, moved or erased since.
+  ///   Also if an earlier block that refers to this one has been renamed, moved or erased since,
+  ///   or if two `moved` blocks would lead from one address to different addresses.
   template <detail::AnyBlock B>
   B add(const B& block) {
     return detail::typed_block<B>(add_block(block));

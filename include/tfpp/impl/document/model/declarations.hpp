@@ -34,6 +34,13 @@ inline std::string_view scope_of(const Collision& collision, FileKind kind) noex
   return kind == FileKind::configuration ? "a module" : file_row(kind).name;
 }
 
+/// Returns the name under which `Declarations` lists the first move from the same address as
+/// `move`. Several moves may have that name, so it never causes a collision.
+inline std::string move_name(BlockRef move) {
+  const ValueRef from = move.items().value("from");
+  return joined({"moved from ", from && !from.is_compound() ? from.text() : ""});
+}
+
 /// Tracks the names that must be unique in a module, and the block that declares each.
 ///
 /// Most blocks are identified by type and labels, which `BlockTree` handles. This class covers the
@@ -145,6 +152,10 @@ class Declarations {
       check(name, item, how);
       // Bodies detect duplicate arguments themselves.
       if (how != by_argument) own_names.insert(text::hash(name), node_size(declares.size()));
+      list(name, how);
+    }
+    /// Records `name` without checking it.
+    void list(std::string_view name, std::uint16_t how = 0) const {
       declares.append(Node{Tag::text, 0, how, node_size(name.size())}, name);
     }
   };
@@ -205,6 +216,7 @@ class Declarations {
           declare_identity(collector, block, std::string(row.name));
         break;
       default:
+        if (row == grammar::moved_block) collector.list(move_name(block));
         break;
     }
     if (row.content == grammar::Content::closed) declare_nested(collector, block);

@@ -8,10 +8,12 @@
 #include <tfpp/impl/document/model/document_watch.hpp>
 #include <tfpp/impl/document/model/file_comments.hpp>
 #include <tfpp/impl/document/model/joined_requirements.hpp>
+#include <tfpp/impl/document/model/repeated_provider_meta.hpp>
 #include <tfpp/impl/document/tape/item_encoder.hpp>
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -107,7 +109,12 @@ TFPP_NOINLINE TFPP_INLINE bool Document::join_requirements(const detail::BodySto
 TFPP_INLINE void Document::add_part(const Document& other) {
   if (&other == this) return add_part(Document(other));
   check_addition(other);
-  append(other, [this](const detail::BodyStore& block) { add_block(block); });
+  append(other, [this](const detail::BodyStore& block) {
+    const std::optional<detail::BodyStore> rest =
+        detail::without_repeated_provider_meta(*this, block);
+    if (!rest) return add_block(block);
+    if (!rest->items().empty()) add_block(*rest);
+  });
 }
 
 TFPP_INLINE void Document::check_addition(const Document& other) const {
@@ -121,6 +128,7 @@ TFPP_INLINE void Document::check_addition(const Document& other) const {
   for (const BlockTree::Entry& entry : other.tree_.entries()) {
     const BlockRef block = block_of(other, entry);
     declarations_.check(tree_, tape_, block, [&](const Collision& collision) {
+      if (repeats_provider_meta(*this, collision.item)) return;
       if (collision.what != grammar::required_providers_block.name ||
           entry_to_join(*this, block) == BlockTree::none)
         fail_collision(collision, block);

@@ -3,7 +3,9 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
+#include <tfpp/impl/document/model/repeated_provider_meta.hpp>
 #include <tfpp/impl/document/write/stray_marks.hpp>
+#include <tfpp/impl/language/syntax/address/instance_address.hpp>
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
 #include <tfpp/impl/meaning/edit/rewriter.hpp>
 #include <tfpp/scope.hpp>
@@ -88,7 +90,9 @@ class ScopeAddition {
     }
     BodyStore result = rewritten(with_prefix(block).node(), use.mentions, notes);
     use.block = description(result.node());
-    if (!may_be_joined(result.node())) added_.push_back(std::make_shared<ScopeUse>(std::move(use)));
+    const std::optional<BodyStore> rest = without_repeated_provider_meta(scope_.document_, result);
+    if (!may_be_joined(rest ? rest->node() : result.node()))
+      added_.push_back(std::make_shared<ScopeUse>(std::move(use)));
     return result;
   }
 
@@ -104,6 +108,8 @@ class ScopeAddition {
       for (const Update& update : updates)
         editor_.replace(editor_.entry_of(update.use->serial), update.after);
       add();
+      for (const Update& update : updates) check_move(editor_.entry_of(update.use->serial));
+      for (std::uint32_t added = entry; added < scope_.document_.size(); ++added) check_move(added);
     });
     for (const std::shared_ptr<ScopeUse>& use : added_) {
       while (may_be_joined(editor_.block(entry))) ++entry;
@@ -124,6 +130,23 @@ class ScopeAddition {
     std::vector<ScopeMention> mentions;
     BodyStore after;
   };
+
+  /// Throws if the block is a `moved` block, and an earlier one moves the same address elsewhere.
+  void check_move(std::uint32_t entry) const {
+    const BlockRef move = editor_.block(entry);
+    if (move.row() != grammar::moved_block) return;
+    const std::uint32_t first =
+        DocumentAccess::declarations(scope_.document_).find(move_name(move));
+    if (first == BlockTree::none) return;
+    const BlockRef earlier = editor_.block(first);
+    const std::string_view to = argument_text_of(move, "to");
+    const std::string_view earlier_to = argument_text_of(earlier, "to");
+    if (InstanceAddress::parse(to) == InstanceAddress::parse(earlier_to)) return;
+    fail({"cannot move ", argument_text_of(move, "from"), " both to ", earlier_to, ", at ",
+          block_place(earlier), ", and to ", to, ", at ", block_place(move),
+          ": a scope does not prefix a former name; remove the moved block from the part that you "
+          "add repeatedly, and add a Moved block to the document for each object that has moved"});
+  }
 
   /// Makes the scope forget this addition if an edit in progress takes back its blocks.
   void prepare_undo(const std::vector<Update>& updates) const {
