@@ -117,6 +117,19 @@ class ValueRef : public NodeRef {
   /// Returns whether a boolean is true.
   [[nodiscard]] bool is_true() const noexcept { return has(BooleanFlag::is_true); }
 
+  [[nodiscard]] YamlNote yaml_note() const noexcept {
+    return tag() <= Tag::text ? static_cast<YamlNote>(read_node(at_).aux) : YamlNote::none;
+  }
+
+  /// Returns the text that YAML had for a number or bool, if its conversion to a string may give
+  /// another text. Otherwise returns an empty view.
+  [[nodiscard]] std::string_view yaml_spelling() const noexcept {
+    const YamlNote note = yaml_note();
+    if (note == YamlNote::capitalized) return is_true() ? "True" : "False";
+    if (note == YamlNote::upper_case) return is_true() ? "TRUE" : "FALSE";
+    return note == YamlNote::may_be_string ? text() : std::string_view();
+  }
+
   /// Returns the characters of a string, a number or an expression.
   [[nodiscard]] std::string_view text() const noexcept { return text_of(at_); }
   /// Returns whether `text()` has characters that a JSON string must escape.

@@ -160,6 +160,19 @@ enum class Attachment : std::uint8_t {
   after_element = 7 << 4,
 };
 
+/// What a YAML file said about a number, a bool or a key, beyond its value. Only a template's
+/// variables look at it, since their types are not known when the file is read.
+enum class YamlNote : std::uint8_t {
+  none,
+  /// The number may be meant as a string, as the version `1.30` is.
+  may_be_string,
+  /// The bool was spelled like `True`, or like `TRUE`.
+  capitalized,
+  upper_case,
+  /// The value of the key exists for its anchors.
+  holds_anchors,
+};
+
 /// The header of a node.
 struct Node {
   Tag tag = Tag::null;
@@ -167,6 +180,7 @@ struct Node {
   /// Depends on the tag:
   /// - list, object: the nesting depth
   /// - expression: the precedence
+  /// - boolean, number, text: a `YamlNote`
   /// - argument: the reading in the low byte, 8 bits of the name's hash in the high byte
   /// - block: the number of labels
   /// - comment: the kind of its `CommentOrigin`

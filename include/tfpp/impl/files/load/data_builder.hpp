@@ -34,6 +34,30 @@ class DataBuilder {
     return nodes_;
   }
 
+  void append_number(std::string_view digits, std::size_t offset) {
+    const std::size_t node = file_.tape().size();
+    at(offset).number(digits, LoadedForm::literal);
+    if (file_.is_yaml()) nodes_.note(node, YamlNote::may_be_string);
+  }
+
+  /// @param word `true` or `false`, which may also be capitalized or in upper case
+  void append_boolean(std::string_view word, std::size_t offset) {
+    const std::size_t node = file_.tape().size();
+    at(offset).boolean(word.size() == 4, LoadedForm::literal);
+    if (word.ends_with('E')) {
+      nodes_.note(node, YamlNote::upper_case);
+    } else if (word.starts_with('T') || word.starts_with('F')) {
+      nodes_.note(node, YamlNote::capitalized);
+    }
+  }
+
+  /// Appends a key whose value exists for its anchors.
+  void append_anchor_key(std::string_view name, std::size_t offset) {
+    const std::size_t node = file_.tape().size();
+    append_key(name, offset);
+    nodes_.note(node, YamlNote::holds_anchors);
+  }
+
   void open(Tag tag, std::size_t offset) {
     file_.place_next(offset);
     Open& value = open_.push();

@@ -115,11 +115,10 @@ class DataParser {
     const std::string_view word = TextSpan{token.begin, token.end}.in(file_.contents());
     if (token.type == name || token.type == string) check_surrogates(word, token.begin);
     if (token.type == name) return out_.append_key(decode_json_string(word), token.begin);
+    if (token.type == number) return out_.append_number(word, token.begin);
     NodeEncoder& nodes = out_.at(token.begin);
     if (token.type == string) {
       nodes.string(decode_json_string(word));
-    } else if (token.type == number) {
-      nodes.number(word, LoadedForm::literal);
     } else if (word == "null") {
       nodes.null(LoadedForm::literal);
     } else {

@@ -11,7 +11,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -61,10 +60,6 @@ class DataText final : public DataFile {
     return false;
   }
 
-  /// Records the text of the next node, a bool of YAML.
-  void spell_next(std::string_view word) { spellings_.emplace(tape_.size(), word); }
-  /// Records that the next node is a key whose value exists for its anchors.
-  void excuse_next() { anchor_keys_.insert(tape_.size()); }
   /// Records that the next node is a null that nobody wrote, as in `tags:`.
   void mark_next_as_blank() { blanks_.insert(tape_.size()); }
   [[nodiscard]] bool is_blank(ValueRef node) const {
@@ -151,8 +146,8 @@ class DataText final : public DataFile {
     if (scalar.kind() != ValueKind::boolean ||
         (wanted != ScalarKind::string && wanted != ScalarKind::enumerator))
       return std::nullopt;
-    const auto word = spellings_.find(tape_.offset_of(scalar.node()));
-    return word == spellings_.end() ? scalar.json() : word->second;
+    const std::string_view word = scalar.node().yaml_spelling();
+    return word.empty() ? scalar.json() : std::string(word);
   }
 
   void report_missing(ValueRef object, std::string_view name,
@@ -174,7 +169,7 @@ class DataText final : public DataFile {
       if (is_full()) return;
       const std::string_view key = member.key.text();
       if (key == "//" || is_among(members, key)) continue;
-      if (!anchor_keys_.contains(tape_.offset_of(member.key)) || !suggestion(members, key).empty())
+      if (member.key.yaml_note() != YamlNote::holds_anchors || !suggestion(members, key).empty())
         report(member.key, joined({"unknown key", advice(members, key)}));
     }
   }
@@ -302,8 +297,6 @@ class DataText final : public DataFile {
   /// The number of problems that come from `reject_last`.
   std::size_t rejected_ = 0;
   // For YAML, by node.
-  std::map<std::size_t, std::string> spellings_{};
-  std::set<std::size_t> anchor_keys_{};
   std::set<std::size_t> blanks_{};
   // For a table.
   std::optional<std::size_t> header_{};

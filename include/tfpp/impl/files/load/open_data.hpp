@@ -20,7 +20,7 @@ class OpenData {
  public:
   /// @param layers the first of `count` files, of which later ones win
   /// @param columns the members of a row, if the file may be a table of structs
-  /// @param is_struct whether the whole file is read into a struct
+  /// @param is_struct whether the whole file is read into a struct or an `Object`
   /// @throws Error if the syntax is invalid.
   OpenData(const Source* layers, std::size_t count, bool ignores_unknown_keys,
            const MemberNames* columns, bool is_struct);

@@ -164,9 +164,12 @@ class YamlData {
     out_.open(is_mapping ? Tag::object : Tag::list, place_of(written));
     if (is_mapping) {
       for (const auto& [key, value] : entries_of(node, level)) {
-        if (level == 0 && exists_for_anchors(events_[links_[key].target].text, value))
-          file_.excuse_next();
-        out_.append_key(events_[links_[key].target].text, place_of(key));
+        const std::string& name = events_[links_[key].target].text;
+        if (level == 0 && exists_for_anchors(name, value)) {
+          out_.append_anchor_key(name, place_of(key));
+        } else {
+          out_.append_key(name, place_of(key));
+        }
         append(value, level + 1);
       }
     } else {
@@ -266,12 +269,9 @@ class YamlData {
     if (word.empty() && is_open && scalar.tag.empty()) file_.mark_next_as_blank();
     if (is_any("null", "Null", "NULL") || is_any("~", "", ""))
       return out_.at(offset).null(LoadedForm::literal);
-    if (is_any("true", "True", "TRUE") || is_any("false", "False", "FALSE")) {
-      file_.spell_next(word);
-      return out_.at(offset).boolean(word.size() == 4, LoadedForm::literal);
-    }
-    if (is_open && text::is_json_number(word))
-      return out_.at(offset).number(word, LoadedForm::literal);
+    if (is_any("true", "True", "TRUE") || is_any("false", "False", "FALSE"))
+      return out_.append_boolean(word, offset);
+    if (is_open && text::is_json_number(word)) return out_.append_number(word, offset);
     out_.at(offset).string(word);
   }
 

@@ -39,7 +39,7 @@ TFPP_INLINE void fill_variables(Document& document, const ValueView& values) {
   const Value stored(values);
   detail::FilledVariables variables(document);
   for (const ObjectMember& member : detail::members_for("fill_variables", stored).members())
-    variables.add(member.name, member.value);
+    variables.add(member);
   variables.validate_all();
   for (detail::FilledVariable* const variable : variables.all())
     detail::ConversionTrial(variables, *variable).choose_spelling();

@@ -4,6 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/meaning/fill/typed_spelling.hpp>
+#include <tfpp/impl/meaning/fill/yaml_strings.hpp>
 
 #include <cstddef>
 #include <initializer_list>
@@ -32,6 +33,8 @@ struct FilledVariable {
   std::vector<Reference> uses{};
   /// See `TypedSpelling::with_typed_nulls`.
   bool types_nulls = false;
+  /// Holds `given`, if that is a copy in which `YamlStrings` has restored text.
+  std::optional<Value> with_strings{};
 
   [[noreturn]] void reject(std::initializer_list<std::string_view> reason) const {
     fail({"cannot fill var.", declaration.label(0), ": ", joined(reason)});
@@ -73,16 +76,26 @@ class FilledVariables final : public EvaluationScope {
   /// @throws Error if the document does not declare the variable.
   [[nodiscard]] const BlockView& declaration(std::string_view name) const {
     const auto found = declared_.find(name);
-    if (found == declared_.end()) fail_unknown(document_, name);
+    if (found == declared_.end()) fail_unknown(name);
     return found->second;
   }
 
-  /// Converts the value of a variable. `name` and `value` must outlive this object.
-  void add(std::string_view name, const ValueReader& value) {
-    FilledVariable& variable = filled_[name];
-    variable = {declaration(name), value};
+  /// Converts a value of the caller, which must outlive this object. Skips the comments and anchors
+  /// of a values file.
+  void add(const ObjectMember& member) {
+    if (is_skipped(member)) return;
+    FilledVariable& variable = start(member.name, member.value);
+    restore_strings(variable, string_places(variable));
     prepare(variable);
-    in_order_.push_back(&variable);
+    // A collection of `any` converts its numbers to strings if it also has a string.
+    if (variable.constraint.type().has_dynamic() &&
+        restore_strings(variable, variable.value.type()))
+      prepare(variable);
+  }
+
+  /// Converts the default of a variable.
+  void add_default(const BlockView& variable) {
+    prepare(start(variable.label(0), variable.at("default")));
   }
 
   /// Returns the variables in the order in which they were added.
@@ -173,11 +186,59 @@ class FilledVariables final : public EvaluationScope {
   };
   static constexpr std::size_t max_local_depth = 16;
 
-  [[noreturn]] static void fail_unknown(const Document& document, std::string_view name) {
+  [[nodiscard]] std::string_view similar_variable(std::string_view name) const {
     SimilarNames similar(name);
-    for (const BlockView& variable : document.variables()) similar.consider(variable.label(0));
+    for (const BlockView& variable : document_.variables()) similar.consider(variable.label(0));
+    return similar.best();
+  }
+
+  [[noreturn]] void fail_unknown(std::string_view name) const {
+    const std::string_view similar = similar_variable(name);
     fail({"cannot fill var.", name, ": the document does not declare it",
-          similar.best().empty() ? "" : joined({"; did you mean \"", similar.best(), "\"?"})});
+          similar.empty() ? "" : joined({"; did you mean \"", similar, "\"?"})});
+  }
+
+  [[nodiscard]] bool is_skipped(const ObjectMember& member) const {
+    const std::string_view name = member.name;
+    if (declared_.contains(name)) return false;
+    if (name == comment_property) return true;
+    if (member.key.node().yaml_note() != YamlNote::holds_anchors) return false;
+    // Any other key may be a misspelled variable whose value has an anchor.
+    return name.starts_with("x-") || name.starts_with('.') || name.starts_with('_') ||
+           similar_variable(name).empty();
+  }
+
+  FilledVariable& start(std::string_view name, const ValueReader& value) {
+    const BlockView& block = declaration(name);
+    FilledVariable& variable = filled_[name];
+    variable = {block, value};
+    if (const ValueReader type = block.get("type"))
+      variable.constraint = TypeConstraint(type.as_type());
+    in_order_.push_back(&variable);
+    return variable;
+  }
+
+  /// Returns the type that says where a variable takes strings. Without a declared type, a default
+  /// such as `"1.29"` says so, unless the number has that text anyway.
+  static EvaluatedType string_places(const FilledVariable& variable) {
+    const bool has_string_default = variable.declaration.get("default").is_string();
+    const std::string_view spelling = variable.given.node().yaml_spelling();
+    if (variable.declaration.get("type") || !has_string_default || spelling.empty())
+      return variable.constraint.type();
+    EvaluationScope nothing;
+    const EvaluatedValue text =
+        convert(evaluate_value(variable.given, nothing).value, EvaluatedType::string()).value;
+    if (text.has_content() && text.as_string() == spelling) return variable.constraint.type();
+    return EvaluatedType::string();
+  }
+
+  /// Returns whether the value has changed.
+  static bool restore_strings(FilledVariable& variable, const EvaluatedType& type) {
+    std::optional<Value> restored = YamlStrings::restored(variable.given.node(), type);
+    if (!restored) return false;
+    variable.with_strings = std::move(restored);
+    variable.given = ValueReader(variable.with_strings->node(), variable.given.place());
+    return true;
   }
 
   /// Returns whether a value or one of its parts is a constant other than null.
@@ -215,8 +276,6 @@ class FilledVariables final : public EvaluationScope {
                          "the variable unfilled"});
     }
     variable.is_sensitive = block.get("sensitive").value_or(false);
-    if (const ValueReader type = block.get("type"))
-      variable.constraint = TypeConstraint(type.as_type());
     variable.value = converted(variable, variable.given);
     if (may_refer_to_anything(variable.given.node()))
       variable.uses = references(variable.given.as_expr());

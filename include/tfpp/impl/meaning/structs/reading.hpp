@@ -141,7 +141,8 @@ class OpenData;
 template <class T>
 struct DataTarget {
   using File = OpenData;
-  static constexpr bool is_struct = PlainStruct<T>;
+  /// An `Object` takes the place of a struct for the values of a template.
+  static constexpr bool is_struct = PlainStruct<T> || std::same_as<T, Object>;
 
   /// Returns the names that the header of a table is compared with.
   TFPP_HIDDEN static const MemberNames* columns() {

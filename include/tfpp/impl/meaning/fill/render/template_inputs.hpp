@@ -96,11 +96,10 @@ class TemplateInputs {
   void add_values(const ValueReader& values) {
     const HiddenLibraries hidden;
     for (const ObjectMember& member : values.members()) {
-      const std::string address = address_of(variables_.declaration(member.name));
-      if (member.value.is_expr() && to_native(member.value) == address) {
-        explicitly_kept_.insert(address);
+      if (member.value.is_expr() && to_native(member.value) == joined({"var.", member.name})) {
+        explicitly_kept_.insert(address_of(variables_.declaration(member.name)));
       } else {
-        variables_.add(member.name, member.value);
+        variables_.add(member);
       }
     }
     std::string missing;
@@ -108,8 +107,8 @@ class TemplateInputs {
       const bool stays = marks_of(variable) != EvaluatedMarks::none ||
                          explicitly_kept_.contains(address_of(variable));
       if (stays || variables_.find(variable.label(0)) != nullptr) continue;
-      if (const ValueReader fallback = variable.get("default")) {
-        variables_.add(variable.label(0), fallback);
+      if (variable.get("default")) {
+        variables_.add_default(variable);
       } else {
         missing += joined({missing.empty() ? "" : ", ", address_of(variable)});
       }

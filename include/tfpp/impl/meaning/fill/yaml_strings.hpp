@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/evaluate/value.hpp>
+#include <tfpp/impl/document/tape/tape_builder.hpp>
+#include <tfpp/impl/document/tape/tape_encoder.hpp>
+#include <tfpp/value.hpp>
+
+#include <cstddef>
+#include <optional>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Restores the text of YAML's numbers and bools where a type asks for a string. A conversion
+/// would turn the version `1.30` into `"1.3"`.
+class YamlStrings {
+ public:
+  /// Returns nothing if `value` needs no change. Takes linear time.
+  static std::optional<Value> restored(ValueRef value, const EvaluatedType& type) {
+    YamlStrings copy;
+    copy.append(value, type);
+    if (!copy.is_changed_) return std::nullopt;
+    return Value(Stored{copy.tape_.cursor<ValueRef>()});
+  }
+
+ private:
+  static EvaluatedType element_type(const EvaluatedType& type, std::size_t index) {
+    if (type.is_collection()) return type.element();
+    return index < type.elements().size() ? type.elements()[index] : EvaluatedType();
+  }
+
+  static EvaluatedType member_type(const EvaluatedType& type, std::string_view name) {
+    if (type.is_collection()) return type.element();
+    if (!type.is(EvaluatedKind::object)) return {};
+    // The names in a type are normalized.
+    const std::size_t index = type.find(EvaluatedValue::string(name).as_string());
+    return index < type.attributes().size() ? type.attributes()[index].type : EvaluatedType();
+  }
+
+  void append(ValueRef value, const EvaluatedType& type) {
+    TapeBuilder builder(tape_);
+    if (type.is(EvaluatedKind::string) && !value.yaml_spelling().empty()) {
+      is_changed_ = true;
+      return builder.text(value.yaml_spelling());
+    }
+    if (!value.is_compound() || type.is_dynamic()) return tape_.append(value);
+    const std::size_t at = builder.open_like(value);
+    std::size_t index = 0;
+    for (const ValueRef element : value.elements()) append(element, element_type(type, index++));
+    for (const auto [key, member] : value.members()) {
+      tape_.append(key);
+      append(member, member_type(type, key.text()));
+    }
+    builder.close_value(at);
+  }
+
+  Tape tape_{};
+  bool is_changed_ = false;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
