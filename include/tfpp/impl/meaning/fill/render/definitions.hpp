@@ -5,6 +5,7 @@
 #include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
 #include <tfpp/impl/meaning/fill/instance_guard.hpp>
 #include <tfpp/impl/meaning/fill/render/render_errors.hpp>
+#include <tfpp/impl/meaning/fill/render/template_inputs.hpp>
 #include <tfpp/impl/meaning/fill/render/value_reducer.hpp>
 
 #include <cstddef>
@@ -39,7 +40,8 @@ struct Definition {
 class Definitions {
  public:
   /// Adds the local values and the blocks without instances to `scope`.
-  Definitions(const Document& model, RenderScope& scope) : model_(model), scope_(scope) {
+  Definitions(const Document& model, TemplateInputs& inputs, RenderScope& scope)
+      : model_(model), inputs_(inputs), scope_(scope) {
     for (const BlockView& block : model.blocks()) collect(block.node(), block.node());
     states_.resize(all_.size());
     for (std::size_t i = 0; i < all_.size(); ++i) reduce_from(i);
@@ -106,12 +108,31 @@ class Definitions {
     const TextRole role = role_in_template(value, grammar::Reading::expression, false);
     if (role == TextRole::data) return;
     for (const Reference& used : references_in(value.text(), role, {})) {
-      const auto found = by_address_.find(used.address.text());
-      if (found == by_address_.end()) continue;
-      if (states_[found->second] == State::open)
-        fail({"its reference to ", found->first, " closes a cycle; remove it"});
-      if (states_[found->second] == State::waiting) stack.push_back(found->second);
+      const std::string address = used.address.text();
+      push_use(address, stack);
+      for (const std::string& local : inputs_.kept_locals_in(address)) push_use(local, stack);
     }
+  }
+
+  void push_use(const std::string& address, std::vector<std::size_t>& stack) const {
+    const auto found = by_address_.find(address);
+    if (found == by_address_.end()) return;
+    if (states_[found->second] == State::open)
+      fail({"its reference to ", address, " closes a cycle; remove it"});
+    if (states_[found->second] == State::waiting) stack.push_back(found->second);
+  }
+
+  /// Returns the term for the uses of a kept local value, which must decide nothing.
+  static Term kept_reference(const Term& definition) {
+    const EvaluatedType& type = definition.value.type();
+    // The type of a tuple or an object would still decide its length and its keys.
+    const bool has_open_size = type.is_primitive() || type.is_collection();
+    const EvaluatedValue value = EvaluatedValue::unknown(has_open_size ? type : EvaluatedType());
+    Term reference{TermForm::reference, value.with_marks(definition.value.marks())};
+    // Terraform's validation knows the value, so a use in a block without instances may need a
+    // guard.
+    reference.depends_on_values = definition.depends_on_values;
+    return reference;
   }
 
   void reduce(Definition& definition, RenderErrors& errors) {
@@ -120,6 +141,8 @@ class Definitions {
     errors.reject_failure(term);
     if (!definition.is_local()) return decide_instances(definition);
     locals_.push_back(&definition);
+    if (inputs_.is_kept(definition.address))
+      return scope_.define(definition.address, {kept_reference(term)});
     // A few local values can build a huge one, which had better stay.
     if (term.value.weight() <= scope_.steps()) scope_.define(definition.address, {term});
   }
@@ -161,6 +184,7 @@ class Definitions {
   }
 
   const Document& model_;
+  TemplateInputs& inputs_;
   RenderScope& scope_;
   std::vector<Definition> all_{};
   std::vector<State> states_{};

@@ -37,6 +37,19 @@ class TemplateInputs {
 
   [[nodiscard]] FilledVariables& variables() noexcept { return variables_; }
 
+  /// Returns whether the caller keeps a variable or a local value by passing a reference to it.
+  [[nodiscard]] bool is_kept(const std::string& address) const {
+    return explicitly_kept_.contains(address);
+  }
+
+  /// Returns the kept local values that the value of a variable refers to.
+  /// @param address such as `var.a`
+  [[nodiscard]] std::span<const std::string> kept_locals_in(const std::string& address) const {
+    const auto found = kept_locals_in_.find(address);
+    if (found == kept_locals_in_.end()) return {};
+    return found->second;
+  }
+
   /// Returns the validations that move from substituted variables to the kept variable `name`.
   [[nodiscard]] std::span<const BlockRef> validations_moved_to(std::string_view name) const {
     const auto found = moved_validations_.find(std::string(name));
@@ -93,10 +106,32 @@ class TemplateInputs {
     return false;
   }
 
+  static bool is_expression(const ValueReader& value, std::string_view text) {
+    return value.is_expr() && to_native(value) == text;
+  }
+
+  void keep_local(const ObjectMember& member) {
+    const std::string address(member.name);
+    const std::string_view name = member.name.substr(member.name.find('.') + 1);
+    if (!is_declared(address)) {
+      SimilarNames similar(name);
+      for (const ArgumentView& local : model_.locals()) similar.consider(local.name);
+      fail({"cannot keep ", address, ": the template has no such local value; ",
+            similar.best().empty() ? "remove it from the values"
+                                   : joined({"did you mean \"local.", similar.best(), "\"?"})});
+    }
+    if (!is_expression(member.value, address))
+      fail({"cannot set ", address, ": a local value takes no value from the caller; pass local(\"",
+            name, "\") to keep it, or make it a variable"});
+    explicitly_kept_.insert(address);
+  }
+
   void add_values(const ValueReader& values) {
     const HiddenLibraries hidden;
     for (const ObjectMember& member : values.members()) {
-      if (member.value.is_expr() && to_native(member.value) == joined({"var.", member.name})) {
+      if (member.name.starts_with("local.")) {
+        keep_local(member);
+      } else if (is_expression(member.value, joined({"var.", member.name}))) {
         explicitly_kept_.insert(address_of(variables_.declaration(member.name)));
       } else {
         variables_.add(member);
@@ -150,17 +185,17 @@ class TemplateInputs {
   }
 
   void reject_ambiguous_references() {
-    std::unordered_set<std::string> declared;
     for (const FilledVariable* const variable : variables_.all()) {
       for (const Reference& used : variable->uses) {
-        if (declared.empty()) declared = declared_names();
         const std::string address = used.address.text();
         const AddressKind kind = used.address.kind;
         if (kind == AddressKind::each || kind == AddressKind::count || kind == AddressKind::self_)
           variable->reject(
               {"the value refers to ", address,
                ", which exists only inside a block; render the template once for each element"});
-        if (!declared.contains(address) || explicitly_kept_.contains(address)) continue;
+        if (kind == AddressKind::local && is_kept(address))
+          kept_locals_in_[address_of(variable->declaration)].push_back(address);
+        if (!is_declared(address) || is_kept(address)) continue;
         variable->reject({"the value refers to ", address,
                           ", which the template declares too; pass "
                           "scope.outer(value), and add the result through that Scope"});
@@ -168,11 +203,12 @@ class TemplateInputs {
     }
   }
 
-  [[nodiscard]] std::unordered_set<std::string> declared_names() const {
-    std::unordered_set<std::string> names;
-    for (const BlockView& block : model_.blocks())
-      for (const std::string& address : declared_by(block.node())) names.insert(address);
-    return names;
+  bool is_declared(const std::string& address) {
+    if (declared_.empty()) {
+      for (const BlockView& block : model_.blocks())
+        for (const std::string& own : declared_by(block.node())) declared_.insert(own);
+    }
+    return declared_.contains(address);
   }
 
   static Term term_for(const FilledVariable& variable, RenderScope& scope) {
@@ -212,8 +248,11 @@ class TemplateInputs {
 
   const Document& model_;
   FilledVariables variables_;
-  /// The addresses of the variables that the caller keeps by passing `var("NAME")`.
+  /// See `is_kept`.
   std::unordered_set<std::string> explicitly_kept_{};
+  std::unordered_map<std::string, std::vector<std::string>> kept_locals_in_{};
+  /// The addresses that the template declares. `is_declared` collects them on demand.
+  std::unordered_set<std::string> declared_{};
   std::unordered_map<std::string, std::vector<BlockRef>> moved_validations_{};
 };
 

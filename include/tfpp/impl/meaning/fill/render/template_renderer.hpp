@@ -24,7 +24,7 @@ class TemplateRenderer {
       : model_(model),
         inputs_(inputs),
         scope_(inputs.make_scope()),
-        definitions_(model, scope_),
+        definitions_(model, inputs, scope_),
         added_(model, inputs.variables()),
         printer_(added_),
         context_{model, inputs.variables(), scope_, printer_} {}
@@ -69,7 +69,8 @@ class TemplateRenderer {
   void render_local(const Definition& local) {
     const std::string name(local.item.item.name());
     const TypeRequirements* const requirements = printer_.uses().of_local(name);
-    if (requirements == nullptr && used_by_model_.contains(name)) return;
+    if (requirements == nullptr && used_by_model_.contains(name) && !inputs_.is_kept(local.address))
+      return;
     RenderErrors errors(model_, local.top_level);
     errors.visit(local.item.item);
     errors.locate(local.address, [&] {
