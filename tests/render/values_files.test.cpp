@@ -25,7 +25,9 @@ std::string value_of(const std::string& declaration, const Object& values) {
   try {
     std::string text = render_template(doc, values).find("a_b.c").get("d").json(Layout::compact);
     fill_variables(doc, values);
-    if (!doc.find("var.v")) BOOST_TEST(doc.find("a_b.c").get("d").json(Layout::compact) == text);
+    // `fill_variables` applies no default, and may write an object as an expression.
+    if (!doc.find("var.v") && !doc.find("a_b.c").get("d").is_expr())
+      BOOST_TEST(doc.find("a_b.c").get("d").json(Layout::compact) == text);
     return text;
   } catch (const Error& error) {
     return error.what();

@@ -13,6 +13,7 @@
 #include <tfpp/impl/files/places/secret_templates.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/language/diagnostic/secret_wording.hpp>
+#include <tfpp/impl/meaning/compare/message_secrets.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
 #include <tfpp/rules.hpp>
 
@@ -20,6 +21,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -66,7 +68,7 @@ class CheckDiagnostics {
  public:
   /// @param schemas May be null, and must outlive this object.
   CheckDiagnostics(const std::vector<const Document*>& documents, const SensitiveArguments* schemas)
-      : unread_(documents), schemas_(schemas) {
+      : all_(documents), unread_(documents), schemas_(schemas) {
     for (const Document* document : documents) documents_.add(*document);
   }
 
@@ -217,7 +219,7 @@ class CheckDiagnostics {
     if (document == nullptr || quotes_only_header(diagnostic))
       return screen_excerpt(diagnostic, problem.hides_source);
     if (!unread_.empty()) find_secrets();
-    if (secret_.are_in(problem.part.node)) SecretWording::of(problem).hide_in(diagnostic.detail);
+    if (quotes_secret_value(problem)) SecretWording::of(problem).hide_in(diagnostic.detail);
     const bool may_be_misnamed = (has_marks_ && problem.violates(rules::unknown_module_argument)) ||
                                  (lacks_local_ && problem.violates(rules::unused_local));
     const DocumentPlaces& places = places_.at(document);
@@ -225,6 +227,32 @@ class CheckDiagnostics {
                    problem.hides_source || may_be_misnamed ||
                        problem.violates(rules::sensitive_argument, rules::sensitive_literal) ||
                        quotes_secret(diagnostic, *document, places, secret_));
+  }
+
+  /// Returns whether a value that the detail of a problem quotes is secret.
+  bool quotes_secret_value(const CheckProblem& problem) {
+    const SecretWording wording = SecretWording::of(problem);
+    if (wording.shown == wording.hidden) return false;
+    const NodeRef value = problem.part.node;
+    MessageSecrets& secrets = message_secrets();
+    // A type error quotes only keys. The rule is another one if a plan reports the problem.
+    if (problem.summary == rules::invalid_variable_value.summary ||
+        problem.summary == rules::invalid_default.summary)
+      return secrets.are_in_keys(value);
+    if (secret_.are_in(value)) return true;
+    if (!problem.error_message) return secrets.are_in_error(value, problem);
+    // The words before the message may end in the name of a credential and a colon.
+    const std::string_view message = std::string_view(wording.shown).substr(wording.hidden.size());
+    return secrets.are_in_result(problem.error_message, message);
+  }
+
+  MessageSecrets& message_secrets() {
+    if (message_secrets_) return *message_secrets_;
+    Secrets& secrets = message_secrets_.emplace().secrets();
+    SecretTemplates templates;
+    for (const Document* document : all_)
+      templates.add_to(secrets, DocumentAccess::source(*document).name, *document, schemas_);
+    return *message_secrets_;
   }
 
   void find_secrets() {
@@ -302,10 +330,13 @@ class CheckDiagnostics {
   }
 
   DocumentIndex documents_{};
+  std::vector<const Document*> all_;
   /// The documents that `find_secrets` has not read yet.
   std::vector<const Document*> unread_;
   const SensitiveArguments* schemas_;
   SecretNodes secret_{};
+  /// Is empty until a detail quotes a value.
+  std::optional<MessageSecrets> message_secrets_{};
   /// The answers of `Secrets`.
   bool has_marks_ = false;
   bool lacks_local_ = false;

@@ -104,10 +104,12 @@ class InstanceTree {
   }
 
   /// Reports a problem with the value of a variable at the place that gives it.
-  void reject(const Site& site, Finding finding, const EvaluatedValue& value) {
+  /// @param error_message see `CheckProblem::error_message`
+  void reject(const Site& site, Finding finding, const EvaluatedValue& value,
+              NodeRef error_message = {}) {
     const bool is_secret =
         is_secret_variable(site.block) || value.deep_marks() != EvaluatedMarks::none;
-    report(site, {std::move(finding), place_of_value(site), {}, {}, is_secret});
+    report(site, {std::move(finding), place_of_value(site), {}, {}, is_secret, error_message});
   }
 
   /// Notes that `module` declares an output sensitive. Some versions lose that mark when they plan.

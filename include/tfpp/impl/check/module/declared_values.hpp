@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/module/report.hpp>
+#include <tfpp/impl/language/diagnostic/secret_wording.hpp>
 
 #include <optional>
 #include <string>
@@ -62,14 +63,25 @@ inline std::optional<CheckProblem> output_mark_problem(const CheckedModule& modu
                       part_of(source)};
 }
 
+/// Notes how a finding about a failed conversion of `value` reads without the keys of that value.
+inline void note_quoted_keys(Finding& finding, const TypeConstraint& constraint,
+                             const EvaluatedValue& value) {
+  const Converted shown = constraint.convert(value);
+  const Converted hidden = constraint.convert(value.with_marks(EvaluatedMarks::sensitive));
+  if (shown.ok() || hidden.ok() || shown.problem->text() == hidden.problem->text()) return;
+  SecretWording{shown.problem->text(), hidden.problem->text()}.attach_to(finding);
+}
+
 /// Returns the error for a value that a variable's type rejects.
 /// @param value has the marks of the variable, which keep its parts out of the message
 inline Finding wrong_variable_type(const BlockView& variable, const TypeConstraint& constraint,
                                    const EvaluatedValue& value) {
   const Converted shown = constraint.convert(value);
-  return {rules::invalid_variable_value,
-          joined({"The value does not fit the type of ", variable.address(),
-                  shown.ok() ? "" : ": " + shown.problem->text(), "."})};
+  Finding finding(rules::invalid_variable_value,
+                  joined({"The value does not fit the type of ", variable.address(),
+                          shown.ok() ? "" : ": " + shown.problem->text(), "."}));
+  note_quoted_keys(finding, constraint, value);
+  return finding;
 }
 
 inline Finding null_variable(std::string_view name) {

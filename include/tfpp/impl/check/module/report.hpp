@@ -24,6 +24,8 @@ struct CheckProblem : Finding {
   std::string related_note{};
   /// Whether the source line contains a secret, and so is not shown.
   bool hides_source = false;
+  /// The `error_message` whose result the detail quotes, if any.
+  NodeRef error_message{};
 };
 
 inline bool is_one_of(const std::vector<std::string>& list, std::string_view text) noexcept {

@@ -105,7 +105,7 @@ class CallFlowCheck final : private CertainValues {
       reject(site,
              failed_validation(site.block, validation,
                                is_secret ? EvaluatedValue() : message_of(site, validation)),
-             {});
+             {}, message_in_file(site, validation));
       return {};
     }
     return result;
@@ -143,16 +143,24 @@ class CallFlowCheck final : private CertainValues {
     return message.ok() ? message.value : EvaluatedValue();
   }
 
+  static NodeRef message_in_file(const Site& site, const BlockView& block) {
+    const ValueReader message = block.get("error_message");
+    return message ? site.in_file(part_of(message)).node : NodeRef();
+  }
+
   /// Reports the first precondition in `body` that is false, and returns whether there is one.
   bool breaks_precondition(const Site& site, const BlockView& body) {
     for (const BlockView& precondition : body.blocks(grammar::precondition_block.name)) {
       if (!fails(site, precondition)) continue;
-      const std::string detail = joined({"The precondition of ", site.block.address(), " is false",
-                                         with_error_message(message_of(site, precondition))});
-      report(site, {is_same_block(site.block, body)
-                        ? Finding(rules::failed_precondition, detail)
-                        : Finding(rules::planned_value, "Resource precondition failed", detail),
-                    part_of(precondition.get("condition"))});
+      const std::string start = joined({"The precondition of ", site.block.address(), " is false"});
+      const Finding finding =
+          is_same_block(site.block, body)
+              ? Finding(rules::failed_precondition, start)
+              : Finding(rules::planned_value, "Resource precondition failed", start);
+      CheckProblem problem{with_message_of(finding, precondition, message_of(site, precondition)),
+                           part_of(precondition.get("condition"))};
+      problem.error_message = message_in_file(site, precondition);
+      report(site, problem);
       return true;
     }
     return false;

@@ -132,8 +132,10 @@ class EvaluationCheck : public RuleCheck {
     const bool nullable = variable.get("nullable").try_as<bool>().value_or(true);
     const EvaluatedMarks marks =
         is_secret(variable) ? EvaluatedMarks::sensitive : EvaluatedMarks::none;
-    return detail::check_default(value.with_marks(marks), module_.constraint(variable.get("type")),
-                                 nullable);
+    const TypeConstraint& type = module_.constraint(variable.get("type"));
+    std::optional<Finding> problem = detail::check_default(value.with_marks(marks), type, nullable);
+    if (problem) note_quoted_keys(*problem, type, value.with_marks(marks));
+    return problem;
   }
 
   /// @param top the top-level block that contains `body`, or `body` itself

@@ -15,6 +15,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -50,13 +51,22 @@ inline std::string with_error_message(const EvaluatedValue& message) {
   return is_shown ? joined({": ", message.as_string()}) : ".";
 }
 
-inline Finding failed_validation(const BlockView& variable, const BlockView& validation,
-                                 const EvaluatedValue& message) {
-  const std::string start = "The value fails a validation of " + variable.address();
-  Finding finding(rules::failed_validation, start + with_error_message(message));
-  if (const ValueReader text = validation.get("error_message"); text && refers_to_anything(text))
+/// Ends the detail of a finding with the `message` of a failed condition. The report drops a
+/// computed message if it turns out to have a secret.
+inline Finding with_message_of(Finding finding, const BlockView& condition,
+                               const EvaluatedValue& message) {
+  const std::string start = finding.detail;
+  finding.detail += with_error_message(message);
+  if (const ValueReader text = condition.get("error_message"); text && refers_to_anything(text))
     SecretWording{finding.detail, start + '.'}.attach_to(finding);
   return finding;
+}
+
+inline Finding failed_validation(const BlockView& variable, const BlockView& validation,
+                                 const EvaluatedValue& message) {
+  return with_message_of(
+      {rules::failed_validation, "The value fails a validation of " + variable.address()},
+      validation, message);
 }
 
 /// Returns whether the result of a condition is known to be false.
@@ -167,9 +177,12 @@ class GivenValues {
           evaluate_condition(condition, scope_, scope, part, problems,
                              [&] { return evaluate_value(condition, scope, scope_.budget()); });
       if (const bool is_false = report_condition(condition, result, problems); !is_false) continue;
-      problems.add_at_value(
+      CheckProblem problem{
           failed_validation(variable.block, validation, message_of(validation, variable, value)),
-          part, variable.is_secret);
+          part};
+      problem.hides_source = variable.is_secret;
+      problem.error_message = validation.get("error_message").node();
+      problems.add(std::move(problem));
     }
   }
 

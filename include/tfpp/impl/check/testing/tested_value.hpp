@@ -7,6 +7,7 @@
 #include <tfpp/impl/check/module/open_text.hpp>
 #include <tfpp/impl/check/testing/outcomes.hpp>
 #include <tfpp/impl/document/view/path.hpp>
+#include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/impl/language/grammar/credential_names.hpp>
 #include <tfpp/schema/item.hpp>
 
@@ -28,9 +29,6 @@ struct TestedModule;
 
 /// Prepares a value for a message: hides its passwords, and truncates it at a character boundary.
 std::string shortened(std::string text);
-
-/// Returns whether a word of `text` is a secret in Base64. Compressed data counts as one.
-bool is_encoded_secret(std::string_view text, FunctionRef<bool(std::string_view)> is_secret);
 
 /// What messages show in place of a sensitive value.
 inline constexpr std::string_view sensitive_text = "(sensitive)";

@@ -475,23 +475,6 @@ TFPP_INLINE std::vector<TestedValue::Member> TestedValue::members() const {
 
 // Messages.
 
-TFPP_INLINE bool is_encoded_secret(std::string_view text,
-                                   FunctionRef<bool(std::string_view)> is_secret) {
-  constexpr std::string_view compressed = "H4sI";
-  constexpr std::size_t shortest = 4;
-  for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
-    end = (std::min)(text.find_first_not_of(text::base64_digits, at), text.size());
-    if (end - at < shortest) continue;
-    std::string digits(text.substr(at, end - at));
-    // The cut at the end of a long text may have left a single digit.
-    digits.resize(digits.size() - (digits.size() % 4 == 1 ? 1 : 0));
-    digits.append((4 - digits.size() % 4) % 4, '=');
-    if (digits.starts_with(compressed) || is_secret(text::from_base64(digits).value_or("")))
-      return true;
-  }
-  return false;
-}
-
 TFPP_INLINE std::string shortened(std::string text) {
   // No mark or schema tells of a password in a URL or a connection string.
   text = without_passwords(text);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/function_ref.hpp>
+#include <tfpp/impl/base/text/byte_encodings.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/language/diagnostic/password_settings.hpp>
@@ -72,6 +73,24 @@ inline std::string_view password_for_driver(std::string_view source) noexcept {
 inline bool has_password(std::string_view source) {
   return !password_in_url(source).empty() || !password_for_driver(source).empty() ||
          !PasswordSettings::in(source).empty();
+}
+
+/// Returns whether a word of `text` is a secret in Base64. Compressed data counts as one.
+inline bool is_encoded_secret(std::string_view text,
+                              FunctionRef<bool(std::string_view)> is_secret) {
+  constexpr std::string_view compressed = "H4sI";
+  constexpr std::size_t shortest = 4;
+  for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
+    end = (std::min)(text.find_first_not_of(text::base64_digits, at), text.size());
+    if (end - at < shortest) continue;
+    std::string digits(text.substr(at, end - at));
+    // The cut at the end of a long text may have left a single digit.
+    digits.resize(digits.size() - (digits.size() % 4 == 1 ? 1 : 0));
+    digits.append((4 - digits.size() % 4) % 4, '=');
+    if (digits.starts_with(compressed) || is_secret(text::from_base64(digits).value_or("")))
+      return true;
+  }
+  return false;
 }
 
 /// Returns whether text that cannot be parsed has a sign of a secret: the word `sensitive` or

@@ -34,6 +34,13 @@ class SecretExpressions {
     SyntaxIndex index;
   };
 
+  /// The parts of an expression that only choose its result. An error may still quote them.
+  struct Selectors {
+    std::vector<Part> indexes{};
+    /// Conditions, and the keys of `lookup`.
+    std::vector<Part> others{};
+  };
+
   /// What an expression takes from the block around it.
   struct Context {
     CredentialScope scope = CredentialScope::anywhere;
@@ -53,6 +60,8 @@ class SecretExpressions {
     bool has_marks = false;
     /// If not null, gets each whole string.
     std::vector<std::pair<Part, std::string>>* strings = nullptr;
+    /// If not null, gets the selectors. The graph then also follows the keys of objects.
+    Selectors* selectors = nullptr;
   };
 
   /// @param graph Must outlive this object.
@@ -81,6 +90,9 @@ class SecretExpressions {
     graph_.mark(part);
     context.has_marks = true;
   }
+
+  /// Returns a part for the keys of a collection. A set or a list is its own keys.
+  Part keys_of(Part collection) { return wrap(Role::source, collection, {SecretGraph::own_keys}); }
 
   /// Adds a string or a number, and notes whether it has a password.
   Part add_literal(std::string_view text, Context& context, SyntaxIndex index = no_node) {
@@ -130,9 +142,11 @@ class SecretExpressions {
       case SyntaxKind::number:
         return add_literal(node.text(), context, node.index());
       case SyntaxKind::reference:
-        return add_reference(node, context);
+        return with_steps(add_reference(node, context), node, context);
       case SyntaxKind::postfix:
-        return wrap(Role::source, add(*node.begin(), context), path_of(++node.begin(), node.end()));
+        return with_steps(
+            wrap(Role::source, add(*node.begin(), context), path_of(++node.begin(), node.end())),
+            node, context);
       case SyntaxKind::call:
         return add_call(node, context);
       case SyntaxKind::object:
@@ -168,6 +182,29 @@ class SecretExpressions {
         path.push_back(key_of(*step.begin()));
     }
     return path;
+  }
+
+  /// Adds the indexes among the steps of `node` to the selectors, and returns `part`.
+  Part with_steps(Part part, const SyntaxNode& node, Context& context) {
+    if (context.selectors == nullptr) return part;
+    bool is_credential = false;
+    for (const SyntaxNode step : node) {
+      if (step.kind() == SyntaxKind::index)
+        context.selectors->indexes.push_back(add(*step.begin(), context));
+      is_credential = step.kind() == SyntaxKind::attribute && names_credential(step.text());
+    }
+    // The member may come from a default in a type, which the graph does not follow.
+    if (is_credential) graph_.mark(part);
+    return part;
+  }
+
+  void add_selector(const SyntaxNode& node, Context& context) {
+    if (context.selectors != nullptr) context.selectors->others.push_back(add(node, context));
+  }
+
+  void add_key(Part object, const SyntaxNode& key, Context& context) {
+    if (context.selectors != nullptr && key.kind() != SyntaxKind::text)
+      graph_.link(object, Role::member, add(key, context), {SecretGraph::own_keys});
   }
 
   Part add_reference(const SyntaxNode& node, Context& context) {
@@ -212,6 +249,7 @@ class SecretExpressions {
       if (follows_flag) mark(own, context);
       follows_flag = node.kind() == SyntaxKind::tuple && child.kind() == SyntaxKind::text &&
                      is_credential_flag(child.text(), context.scope);
+      if (is_condition && context.selectors != nullptr) context.selectors->others.push_back(own);
       if (!std::exchange(is_condition, false))
         graph_.link(part, node.kind() == SyntaxKind::tuple ? Role::element : Role::source, own);
     }
@@ -233,6 +271,7 @@ class SecretExpressions {
     }
     for (SyntaxNode::Iterator at = node.begin(); at != node.end(); ++at) {
       const std::string key = key_of(*at);
+      add_key(part, *at, context);
       add_member(part, key, add(*++at, context), holder, context);
     }
     return part;
@@ -247,10 +286,15 @@ class SecretExpressions {
       context.names.emplace_back((*name).text(), graph_.add());
     graph_.link(context.names.back().second, Role::source, collection, {SecretGraph::any_key});
     const bool has_keys = node.kind() == SyntaxKind::for_object;
-    if (has_keys) ++at;
+    if (context.selectors != nullptr && context.names.size() == outer + 2)
+      graph_.link(context.names[outer].second, Role::source, keys_of(collection));
+    const Part part = graph_.add();
+    if (has_keys) add_key(part, *++at, context);
     const Part value = add(*++at, context);
+    graph_.link(part, has_keys ? Role::member : Role::element, value, {SecretGraph::any_key});
+    if (++at != node.end()) add_selector(*at, context);
     while (context.names.size() != outer) context.names.pop_back();
-    return wrap(has_keys ? Role::member : Role::element, value, {SecretGraph::any_key});
+    return part;
   }
 
   /// Adds the pieces of a string, and marks those that stand where a password does. So
@@ -291,9 +335,13 @@ class SecretExpressions {
 
   Part add_call(const SyntaxNode& call, Context& context) {
     const std::string_view name = call.text();
+    const bool has_selectors = context.selectors != nullptr;
+    if (has_selectors && (name == "keys" || name == "length") && !call.empty())
+      return keys_of(add(*call.begin(), context));
     const Part part = graph_.add();
     if (grammar::has_word("format formatlist replace", name)) graph_.note_filler(part);
-    if (grammar::has_word("file filebase64 templatefile", name))
+    // One secret file must not hide the errors about all other files.
+    if (!has_selectors && grammar::has_word("file filebase64 templatefile", name))
       graph_.link(part, Role::operand, files_);
     const bool keeps_members = grammar::has_word(
         "coalesce concat flatten merge nonsensitive one tolist tomap toset try", name);
@@ -301,6 +349,7 @@ class SecretExpressions {
     if (name == "lookup" && !call.empty() && ++call.begin() != call.end()) {
       const Part map = add(*at, context);
       graph_.link(part, Role::source, map, {key_of(*++at)});
+      add_selector(*at, context);
       ++at;
     }
     for (; at != call.end(); ++at) {

@@ -6,7 +6,9 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -25,6 +27,9 @@ class SecretGraph {
   using Path = std::vector<std::string>;
   /// The step for a computed key, as in `local.users[var.name]`.
   static constexpr const char* any_key = "*";
+
+  /// The step that leads to the keys of an object. No member has this name, which is not UTF-8.
+  static constexpr const char* own_keys = "\xFF";
 
   /// How a part contributes to the value that links to it.
   enum class Role : std::uint8_t {
@@ -47,7 +52,7 @@ class SecretGraph {
     for (const Marks marks : {Marks::certain, Marks::with_guesses})
       for (const Path& secret : secret_paths(user, marks)) follow(added, secret, marks);
     parts_[used].users.push_back(user);
-    if (parts_[used].has_login) note_login(user);
+    if (parts_[used].has_login) spread_login(user);
     spread();
   }
 
@@ -64,14 +69,8 @@ class SecretGraph {
 
   /// Notes that a part is a string with a password, which may be a placeholder: `pg://app:%s@db`.
   void note_login(Part part) {
-    PlainArray<Part> reached;
-    for (reached.push_back(part); !reached.empty();) {
-      part = reached.back();
-      reached.pop_back();
-      if (std::exchange(parts_[part].has_login, true)) continue;
-      if (parts_[part].fills_placeholders) mark(part);
-      for (const Part user : parts_[part].users) reached.push_back(user);
-    }
+    parts_[part].is_login = true;
+    spread_login(part);
   }
   /// Notes that a part is a call such as `format`. It is secret if a login flows into it.
   /// @pre The part has no links yet.
@@ -85,6 +84,31 @@ class SecretGraph {
   /// Returns whether a part is secret as a whole.
   [[nodiscard]] bool is_secret(Part part, Marks marks = Marks::certain) const noexcept {
     return is_reached(part, marks) && secret_paths(part, marks).back().empty();
+  }
+
+  /// The paths at which each part is known to have no secret.
+  using Harmless = std::unordered_map<Part, std::vector<Path>>;
+
+  /// Returns whether a secret flows into the member of `part` at `path`.
+  /// @param harmless Saves later calls from visiting the same parts.
+  [[nodiscard]] bool has_secret_source(Part part, Path path, Harmless& harmless) const {
+    std::vector<std::pair<Part, Path>> open;
+    for (open.emplace_back(part, std::move(path)); !open.empty();) {
+      auto [next, member] = std::move(open.back());
+      open.pop_back();
+      std::vector<Path>& seen = harmless[next];
+      if (seen.size() >= most_paths) member.clear();
+      if (std::ranges::count(seen, member) != 0) continue;
+      if (is_secret_at(next, member)) {
+        harmless.clear();
+        return true;
+      }
+      for (const Link& each : parts_[next].links)
+        if (std::optional<Path> inner = path_behind(each, member))
+          open.emplace_back(each.part, std::move(*inner));
+      seen.push_back(std::move(member));
+    }
+    return false;
   }
 
  private:
@@ -102,6 +126,8 @@ class SecretGraph {
     PlainArray<Part> users{};
     /// For each kind of `Marks`.
     std::vector<Path> secret_paths[2]{};
+    bool is_login = false;
+    /// Whether the part is a login, or one flows into it.
     bool has_login = false;
     bool fills_placeholders = false;
   };
@@ -115,19 +141,45 @@ class SecretGraph {
     return parts_[part].secret_paths[static_cast<std::size_t>(marks)];
   }
 
+  [[nodiscard]] bool is_secret_at(Part part, const Path& path) const {
+    if (parts_[part].is_login || is_secret(part)) return true;
+    if (path.empty()) return is_reached(part);
+    return std::ranges::count(secret_paths(part, Marks::certain), path) != 0;
+  }
+
+  void spread_login(Part part) {
+    PlainArray<Part> reached;
+    for (reached.push_back(part); !reached.empty();) {
+      part = reached.back();
+      reached.pop_back();
+      if (std::exchange(parts_[part].has_login, true)) continue;
+      if (parts_[part].fills_placeholders) mark(part);
+      for (const Part user : parts_[part].users) reached.push_back(user);
+    }
+  }
+
   /// Passes on the `secret` path of a value to one of its parts.
   void follow(const Link& link, const Path& secret, Marks marks) {
+    if (std::optional<Path> path = path_behind(link, secret))
+      pending_.push_back({link.part, std::move(*path), marks});
+  }
+
+  /// Translates a path in a value to the path in one of its parts, if it leads into that part.
+  static std::optional<Path> path_behind(const Link& link, const Path& secret) {
     const bool is_any = !secret.empty() && secret[0] == any_key;
+    if (link.role == Role::member && !secret.empty() &&
+        (secret[0] == own_keys) != (link.path[0] == own_keys))
+      return std::nullopt;
     if (link.role == Role::member && !secret.empty() && !is_any && link.path[0] != any_key &&
         link.path[0] != secret[0])
-      return;
+      return std::nullopt;
     // A path has no step for a numeric index, so a list takes only a computed one.
     const bool takes_step = link.role == Role::member || (link.role == Role::element && is_any);
     Path path = link.role == Role::source ? link.path : Path();
     for (std::size_t i = takes_step ? 1 : 0;
          link.role != Role::operand && i < secret.size() && path.size() < longest_path; ++i)
       path.push_back(secret[i]);
-    pending_.push_back({link.part, std::move(path), marks});
+    return path;
   }
 
   void spread() {

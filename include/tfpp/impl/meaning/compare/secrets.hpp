@@ -15,6 +15,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -52,10 +53,19 @@ class Secrets {
   /// They are valid as long as their document is. This object does not refer to the document.
   using Candidates = PlainArray<Candidate>;
 
+  /// What a value or a key is computed from.
+  struct Trace {
+    SecretGraph::Part result = 0;
+    SecretExpressions::Selectors selectors{};
+  };
+  using Traces = std::map<NodeRef, Trace>;
+
   /// @param keeps_strings Whether `strings` will be called.
   explicit Secrets(bool keeps_strings = false) : keeps_strings_(keeps_strings) {
     graph_.mark(always_);
   }
+  /// @param traces Gets an entry for each value. It must outlive this object.
+  explicit Secrets(Traces& traces) : Secrets() { traces_ = &traces; }
   Secrets(const Secrets&) = delete;
   Secrets& operator=(const Secrets&) = delete;
 
@@ -89,6 +99,15 @@ class Secrets {
     finish_block();
     return std::exchange(candidates_, {});
   }
+
+  /// Adds a value that a program gives to a variable.
+  void add_given(const ArgumentView& value) {
+    start_block({}, nullptr);
+    add_input(value, /*is_declared_here=*/false);
+    candidates_ = {};
+  }
+
+  [[nodiscard]] const SecretGraph& graph() const noexcept { return graph_; }
 
   /// Makes the values secret that files and calls of local modules give to undeclared variables.
   /// Their declarations may be sensitive. Call it once all modules within reach are added.
@@ -172,7 +191,8 @@ class Secrets {
   void start_block(BlockRef block, const SecretExpressions::TemplateTest* is_secret_template) {
     block_ = body_ = block;
     context_ = {.is_secret_template = is_secret_template,
-                .strings = keeps_strings_ ? &strings_ : nullptr};
+                .strings = keeps_strings_ ? &strings_ : nullptr,
+                .selectors = traces_ != nullptr ? &selectors_ : nullptr};
     comments_ = graph_.add();
     sensitive_.clear();
     stored_.reset();
@@ -280,9 +300,12 @@ class Secrets {
 
   /// Lets `iterator.value` stand for the elements of a `for_each`, until the caller pops that name.
   void bind(std::string_view iterator, const ValueReader& for_each) {
-    const Part element =
-        expressions_.wrap(Role::source, add_value({}, for_each), {SecretGraph::any_key});
-    context_.names.emplace_back(iterator, expressions_.wrap(Role::member, element, {"value"}));
+    const Part collection = add_value({}, for_each);
+    const Part element = expressions_.wrap(Role::source, collection, {SecretGraph::any_key});
+    const Part pair = expressions_.wrap(Role::member, element, {"value"});
+    if (traces_ != nullptr)
+      graph_.link(pair, Role::member, expressions_.keys_of(collection), {"key"});
+    context_.names.emplace_back(iterator, pair);
   }
 
   Part add_body(const BlockView& body, std::string_view iterator) {
@@ -360,6 +383,7 @@ class Secrets {
   Part add_value(std::string_view name, const ValueReader& value) {
     const Part part = value.node().is_compound() ? add_compound(name, value) : add_scalar(value);
     if (sensitive_.contains(value.node())) expressions_.mark(part, context_);
+    if (traces_ != nullptr) (*traces_)[value.node()] = {part, std::exchange(selectors_, {})};
     return part;
   }
 
@@ -384,6 +408,8 @@ class Secrets {
       if (repeats && member.name == "for_each") continue;
       expressions_.add_member(part, member.key.is_expr() ? SecretGraph::any_key : member.name,
                               add_value(member.name, member.value), holder, context_);
+      if (traces_ != nullptr && member.key.is_expr())
+        graph_.link(part, Role::member, add_value({}, member.key), {SecretGraph::own_keys});
       if (has_password(member.name)) expressions_.mark(part, context_);
     }
     if (repeats) context_.names.pop_back();
@@ -454,6 +480,10 @@ class Secrets {
   std::set<NodeRef> sensitive_{};
   /// See `stored_in`. It is empty for other blocks.
   std::optional<Part> stored_{};
+  /// May be null.
+  Traces* traces_ = nullptr;
+  /// Those of the value that is being read.
+  SecretExpressions::Selectors selectors_{};
 };
 
 }  // namespace detail

@@ -6,6 +6,7 @@
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/document/view/text_role.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
+#include <tfpp/impl/language/diagnostic/secret_wording.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/impl/meaning/evaluate/number_literal.hpp>
 #include <tfpp/impl/meaning/evaluate/quoted_text.hpp>
@@ -120,6 +121,8 @@ class ValueEvaluator {
                          shown_text(place->first, scope_.hides_values() ? EvaluatedMarks::sensitive
                                                                         : EvaluatedMarks::none),
                          ". Remove one of the two."}));
+        SecretWording{quoted_text(place->first), std::string(hidden_text)}.attach_to(
+            problems_.back());
         problems_.back().earlier = place->second;
       } else {
         members.push_back({place->first, std::move(value)});

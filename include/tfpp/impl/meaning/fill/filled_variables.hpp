@@ -3,6 +3,7 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
+#include <tfpp/impl/meaning/fill/template_secrets.hpp>
 #include <tfpp/impl/meaning/fill/typed_spelling.hpp>
 #include <tfpp/impl/meaning/fill/yaml_strings.hpp>
 
@@ -112,14 +113,15 @@ class FilledVariables final : public EvaluationScope {
   bool passes(const FilledVariable& variable, const BlockView& validation) {
     EvaluationBudget budget = conversion_budget(variable.value);
     const EvaluatedArgument result = evaluate_value(validation.at("condition"), *this, budget);
-    if (!result.ok())
-      variable.reject({subject_of(validation), " fails: ", result.problems.front().detail});
+    if (!result.ok()) variable.reject({subject_of(validation), " fails: ", detail_of(result)});
     const EvaluatedValue verdict = convert(result.value, EvaluatedType::boolean()).value;
     if (!verdict.is_known()) return false;
     if (verdict.has_content() && verdict.as_bool()) return true;
-    const EvaluatedValue message = evaluate_value(validation.get("error_message"), *this).value;
+    const ValueReader source = validation.get("error_message");
+    const EvaluatedValue message = evaluate_value(source, *this).value;
     const bool is_shown = message.has_content() && message.kind() == EvaluatedKind::string &&
-                          message.marks() == EvaluatedMarks::none;
+                          message.marks() == EvaluatedMarks::none &&
+                          may_show(source.node(), message.as_string());
     variable.reject({subject_of(validation), " fails", is_shown ? ": " + message.as_string() : ""});
   }
 
@@ -129,6 +131,23 @@ class FilledVariables final : public EvaluationScope {
         {"cannot decide ", subject_of(validation), "; ",
          lacks_library_ ? "link tfpp::functions" : "pass literals for all that it reads",
          ", or first remove it from the variable with erase_blocks(\"validation\")"});
+  }
+
+  [[nodiscard]] const Document& document() const noexcept { return document_; }
+
+  /// Searches the document and the values for secrets. Call it only to report an error.
+  [[nodiscard]] TemplateSecrets secrets() const {
+    std::vector<ArgumentView> values;
+    for (const FilledVariable* const variable : in_order_) {
+      if (variable->given.node() != variable->declaration.get("default").node())
+        values.push_back({variable->declaration.label(0), variable->given});
+    }
+    return {document_, values};
+  }
+
+  /// Returns whether an error may quote `text`, the result of the `error_message` at `source`.
+  [[nodiscard]] bool may_show(ValueRef source, std::string_view text) const {
+    return !may_refer_to_anything(source) || !secrets().found().are_in_result(source, text);
   }
 
   /// Has the local values evaluated anew when they are next read.
@@ -253,13 +272,25 @@ class FilledVariables final : public EvaluationScope {
     return !reader.is_expr() || evaluate_value(reader, nothing).value.is_wholly_known();
   }
 
-  static EvaluatedValue converted(const FilledVariable& variable, const ValueReader& value) {
+  [[nodiscard]] std::string detail_of(const EvaluatedArgument& failed) const {
+    const ValueProblem& problem = failed.problems.front();
+    return secrets().detail_of(problem, problem.at.node());
+  }
+
+  [[nodiscard]] EvaluatedValue converted(const FilledVariable& variable,
+                                         const ValueReader& value) const {
     EvaluationScope nothing;
     EvaluationBudget budget(EvaluationBudget::default_steps + value.node().byte_size());
     const EvaluatedArgument evaluated = evaluate_value(value, nothing, budget);
-    if (!evaluated.ok()) variable.reject({evaluated.problems.front().detail});
+    if (!evaluated.ok()) variable.reject({detail_of(evaluated)});
     const Converted result = variable.constraint.convert(evaluated.value);
-    if (result.problem) variable.reject({result.problem->text()});
+    if (result.problem) {
+      // The message quotes the keys that lead to the problem, unless the value has a mark.
+      if (!secrets().found().are_in_keys(value.node())) variable.reject({result.problem->text()});
+      const Converted hidden =
+          variable.constraint.convert(evaluated.value.with_marks(EvaluatedMarks::sensitive));
+      variable.reject({hidden.problem ? hidden.problem->text() : "the value has the wrong type"});
+    }
     if (!result.value.is_known() && value.node().is_compound() &&
         !may_refer_to_anything(value.node()))
       variable.reject(
@@ -267,7 +298,7 @@ class FilledVariables final : public EvaluationScope {
     return result.value;
   }
 
-  static void prepare(FilledVariable& variable) {
+  void prepare(FilledVariable& variable) const {
     const BlockView& block = variable.declaration;
     for (const std::string_view mark : {"sensitive", "ephemeral"}) {
       if (block.get(mark).value_or(false) && has_literal(variable.given.node()))
@@ -288,7 +319,8 @@ class FilledVariables final : public EvaluationScope {
     variable.value = *variable.fallback;
   }
 
-  static std::string subject_of(const BlockView& validation) {
+  [[nodiscard]] std::string subject_of(const BlockView& validation) const {
+    if (secrets().are_written_in(validation.at("condition").node())) return "a validation";
     const Expr condition = to_expr(syntax(validation.at("condition").as_expr()), false);
     return joined({"the validation `", to_native(condition), "`"});
   }

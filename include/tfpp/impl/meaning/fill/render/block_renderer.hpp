@@ -23,7 +23,7 @@ class BlockRenderer {
         top_level_(block),
         repetition_(repetition),
         instances_(repetition == nullptr ? Instances::some : repetition->instances),
-        errors_(context.model, block),
+        errors_(context.variables, block),
         known_(context.scope, block, repetition),
         arguments_(context, block, instances_, known_, errors_) {}
 
@@ -160,8 +160,9 @@ class BlockRenderer {
     if (truth != false || !arguments_.is_certainly_evaluated()) return truth == true;
     std::optional<std::string> message;
     if (const CommentedItem text = argument_in(block, "error_message"); text.item) {
-      const Term term = reduce_argument(context_.scope, block, text).term;
-      if (!term.depends_on_values || !context_.scope.hides_values()) message = string_of(term);
+      message = string_of(reduce_argument(context_.scope, block, text).term);
+      if (message && !context_.variables.may_show(text.item.as_argument().value(), *message))
+        message.reset();
     }
     fail({"a ", block.type(), " fails", message ? ": " + *message : ""});
   }

@@ -41,7 +41,7 @@ class Definitions {
  public:
   /// Adds the local values and the blocks without instances to `scope`.
   Definitions(const Document& model, TemplateInputs& inputs, RenderScope& scope)
-      : model_(model), inputs_(inputs), scope_(scope) {
+      : inputs_(inputs), scope_(scope) {
     for (const BlockView& block : model.blocks()) collect(block.node(), block.node());
     states_.resize(all_.size());
     for (std::size_t i = 0; i < all_.size(); ++i) reduce_from(i);
@@ -88,7 +88,7 @@ class Definitions {
     while (!stack.empty()) {
       const std::size_t i = stack.back();
       Definition& definition = all_[i];
-      RenderErrors errors(model_, definition.top_level);
+      RenderErrors errors(inputs_.variables(), definition.top_level);
       errors.visit(definition.item.item);
       errors.locate(definition.address, [&] {
         if (states_[i] == State::waiting) {
@@ -183,7 +183,6 @@ class Definitions {
     scope_.set_instances(address, size->low);
   }
 
-  const Document& model_;
   TemplateInputs& inputs_;
   RenderScope& scope_;
   std::vector<Definition> all_{};

@@ -99,7 +99,6 @@ class Reduction : private EvaluationScope {
     return !grammar::is_removed_function(name);
   }
   std::optional<grammar::Target> target() override { return grammar::Target(); }
-  bool hides_values() override { return scope_.hides_values(); }
 
   RenderScope& scope_;
   std::shared_ptr<const ExpressionSource> source_;

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/document/view/place_text.hpp>
+#include <tfpp/impl/meaning/fill/filled_variables.hpp>
 #include <tfpp/impl/meaning/fill/render/term.hpp>
 
 #include <optional>
@@ -12,10 +13,12 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Gives the errors in one top-level block of a template their file and line.
+/// Gives the errors in one top-level block of a template their file and line, and hides their
+/// secrets.
 class RenderErrors {
  public:
-  RenderErrors(const Document& model, BlockRef block) : model_(model), block_(block) {}
+  RenderErrors(const FilledVariables& variables, BlockRef block)
+      : variables_(variables), block_(block) {}
 
   /// Notes the item that is being rendered.
   void visit(NodeRef node) {
@@ -25,7 +28,11 @@ class RenderErrors {
   void reject_failure(const Term& term) {
     if (!term.failure) return;
     visit(term.failure->at);
-    reject(term.failure->problem.finding());
+    TemplateSecrets secrets = variables_.secrets();
+    // The blocks that JSON writes as a value are rendered from a copy.
+    NodeRef value = term.failure->at;
+    if (!secrets.found().knows(value)) value = current_;
+    fail({term.failure->problem.summary, ": ", secrets.detail_of(term.failure->problem, value)});
   }
 
   static void reject(const std::optional<Finding>& finding) {
@@ -37,14 +44,14 @@ class RenderErrors {
     try {
       work();
     } catch (const Error& error) {
-      std::string place = place_text(model_, block_, current_);
+      std::string place = place_text(variables_.document(), block_, current_);
       if (!place.empty()) place += ": ";
       fail({place, "cannot render ", address, ": ", error.what()});
     }
   }
 
  private:
-  const Document& model_;
+  const FilledVariables& variables_;
   BlockRef block_;
   NodeRef current_{};
 };

@@ -50,8 +50,7 @@ class RenderScope {
   };
 
   /// @param steps the work that one argument may take
-  /// @param hides_values whether messages must quote no values
-  RenderScope(std::size_t steps, bool hides_values) : steps_(steps), hides_values_(hides_values) {}
+  explicit RenderScope(std::size_t steps) : steps_(steps) {}
 
   /// @param address such as `var.a`, `local.b` or that of a block without instances
   void define(const std::string& address, NameBinding binding) {
@@ -90,7 +89,6 @@ class RenderScope {
   }
 
   [[nodiscard]] std::size_t steps() const noexcept { return steps_; }
-  [[nodiscard]] bool hides_values() const noexcept { return hides_values_; }
 
  private:
   struct IteratorBinding {
@@ -99,7 +97,6 @@ class RenderScope {
   };
 
   std::size_t steps_;
-  bool hides_values_;
   std::unordered_map<std::string, NameBinding> names_{};
   std::unordered_map<std::string, std::size_t> instances_{};
   std::vector<IteratorBinding> iterators_{};

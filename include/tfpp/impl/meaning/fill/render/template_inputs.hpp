@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/language/grammar/credential_names.hpp>
 #include <tfpp/impl/meaning/edit/rewriter.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
 #include <tfpp/impl/meaning/fill/filled_variables.hpp>
@@ -60,12 +59,9 @@ class TemplateInputs {
   /// Returns a scope in which the variables are defined.
   RenderScope make_scope() {
     std::size_t steps = EvaluationBudget::default_steps;
-    bool has_credential = false;
-    for (const FilledVariable* const variable : variables_.all()) {
+    for (const FilledVariable* const variable : variables_.all())
       steps += 256 * variable->value.weight();
-      has_credential |= holds_credential(variable->declaration.label(0), variable->value);
-    }
-    RenderScope scope(steps, has_credential);
+    RenderScope scope(steps);
     for (const BlockView& declaration : model_.variables()) {
       if (variables_.find(declaration.label(0)) == nullptr)
         scope.define(address_of(declaration),
@@ -94,16 +90,6 @@ class TemplateInputs {
       value = EvaluatedValue::unknown(TypeConstraint(type.as_type()).type().without_optional());
     if (!variable.get("nullable").value_or(true)) value = value.never_null();
     return value.with_marks(marks_of(variable));
-  }
-
-  static bool holds_credential(std::string_view name, const EvaluatedValue& value) {
-    if (value.has_content() && value.kind() == EvaluatedKind::string) return names_credential(name);
-    for (std::size_t i = 0; i < value.size(); ++i) {
-      if (!value.type().is_sequence() && holds_credential(value.key(i), value.elements()[i]))
-        return true;
-      if (value.type().is_sequence() && holds_credential(name, value.elements()[i])) return true;
-    }
-    return false;
   }
 
   static bool is_expression(const ValueReader& value, std::string_view text) {

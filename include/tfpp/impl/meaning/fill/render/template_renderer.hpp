@@ -71,7 +71,7 @@ class TemplateRenderer {
     const TypeRequirements* const requirements = printer_.uses().of_local(name);
     if (requirements == nullptr && used_by_model_.contains(name) && !inputs_.is_kept(local.address))
       return;
-    RenderErrors errors(model_, local.top_level);
+    RenderErrors errors(context_.variables, local.top_level);
     errors.visit(local.item.item);
     errors.locate(local.address, [&] {
       ArgumentWriter(printer_, local.block, local.item)
