@@ -5,12 +5,18 @@
 #include "render/rendering.hpp"
 #include "support/sample.hpp"
 #include "support/terraform.hpp"
+#include "support/without_settings.hpp"
 #include <tfpp/access.hpp>
+#include <tfpp/scope.hpp>
+#include <tfpp/terraform/program.hpp>
 
+#include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
 #include <boost/test/unit_test.hpp>
 
+#include <map>
 #include <string>
+#include <vector>
 
 namespace law_of_templates_tests {
 
@@ -87,6 +93,91 @@ void check_nothing_is_decided(const Document& result) {
         BOOST_TEST(code.find("if false") == std::string::npos, code);
     }
   }
+}
+
+/// Each data source gets a resource in another way. Only `own` refers to one directly.
+constexpr const char* data_sources = R"(
+  variable "path" { type = string }
+  variable "all" {}
+  variable "names" {}
+  variable "tag" {}
+  resource "terraform_data" "inner" { input = { path = "other.json", tag = var.tag } }
+  locals { paths = [for name in var.names : terraform_data.inner.input.path] }
+  data "terraform_remote_state" "given" {
+    backend = "local"
+    config  = { path = var.path }
+  }
+  data "terraform_remote_state" "counted" {
+    count   = var.path == "" ? 0 : 1
+    backend = "local"
+    config  = { path = try(var.all[5].input.path, var.all[0].input.path) }
+  }
+  data "terraform_remote_state" "each" {
+    for_each = toset([var.path])
+    backend  = "local"
+    config   = { path = each.key }
+  }
+  data "terraform_remote_state" "unrolled" {
+    backend = "local"
+    config  = { path = [for path in local.paths : path][0] }
+  }
+  data "terraform_remote_state" "own" {
+    backend = "local"
+    config  = { path = terraform_data.inner.input.path }
+  }
+  resource "terraform_data" "user" {
+    for_each         = toset(["given", "counted", "each", "unrolled", "own"])
+    triggers_replace = {
+      given    = data.terraform_remote_state.given.outputs
+      counted  = data.terraform_remote_state.counted[0].outputs
+      each     = data.terraform_remote_state.each["other.json"].outputs
+      unrolled = data.terraform_remote_state.unrolled.outputs
+      own      = data.terraform_remote_state.own.outputs
+    }[each.key]
+  }
+)";
+
+constexpr const char* caller_of_data_sources = R"(
+  variable "release" { default = 1 }
+  resource "terraform_data" "hub" {
+    count = 1
+    input = { path = "other.json", tag = var.release }
+  }
+  module "original" {
+    source = "./original"
+    path   = terraform_data.hub[0].input.path
+    all    = terraform_data.hub
+    names  = ["a"]
+    tag    = var.release
+  }
+)";
+
+/// Applies `files`, and returns the plan for `release = 2`.
+boost::json::value second_plan(const Files& files) {
+  const ScratchDirectory directory;
+  directory.write(files);
+  const auto run = [&](const std::vector<std::string>& command) {
+    const CommandOutput output = TerraformProgram(TerraformJudge::program())
+                                     .run(command, directory.path(), without_settings());
+    BOOST_TEST_REQUIRE(output.status == 0, output.out << output.err);
+    return output.out;
+  };
+  run({"get"});
+  run({"apply", "-auto-approve", "-input=false"});
+  run({"plan", "-input=false", "-var=release=2", "-out=plan"});
+  return boost::json::parse(run({"show", "-json", "plan"}));
+}
+
+/// Returns the actions for the addresses that have `prefix`, by the address without it.
+std::map<std::string, std::string> actions_of(const boost::json::value& plan,
+                                              const std::string& prefix) {
+  std::map<std::string, std::string> actions;
+  for (const boost::json::value& change : plan.at("resource_changes").as_array()) {
+    std::string address(change.at("address").as_string());
+    if (const std::size_t at = address.find(prefix); at != std::string::npos)
+      actions[address.erase(at, prefix.size())] = serialize(change.at("change").at("actions"));
+  }
+  return actions;
 }
 
 BOOST_AUTO_TEST_SUITE(law_of_templates, *boost::unit_test::label("random"))
@@ -167,6 +258,28 @@ BOOST_AUTO_TEST_CASE(blocks_plan_alike, *needs_recorded_schemas()) {
     BOOST_TEST_REQUIRE(actual.verdict.valid, actual.verdict);
     BOOST_TEST((actual.planned.at("resource_changes") == expected.planned.at("resource_changes")));
   }
+}
+
+BOOST_AUTO_TEST_CASE(a_change_of_the_caller_plans_alike, *needs_terraform()) {
+  const Object values{{"path", expr("terraform_data.hub[0].input.path")},
+                      {"all", expr("terraform_data.hub")},
+                      {"names", List{"a"}},
+                      {"tag", var("release")}};
+  Document filled = template_of(data_sources);
+  Document results;
+  Scope(results, "rendered").add(render_template(filled, values));
+  fill_variables(filled, values);
+  Scope(results, "filled").add(filled);
+  const boost::json::value plan = second_plan(
+      {{"main.tf", caller_of_data_sources},
+       {"original/main.tf", data_sources},
+       {"results.tf.json", to_json(results)},
+       {"other.json", R"({"version": 4, "outputs": {"a": {"value": 1, "type": "number"}}})"}});
+  const auto expected = actions_of(plan, "module.original.");
+  BOOST_TEST(expected.at("terraform_data.user[\"given\"]") == R"(["no-op"])");
+  BOOST_TEST(expected.at("terraform_data.user[\"own\"]") == R"(["delete","create"])");
+  for (const char* prefix : {"rendered_", "filled_"})
+    BOOST_TEST((actions_of(plan, prefix) == expected), serialize(plan.at("resource_changes")));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

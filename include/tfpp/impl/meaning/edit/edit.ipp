@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/tape/loaded_file.hpp>
+#include <tfpp/impl/meaning/edit/data_source_locals.hpp>
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
 #include <tfpp/impl/meaning/edit/filter.hpp>
 #include <tfpp/impl/meaning/edit/rename.hpp>
@@ -225,6 +226,9 @@ TFPP_INLINE void rename_in(Document& document, std::string_view from, std::strin
                            const RenameOptions& options) {
   Renamer(document, from, to, options).run();
   if (from != to) Checkpoint::record(document, {.renamed = std::string(from)});
+  for (const auto& [before, after] :
+       locals_to_rename(document, BlockAddress::parse(from), BlockAddress::parse(to)))
+    rename_in(document, before, after, {});
 }
 
 TFPP_INLINE bool replace_namesake(Document& document, const BodyStore& block) {

@@ -5,6 +5,7 @@
 #include <tfpp/impl/meaning/fill/filled_variables.hpp>
 
 #include <cstddef>
+#include <source_location>
 #include <string>
 #include <unordered_map>
 #include <unordered_set>
@@ -16,7 +17,11 @@ namespace detail {
 /// The local values that a result has and its template lacks.
 class AddedLocals {
  public:
-  AddedLocals(const Document& model, FilledVariables& variables) : model_(model) {
+  /// @param where the location of the values. With one, lint looks for ambiguous references in
+  /// them.
+  AddedLocals(const Document& model, FilledVariables& variables,
+              const std::source_location& where = std::source_location::current())
+      : model_(model), where_(where) {
     for (const FilledVariable* const variable : variables.all())
       for (const Reference& used : variable->uses) taken_.insert(used.address.text());
   }
@@ -32,7 +37,7 @@ class AddedLocals {
     }
   }
 
-  void set(const std::string& name, const Value& value) { locals_.set(name, value); }
+  void set(const std::string& name, const Value& value) { locals_.set(name, value, where_); }
 
   /// Returns a reference to `text`, because Terraform's `templatestring` takes nothing else.
   std::string pattern(const Value& text) {
@@ -50,6 +55,7 @@ class AddedLocals {
 
  private:
   const Document& model_;
+  std::source_location where_;
   Locals locals_{std::source_location()};
   /// The addresses that are reserved, or that the caller's values refer to.
   std::unordered_set<std::string> taken_{};

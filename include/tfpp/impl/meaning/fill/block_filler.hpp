@@ -4,9 +4,13 @@
 #include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
 #include <tfpp/impl/meaning/fill/filled_expression.hpp>
+#include <tfpp/impl/meaning/fill/filled_providers.hpp>
+#include <tfpp/impl/meaning/fill/indirect_references.hpp>
 #include <tfpp/impl/meaning/fill/instance_guard.hpp>
+#include <tfpp/impl/meaning/fill/removed_variables.hpp>
 #include <tfpp/impl/meaning/fill/replaced_values.hpp>
 
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -48,7 +52,7 @@ class BlockFiller {
     const TextRole role = role_in_template(at.value.node(), place.reading, at.is_key);
     if (role == TextRole::data) return;
     if (place.reading == grammar::Reading::traversal_list) return visit_dependency(at.value.node());
-    if (may_have_json_comments(place) && at.path.find("[\"//\"]") != std::string_view::npos) return;
+    if (is_json_comment(at)) return;
     const TypeNeed need = need_at(at);
     std::optional<Value> value = FilledExpression(variables_, added_, at, role, need).result();
     if (guard_.is_needed(at.value, need != TypeNeed::data))
@@ -98,6 +102,19 @@ class BlockFiller {
   InstanceGuard guard_;
   ReplacedValues values_{};
 };
+
+/// Appends a top-level block with its variables filled.
+inline void append_filled(Tape& tape, BlockRef model, FilledVariables& variables,
+                          const RemovedVariables& removed, AddedLocals& added) {
+  Tape with_providers;
+  BlockRef block = model;
+  if (FilledProviders(variables).append(with_providers, model))
+    block = with_providers.cursor<BlockRef>();
+  const std::size_t start = tape.size();
+  BlockFiller(variables, added, block).append_to(tape);
+  IndirectReferences::apply(added, model, tape, start);
+  removed.reject_in(tape.cursor<BlockRef>(start));
+}
 
 }  // namespace detail
 }  // namespace v1

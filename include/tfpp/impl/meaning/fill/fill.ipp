@@ -44,11 +44,12 @@ TFPP_INLINE void fill_variables(Document& document, const ValueView& values) {
   for (detail::FilledVariable* const variable : variables.all())
     detail::ConversionTrial(variables, *variable).choose_spelling();
   detail::AddedLocals added(document, variables);
+  const detail::RemovedVariables removed(variables);
   detail::DocumentEditor(document).rebuild(
       [&](detail::BlockRef block, std::uint32_t, detail::Tape& tape) {
         if (block.row() == grammar::variable_block && variables.find(block.label(0)) != nullptr)
           return Fate::dropped;
-        detail::BlockFiller(variables, added, block).append_to(tape);
+        detail::append_filled(tape, block, variables, removed, added);
         return Fate::rewritten;
       });
   added.add_to(document);

@@ -47,6 +47,12 @@ inline bool may_have_json_comments(const ValuePlace& place) {
          !is_built_in_resource(place.block);
 }
 
+/// Returns whether a value is in such a comment.
+inline bool is_json_comment(const ValuePosition& at) {
+  return may_have_json_comments(at.value.place()) &&
+         at.path.find("[\"//\"]") != std::string_view::npos;
+}
+
 inline ParsedSyntax parse_as(TextRole role, std::string_view text) {
   if (role == TextRole::template_text) return parse_template(text);
   return parse_expression(text);

@@ -18,9 +18,16 @@ namespace detail {
 /// Copies a block, and replaces some of its values and keys. Comments stay with their items.
 class ReplacedValues {
  public:
-  /// @param values exactly one, unless `old` is an element of a list
+  /// @param values exactly one, unless `old` is an element of a list. None removes an argument.
   void replace(ValueRef old, std::vector<Value> values) {
     replacements_[old.id()] = std::move(values);
+  }
+
+  /// Gives a string or an expression other characters.
+  void replace_text(ValueRef old, std::string_view text) {
+    Tape tape;
+    TapeBuilder(tape).text_like(old, text);
+    replace(old, {Value(Stored{tape.cursor<ValueRef>()})});
   }
 
   void copy(Tape& tape, BlockRef block) const {
@@ -31,6 +38,7 @@ class ReplacedValues {
 
  private:
   void copy_item(Tape& tape, const CommentedItem& commented) const {
+    if (is_removed(commented.item.as_argument())) return;
     const std::size_t start = tape.size();
     bool is_reshaped = false;
     for (const ItemRef item : commented.items) {
@@ -45,6 +53,12 @@ class ReplacedValues {
     }
     if (commented.item.as_argument()) renew_paths(tape, start);
     if (is_reshaped) reshape(tape, start, commented.item.as_argument());
+  }
+
+  [[nodiscard]] bool is_removed(ArgumentRef argument) const {
+    if (!argument) return false;
+    const auto found = replacements_.find(argument.value().id());
+    return found != replacements_.end() && found->second.empty();
   }
 
   /// Returns whether the replacements add or remove parts. With `keeps_shape`, those are not made.

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/meaning/fill/filled_providers.hpp>
+#include <tfpp/impl/meaning/fill/indirect_references.hpp>
+#include <tfpp/impl/meaning/fill/removed_variables.hpp>
 #include <tfpp/impl/meaning/fill/render/block_renderer.hpp>
 #include <tfpp/impl/meaning/fill/render/remaining_blocks.hpp>
 #include <tfpp/impl/meaning/fill/render/template_inputs.hpp>
@@ -25,8 +28,9 @@ class TemplateRenderer {
         inputs_(inputs),
         scope_(inputs.make_scope()),
         definitions_(model, inputs, scope_),
-        added_(model, inputs.variables()),
+        added_(model, inputs.variables(), no_location),
         printer_(added_),
+        removed_(inputs.variables()),
         context_{model, inputs.variables(), scope_, printer_} {}
 
   Document render() {
@@ -52,7 +56,15 @@ class TemplateRenderer {
     BlockRenderer renderer(context_, block, definitions_.of(block));
     if (block.row() == grammar::variable_block)
       renderer.add_nested_blocks(inputs_.validations_moved_to(block.label(0)));
-    renderer.append_to(rendered_[block.id()]);
+    Tape& out = rendered_[block.id()];
+    renderer.append_to(out);
+    if (out.empty()) return;
+    RenderErrors(model_, block).locate(BlockAddress::of(block).text(), [&] {
+      if (Tape filled; FilledProviders(context_.variables).append(filled, out.cursor<BlockRef>()))
+        out = std::move(filled);
+      IndirectReferences::apply(added_, block, out, 0);
+      removed_.reject_in(out.cursor<BlockRef>());
+    });
   }
 
   void note_used_locals(BlockRef block) {
@@ -109,6 +121,7 @@ class TemplateRenderer {
   Definitions definitions_;
   AddedLocals added_;
   TermPrinter printer_;
+  RemovedVariables removed_;
   RenderContext context_;
   /// The new form of each top-level block and local value, by its `id`. It is empty if dropped.
   std::unordered_map<const void*, Tape> rendered_{};
