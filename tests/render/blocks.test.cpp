@@ -8,6 +8,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace rendered_blocks_tests {
 
@@ -412,6 +413,259 @@ BOOST_AUTO_TEST_CASE(the_pattern_of_templatestring_stays_a_reference) {
   for (const char* part :
        {"\"hi you\"", "templatestring(local.pattern,", "pattern = \"hi $${who}\""})
     BOOST_TEST(has(text, part), text);
+}
+
+constexpr const char* reads_vpc = R"(
+variable "id" { type = string }
+data "aws_vpc" "given" { id = var.id }
+)";
+
+BOOST_AUTO_TEST_CASE(a_data_source_gets_a_resource_through_a_local_value) {
+  const std::string expected = R"(data "aws_vpc" "given" {
+  id = local.hub_id_for_aws_vpc_given
+}
+
+locals {
+  hub_id_for_aws_vpc_given = aws_vpc.hub.id
+}
+)";
+  const Object values{{"id", expr("aws_vpc.hub.id")}};
+  BOOST_TEST(rendered_hcl(reads_vpc, values) == expected);
+  Document filled = template_of(reads_vpc);
+  fill_variables(filled, values);
+  BOOST_TEST(to_hcl(filled) == expected);
+  for (const char* other : {"local.id", "module.net.id", "data.a_b.c.id"})
+    BOOST_TEST(!has(rendered_hcl(reads_vpc, {{"id", expr(other)}}), "locals"));
+}
+
+BOOST_AUTO_TEST_CASE(a_data_source_keeps_its_own_references_and_gains_none) {
+  const Document model = template_of(R"(
+    variable "id" {}
+    variable "all" {}
+    variable "after" {}
+    locals { grants = [for a in ["x"] : "${a}${var.id}${a_b.logs.arn}"] }
+    data "a_b" "c" {
+      for_each   = var.all
+      own        = [u.v.id, var.after]
+      first      = try(var.all[0].id, null)
+      depends_on = [var.after]
+      dynamic "rule" {
+        for_each = local.grants
+        content { on = rule.value }
+      }
+    }
+    ephemeral "a_b" "e" { id = var.id }
+    check "c" {
+      data "a_b" "d" {
+        filter { id = var.id }
+      }
+      assert {
+        condition     = data.a_b.d.id == var.id
+        error_message = "No."
+      }
+    })");
+  const Object values{{"id", expr("x.y[0].id")}, {"all", expr("x.z")}, {"after", expr("u.w.id")}};
+  for (const Document& form : {model, *load(to_json(model))}) {
+    const std::string text = to_hcl(render_template(form, values));
+    for (const char* part :
+         {"= local.z_for_a_b_c\n", "[u.v.id, u.w.id]", "try(local.z_for_a_b_c[0].id, null)",
+          "[u.w]", "\"x${local.y_for_a_b_c[0].id}${local.logs_for_a_b_c.arn}\"",
+          "id = local.y_0_id_for_a_b_e", "id = local.y_0_id_for_a_b_d", "== x.y[0].id"})
+      BOOST_TEST(has(text, part), part << " is not in " << text);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(the_local_values_of_a_data_source_follow_its_name) {
+  const Document model = template_of(reads_vpc);
+  const Resource hub("aws_vpc", "hub");
+  Document doc = Document().add(hub);
+  for (const std::string name : {"a", "b"}) {
+    Document part = render_template(model, {{"id", hub.attr("id")}});
+    part.rename("data.aws_vpc.given", "data.aws_vpc." + name);
+    doc.add(part);
+  }
+  Scope scope(doc, "app");
+  scope.add(render_template(Document(model).add(hub), {{"id", scope.outer(hub.attr("id"))}}));
+  const std::string text = to_hcl(doc);
+  for (const std::string name :
+       {"hub_id_for_aws_vpc_a", "hub_id_for_aws_vpc_b", "app_hub_id_for_aws_vpc_given"}) {
+    BOOST_TEST(has(text, "id = local." + name), text);
+    BOOST_TEST(has(text, name + " = aws_vpc.hub.id"), text);
+  }
+  Scope(doc, "own")
+      .add(render_template(template_of(R"(
+    variable "all" {}
+    resource "aws_vpc" "hub" {}
+    locals { ids = [for n in var.all : aws_vpc.hub.id] }
+    data "a_b" "c" {
+      dynamic "rule" {
+        for_each = local.ids
+        content { id = rule.value }
+      }
+    })"),
+                           {{"all", List{1}}}));
+  BOOST_TEST(has(to_hcl(doc), "own_hub_id_for_a_b_c = aws_vpc.own_hub.id"));
+  const std::string findings = check(doc, {.lint = true}).text();
+  BOOST_TEST(!has(findings, "ambiguous-reference"), findings);
+}
+
+BOOST_AUTO_TEST_CASE(a_variable_may_name_a_provider) {
+  const std::string model = R"(
+    variable "p" { type = string }
+    variable "all" {}
+    variable "key" { default = "eu" }
+    resource "aws_sqs_queue" "a" { provider = var.p }
+    data "aws_vpc" "b" { provider = var.all[var.key] }
+    module "m" {
+      source    = "./m"
+      providers = { aws = var.p }
+    })";
+  for (const Value& name : {Value("aws.west"), Value(expr("aws.west"))}) {
+    const Object values{{"p", name}, {"all", {{"eu", name}}}, {"key", "eu"}};
+    Document filled = template_of(model);
+    fill_variables(filled, values);
+    for (const Document& doc : {filled, render_template(template_of(model), values),
+                                render_template(*load(to_json(template_of(model))), values)}) {
+      BOOST_TEST(to_json(doc, {.layout = Layout::compact}) ==
+                 R"({"resource":{"aws_sqs_queue":{"a":{"provider":"aws.west"}}},)"
+                 R"("data":{"aws_vpc":{"b":{"provider":"aws.west"}}},)"
+                 R"("module":{"m":{"source":"./m","providers":{"aws":"aws.west"}}}})");
+    }
+  }
+  const std::string one = "variable \"p\" {}\nresource \"a_b\" \"c\" { provider = var.p }";
+  BOOST_TEST(rendered_hcl(one, {{"p", nullptr}}) == "resource \"a_b\" \"c\" {}\n");
+  for (const Value& wrong : {Value(1), Value("a b"), Value(local("p")), Value(expr("a.b.id"))})
+    BOOST_TEST(has(rendered_hcl(one, {{"p", wrong}}), "needs the name of a provider"));
+  Document doc;
+  Scope scope(doc, "s");
+  scope.add(render_template(template_of(one), {{"p", scope.outer(expr("a.west"))}}));
+  BOOST_TEST(has(to_hcl(doc), "provider = a.west\n"));
+}
+
+BOOST_AUTO_TEST_CASE(a_removed_variable_never_stays_in_the_result) {
+  for (const std::string block :
+       {"resource \"a_b\" \"c\" {\nlifecycle { ignore_changes = [var.p] }\n}",
+        "module \"m\" {\nsource = \"./m\"\nproviders = { var.p = aws }\n}"}) {
+    const std::string model = "variable \"p\" {}\n" + block;
+    BOOST_TEST(has(rendered_hcl(model, {{"p", "x"}}), "takes no variable"));
+    Document doc = template_of(model);
+    BOOST_CHECK_THROW(fill_variables(doc, {{"p", "x"}}), Error);
+  }
+  BOOST_TEST(has(rendered_hcl("variable \"p\" {}\nmoved {\nfrom = var.p\nto = a.b\n}", {{"p", 1}}),
+                 "main.tf:2: cannot render"));
+}
+
+constexpr const char* dynamic_meta_blocks = R"(
+variable "on" {}
+variable "n" { default = 1 }
+resource "terraform_data" "off" { count = 0 }
+resource "terraform_data" "b" {}
+resource "terraform_data" "a" {
+  count = var.n
+  lifecycle { create_before_destroy = true }
+  dynamic "lifecycle" {
+    for_each = var.on ? ["triggers_replace"] : []
+    content {
+      ignore_changes       = [input, lifecycle.value]
+      replace_triggered_by = [terraform_data.off[0].id, terraform_data.b.id]
+      prevent_destroy      = var.on
+      precondition {
+        condition     = var.on
+        error_message = "Passes."
+      }
+      dynamic "postcondition" {
+        for_each = ["x"]
+        content {
+          condition     = self.id != postcondition.value
+          error_message = "No."
+        }
+      }
+    }
+  }
+  dynamic "provisioner" {
+    for_each = var.on ? ["echo"] : []
+    labels   = ["local-exec"]
+    content {
+      when    = destroy
+      command = "${provisioner.value} ${count.index}"
+    }
+  }
+  dynamic "connection" {
+    for_each = var.on ? [1] : []
+    content { host = self.id }
+  }
+})";
+
+BOOST_AUTO_TEST_CASE(dynamic_blocks_of_terraform_itself_become_plain) {
+  const Document expected = template_of(R"(
+resource "terraform_data" "b" {}
+resource "terraform_data" "a" {
+  count = 1
+  lifecycle {
+    create_before_destroy = true
+    ignore_changes        = [input, triggers_replace]
+    replace_triggered_by  = [terraform_data.b.id]
+    prevent_destroy       = true
+    postcondition {
+      condition     = self.id != "x"
+      error_message = "No."
+    }
+  }
+  provisioner "local-exec" {
+    when    = destroy
+    command = "echo ${count.index}"
+  }
+  connection { host = self.id }
+})");
+  const Document model = template_of(dynamic_meta_blocks);
+  for (const Document& form : {model, *load(to_json(model))}) {
+    const Document result = render_template(form, {{"on", true}});
+    BOOST_TEST(to_hcl(result) == to_hcl(expected));
+    BOOST_TEST(to_json(result) == to_json(expected));
+  }
+  BOOST_TEST(!has(rendered_hcl(dynamic_meta_blocks, {{"on", false}}), "ignore_changes"));
+  BOOST_TEST(has(rendered_hcl(dynamic_meta_blocks, {{"on", true}, {"n", 0}}), "prevent_destroy"));
+  BOOST_TEST(!has(rendered_hcl(dynamic_meta_blocks, {{"on", false}, {"n", 0}}), "\"a\""));
+  BOOST_TEST(has(rendered_hcl(dynamic_meta_blocks, {{"on", var("on")}}),
+                 "main.tf:10: cannot render terraform_data.a: Terraform does not allow dynamic"));
+}
+
+BOOST_AUTO_TEST_CASE(a_generated_lifecycle_holds_only_what_terraform_accepts) {
+  const auto rendered = [](const std::string& content, const ValueView& value) {
+    return rendered_hcl(
+        "variable \"v\" {}\nresource \"a_b\" \"c\" {\nlifecycle { prevent_destroy = true }\n"
+        "dynamic \"lifecycle\" {\nfor_each = [1]\ncontent {\n" +
+            content + "\n}\n}\n}",
+        {{"v", value}});
+  };
+  BOOST_TEST(has(rendered("ignore_changes = all", 1), "ignore_changes  = all\n"));
+  BOOST_TEST(has(rendered("# Why.\nignore_changes = all", 1), "# Why.\n"));
+  BOOST_TEST(has(rendered("ignore_changes = var.v", List{"a", "b"}), "= [a, b]\n"));
+  BOOST_TEST(has(rendered("ignore_changes = var.v ? [a] : []", true), "= [a]\n"));
+  BOOST_TEST(has(rendered("ignore_changes = [tags[var.v]]", "k"), "= [tags[\"k\"]]\n"));
+  BOOST_TEST(has(rendered("ignore_changes = var.v", var("v")), "does not evaluate"));
+  BOOST_TEST(has(rendered("create_before_destroy = var.v", var("v")), "must be true or false"));
+  BOOST_TEST(has(rendered("prevent_destroy = true", 1), "two lifecycle blocks set"));
+  BOOST_TEST(has(rendered("typo = 1", 1), "cannot render a_b.c"));
+}
+
+BOOST_AUTO_TEST_CASE(nested_dynamic_blocks_are_counted_before_they_are_generated) {
+  const auto nested = [](const std::string& innermost) {
+    return "variable \"v\" {}\nresource \"a_b\" \"c\" {\nouter {\n"
+           "dynamic \"a\" {\nfor_each = var.v\ncontent {\ninner {\n"
+           "dynamic \"b\" {\nfor_each = var.v\ncontent {\n"
+           "dynamic \"c\" {\nfor_each = " +
+           innermost + "\ncontent { p = 1 }\n}\n}\n}\n}\n}\n}\n}\n}";
+  };
+  const Object many{{"v", std::vector<int>(1000)}};
+  for (const char* innermost : {"var.v", "b.key >= 0 ? var.v : var.v"}) {
+    BOOST_TEST(rendered_hcl(nested(innermost), many)
+                   .starts_with("main.tf:4: cannot render a_b.c: nested dynamic blocks would "
+                                "generate more than 2,000,000 blocks;"));
+  }
+  const Document json = *load(to_json(template_of(nested("var.v"))));
+  BOOST_CHECK_THROW(static_cast<void>(render_template(json, many)), Error);
+  BOOST_TEST(has(rendered_hcl(nested("var.v"), {{"v", List{1, 2}}}), "p = 1"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

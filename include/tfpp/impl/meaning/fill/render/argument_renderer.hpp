@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/meaning/fill/render/argument_writer.hpp>
 #include <tfpp/impl/meaning/fill/render/definitions.hpp>
+#include <tfpp/impl/meaning/fill/render/dynamic_block_count.hpp>
 #include <tfpp/impl/meaning/fill/render/known_instances.hpp>
 
 #include <string>
@@ -20,6 +21,7 @@ struct RenderContext {
   FilledVariables& variables;
   RenderScope& scope;
   TermPrinter& printer;
+  DynamicBlockCount& dynamic_blocks;
 };
 
 /// Renders the arguments in one top-level block.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/meaning/fill/render/argument_renderer.hpp>
+#include <tfpp/impl/meaning/fill/render/meta_blocks.hpp>
 
 #include <cstddef>
 #include <optional>
@@ -9,6 +10,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -38,9 +40,17 @@ class BlockRenderer {
       if (has_one_counted_instance())
         iterators.keep("count", EvaluatedValue::object({{"index", EvaluatedValue::count(0)}}),
                        nullptr);
-      if (repetition_ == nullptr || repetition_->item.item.name() != "for_each")
-        return render_block(out, top_level_);
-      render_with_iterator(out, top_level_, repetition_->item, repetition_->reduced);
+      const std::size_t start = out.size();
+      if (repetition_ != nullptr && repetition_->item.item.name() == "for_each") {
+        render_with_iterator(out, top_level_, repetition_->item, repetition_->reduced);
+      } else {
+        render_block(out, top_level_);
+      }
+      if (!has_generated_meta_block_ || out.size() == start) return;
+      Tape joined_blocks;
+      append_with_single_blocks_joined(joined_blocks, out.cursor<BlockRef>(start));
+      out.truncate(start);
+      out.append(joined_blocks.items());
     });
   }
 
@@ -51,6 +61,14 @@ class BlockRenderer {
       if (next.item.as_argument() && next.item.name() == name) return next;
     }
     return {};
+  }
+
+  /// @throws Error if the `dynamic` block is incomplete.
+  static CommentedItem for_each_of(BlockRef dynamic) {
+    const CommentedItem for_each = argument_in(dynamic, "for_each");
+    if (!for_each.item || !dynamic.items().block("content"))
+      fail({describe_block(dynamic), " needs for_each and content"});
+    return for_each;
   }
 
   /// With `count = 1`, `var.names[count.index]` can be evaluated too.
@@ -68,16 +86,29 @@ class BlockRenderer {
 
   /// Returns whether the block has a say in how the instances in a state are destroyed.
   bool matters_without_instances() {
-    for (const BlockRef nested : top_level_.items().blocks()) {
-      if (runs_at_destruction(nested)) return true;
-      if (nested.row() != grammar::resource_lifecycle_block) continue;
-      if (may_be(nested, "prevent_destroy", true) || may_be(nested, "destroy", false)) return true;
-      for (const BlockRef trigger : nested.items().blocks())
-        if (trigger.row() == grammar::action_trigger_block && trigger.may_hold_text("_destroy"))
-          return true;
-    }
     // A trigger needs its action.
-    return top_level_.row() == grammar::action_block;
+    return top_level_.row() == grammar::action_block || has_block_for_destruction(top_level_);
+  }
+
+  bool has_block_for_destruction(BlockRef parent) {
+    bool is_found = false;
+    const auto test = [&](BlockRef block) { is_found = is_found || affects_destruction(block); };
+    for (const BlockRef nested : parent.items().blocks()) {
+      if (!nested.may_hold_text("destroy") && !nested.may_hold_text("when")) continue;
+      if (generates_meta_block(parent, nested)) {
+        for_each_meta_block(parent, nested, test);
+      } else {
+        test(nested);
+      }
+    }
+    return is_found;
+  }
+
+  bool affects_destruction(BlockRef block) {
+    if (block.row() == grammar::action_trigger_block) return block.may_hold_text("_destroy");
+    if (block.row() != grammar::resource_lifecycle_block) return runs_at_destruction(block);
+    return may_be(block, "prevent_destroy", true) || may_be(block, "destroy", false) ||
+           has_block_for_destruction(block);
   }
 
   bool may_be(BlockRef block, std::string_view name, bool value) {
@@ -88,12 +119,22 @@ class BlockRenderer {
   // ---- Bodies
 
   void render_block(Tape& out, BlockRef block) {
-    if (block.row() == grammar::dynamic_block) return render_dynamic(out, block);
-    if (has_passed(block)) return;
+    if (block.row() == grammar::dynamic_block) {
+      count_if_outermost(block);
+      ++dynamic_depth_;
+      render_dynamic(out, block);
+      --dynamic_depth_;
+      return;
+    }
     // It also runs for instances that the values no longer have, whose `count.index` is another.
     if (runs_at_destruction(block) && !block.may_hold_text("var.") &&
         !block.may_hold_text("local."))
       return out.append(block);
+    render_body(out, block);
+  }
+
+  void render_body(Tape& out, BlockRef block) {
+    if (has_passed(block)) return;
     const std::size_t at = TapeBuilder(out).open_like(block);
     render_items(out, block, block.items());
     if (block == top_level_)
@@ -113,7 +154,10 @@ class BlockRenderer {
     while (!items.empty()) {
       const CommentedItem next = take_item(items);
       const ArgumentRef argument = next.item.as_argument();
-      if (const BlockRef nested = next.item.as_block()) {
+      const BlockRef nested = next.item.as_block();
+      if (nested && generates_meta_block(block, nested)) {
+        render_meta_blocks(out, block, nested);
+      } else if (nested) {
         render_block(out, nested);
       } else if (!argument) {
         out.append(next.items);
@@ -217,10 +261,14 @@ class BlockRenderer {
     return context_.printer.uses().leave();
   }
 
+  void count_if_outermost(BlockRef dynamic) {
+    if (dynamic_depth_ != 0) return;
+    errors_.visit(dynamic);
+    context_.dynamic_blocks.add(dynamic);
+  }
+
   void render_dynamic(Tape& out, BlockRef block) {
-    const CommentedItem for_each = argument_in(block, "for_each");
-    const BlockRef content = block.items().block("content");
-    if (!for_each.item || !content) fail({describe_block(block), " needs for_each and content"});
+    const CommentedItem for_each = for_each_of(block);
     TermPart collection = arguments_.reduce(block, for_each);
     Term& all = collection.term;
     if (const std::optional<Finding> finding = check_dynamic_for_each(all.value)) {
@@ -230,40 +278,89 @@ class BlockRenderer {
     if (all.failure || arguments_.needs_guard(block, for_each.item.as_argument(), all))
       return render_with_iterator(out, block, for_each, collection);
     if (is_empty_collection(all.value) || known_.are_all_empty(block, for_each, all)) return;
-    const Term* const container = known_collection_of(all);
-    const bool is_known =
-        container != nullptr && (all.depends_on_values || all.has_constant_value());
-    if (!is_known || !has_plain_form(block))
+    const Term* const container = collection_to_expand(block, all);
+    // A plain block of that name would be Terraform's own.
+    if (container == nullptr || block.label(0) == grammar::schema_escape_block.name)
       return render_with_iterator(out, block, for_each, collection);
     for (std::size_t i = 0; i < container->value.size(); ++i) generate(out, block, *container, i);
   }
 
-  /// A plain block takes no labels, and one named like `lifecycle` would be Terraform's own.
-  [[nodiscard]] bool has_plain_form(BlockRef dynamic) const {
-    if (dynamic.items().argument("labels")) return false;
-    if (grammar::find_block(top_level_.row(), dynamic.label(0)) == nullptr) return true;
-    for (const BlockRef nested : top_level_.items().blocks())
-      if (nested == dynamic) return false;
-    return true;
+  /// Returns the comments for the block of element `i`. The first gets those of the `dynamic`
+  /// block.
+  static std::vector<std::string> comments_for(BlockRef dynamic, const Term& container,
+                                               std::size_t i) {
+    std::vector<std::string> comments;
+    for (const CommentRef comment : dynamic.items().comments())
+      if (i == 0 && is_on_whole_block(comment)) comments.emplace_back(comment.text());
+    const TermPart element = element_of(container, i);
+    for (const TermComment& comment : element.comments) comments.push_back(comment.text);
+    return comments;
   }
 
-  /// Appends the plain block for element `i`. The first gets the comments of the `dynamic` block.
+  /// Appends the plain block for element `i`.
   void generate(Tape& out, BlockRef dynamic, const Term& container, std::size_t i) {
     const BlockRef content = dynamic.items().block("content");
-    const TermPart element = element_of(container, i);
     RenderScope::Iterators iterators(context_.scope);
     iterators.replace(iterator_of(dynamic), iterator_for(container, i));
 
     TapeBuilder builder(out);
     const std::size_t at =
         builder.open_block(grammar::provider_nested_block, dynamic.label(0), {}, dynamic.where());
-    for (const CommentRef comment : dynamic.items().comments()) {
-      const bool is_on_block = comment.attachment() < Attachment::next_argument && !comment.value();
-      if (i == 0 && is_on_block) builder.comment(comment.text());
-    }
-    for (const TermComment& comment : element.comments) builder.comment(comment.text);
+    for (const std::string& comment : comments_for(dynamic, container, i)) builder.comment(comment);
     render_items(out, content, content.items());
     builder.close_block(at);
+  }
+
+  // ---- Meta-argument blocks
+
+  /// Calls `use` with each plain block that a `dynamic` block in `parent` stands for, while its
+  /// iterator is in scope. Returns false if the collection is not known.
+  bool for_each_meta_block(BlockRef parent, BlockRef dynamic, FunctionRef<void(BlockRef)> use) {
+    const CommentedItem for_each = for_each_of(dynamic);
+    const Term all = arguments_.reduce(dynamic, for_each).term;
+    if (arguments_.is_certainly_evaluated())
+      RenderErrors::reject(check_dynamic_for_each(all.value));
+    if (is_empty_collection(all.value) || known_.are_all_empty(dynamic, for_each, all)) return true;
+    const Term* const container = known_collection_of(all);
+    if (container == nullptr) return false;
+    for (std::size_t i = 0; i < container->value.size(); ++i) {
+      RenderScope::Iterators iterators(context_.scope);
+      iterators.replace(iterator_of(dynamic), iterator_for(*container, i));
+      Tape plain;
+      MetaBlockWriter(context_, arguments_, plain)
+          .append(parent.row(), dynamic.label(0), label_of(dynamic),
+                  dynamic.items().block("content"), comments_for(dynamic, *container, i));
+      use(plain.cursor<BlockRef>());
+    }
+    return true;
+  }
+
+  /// Returns the only element of `labels`, or an empty string if that argument is missing.
+  std::string label_of(BlockRef dynamic) {
+    const CommentedItem labels = argument_in(dynamic, "labels");
+    if (!labels.item) return {};
+    const std::optional<Term> list = as_list_or_object(arguments_.reduce(dynamic, labels).term);
+    if (list && list->parts().size() == 1)
+      if (const std::optional<std::string> label = string_of(list->part(0))) return *label;
+    fail({"labels must be a list of one known string, such as [\"local-exec\"]"});
+  }
+
+  void render_meta_blocks(Tape& out, BlockRef parent, BlockRef dynamic) {
+    has_generated_meta_block_ = true;
+    count_if_outermost(dynamic);
+    ++dynamic_depth_;
+    const bool is_known = for_each_meta_block(parent, dynamic, [&](BlockRef plain) {
+      RenderScope::Iterators iterators(context_.scope);
+      // See `render_block`.
+      if (runs_at_destruction(plain)) iterators.keep("count", {}, nullptr);
+      render_body(out, plain);
+    });
+    --dynamic_depth_;
+    if (is_known) return;
+    fail({"Terraform does not allow dynamic \"", dynamic.label(0),
+          "\", and the values do not decide its for_each; make that depend only on literal "
+          "values, or write a plain ",
+          dynamic.label(0), " block"});
   }
 
   const RenderContext& context_;
@@ -274,6 +371,9 @@ class BlockRenderer {
   KnownInstances known_;
   ArgumentRenderer arguments_;
   std::span<const BlockRef> added_blocks_{};
+  /// The number of `dynamic` blocks around the current item.
+  std::size_t dynamic_depth_ = 0;
+  bool has_generated_meta_block_ = false;
 };
 
 }  // namespace detail

@@ -31,7 +31,8 @@ class TemplateRenderer {
         added_(model, inputs.variables(), no_location),
         printer_(added_),
         removed_(inputs.variables()),
-        context_{model, inputs.variables(), scope_, printer_} {}
+        dynamic_blocks_(scope_),
+        context_{model, inputs.variables(), scope_, printer_, dynamic_blocks_} {}
 
   Document render() {
     for (const BlockView& block : model_.blocks()) render_block(block.node());
@@ -122,6 +123,7 @@ class TemplateRenderer {
   AddedLocals added_;
   TermPrinter printer_;
   RemovedVariables removed_;
+  DynamicBlockCount dynamic_blocks_;
   RenderContext context_;
   /// The new form of each top-level block and local value, by its `id`. It is empty if dropped.
   std::unordered_map<const void*, Tape> rendered_{};
