@@ -14,7 +14,7 @@ inline namespace v1 {
 namespace detail {
 
 /// What the `moved` blocks of a document say about one resource or module call `a`.
-struct EarlierMoves {
+struct SingleCountMoves {
   /// Whether a move that stays names the block. Terraform then moves no instance by itself.
   bool is_named = false;
   /// Whether a move would become invalid if `a` had no `count`, such as one from `a` to `b[0]`.
@@ -40,7 +40,7 @@ class MovesByBlock {
     }
   }
 
-  [[nodiscard]] const EarlierMoves& of(const std::string& address) { return moves_[address]; }
+  [[nodiscard]] const SingleCountMoves& of(const std::string& address) { return moves_[address]; }
 
  private:
   /// Returns whether `indexed` is `plain` with `[0]` after its first block.
@@ -53,8 +53,8 @@ class MovesByBlock {
   void add(BlockRef move, const InstanceAddress& from, const InstanceAddress& to) {
     const InstanceAddress::Step& old_block = from.steps[0];
     const InstanceAddress::Step& new_block = to.steps[0];
-    EarlierMoves& source = moves_[old_block.name];
-    EarlierMoves& target = moves_[new_block.name];
+    SingleCountMoves& source = moves_[old_block.name];
+    SingleCountMoves& target = moves_[new_block.name];
     if (differ_by_index(from, to)) return source.adding_index.push_back(move);
     source.is_named = true;
     target.is_named = true;
@@ -69,7 +69,7 @@ class MovesByBlock {
       target.from_other_instance.push_back(move);
   }
 
-  std::unordered_map<std::string, EarlierMoves> moves_{};
+  std::unordered_map<std::string, SingleCountMoves> moves_{};
 };
 
 }  // namespace detail

@@ -61,7 +61,7 @@ class SingleCountRemover {
   }
 
   /// Plans to remove the `count` of `block`, and to keep its objects.
-  void choose(BlockRef block, const std::string& address, const EarlierMoves& moves) {
+  void choose(BlockRef block, const std::string& address, const SingleCountMoves& moves) {
     if (moves.needs_count) return;
     addresses_.insert(address);
     blocks_.insert(block);

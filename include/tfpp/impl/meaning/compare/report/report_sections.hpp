@@ -21,7 +21,7 @@ struct ReportSection {
   ReportText text{};
   /// Whether the first line is `~ address`, and further changes can follow below it.
   bool is_open = false;
-  /// If only one document has the block, its index in `RenamedBlocks`.
+  /// If only one document has the block, its index in `BlockRenames`.
   std::size_t block = static_cast<std::size_t>(-1);
 };
 

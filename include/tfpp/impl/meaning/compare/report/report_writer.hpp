@@ -3,8 +3,8 @@
 
 #include <tfpp/impl/meaning/compare/change_listener.hpp>
 #include <tfpp/impl/meaning/compare/document_comparison.hpp>
+#include <tfpp/impl/meaning/compare/report/block_renames.hpp>
 #include <tfpp/impl/meaning/compare/report/comment_changes.hpp>
-#include <tfpp/impl/meaning/compare/report/renamed_blocks.hpp>
 #include <tfpp/impl/meaning/compare/report/report_sections.hpp>
 #include <tfpp/impl/meaning/compare/report/reported_nodes.hpp>
 #include <tfpp/impl/meaning/compare/report/secret_copies.hpp>
@@ -30,7 +30,7 @@ class ReportWriter final : public ChangeListener {
     DocumentComparison<ChangeListener>(with_comments, writer).documents(before, after);
     writer.renamed_.pair(after);
     for (ReportSection& section : writer.sections_.all())
-      if (section.block != RenamedBlocks::none) writer.print_block(section);
+      if (section.block != BlockRenames::none) writer.print_block(section);
     if (with_locations) writer.add_locations(after);
     return writer.sections_.text();
   }
@@ -55,7 +55,7 @@ class ReportWriter final : public ChangeListener {
 
   /// @param in_rename If not null, the writer compares a renamed block with its old version.
   ReportWriter(const SecretNodes& secret, bool with_comments,
-               const RenamedBlocks* in_rename = nullptr)
+               const BlockRenames* in_rename = nullptr)
       : secret_(secret),
         with_comments_(with_comments),
         is_in_rename_(in_rename != nullptr),
@@ -133,8 +133,8 @@ class ReportWriter final : public ChangeListener {
 
   /// Prints a block that only one document has. A renamed block appears with its new version.
   void print_block(ReportSection& section) {
-    const RenamedBlocks::Block& own = renamed_[section.block];
-    if (own.partner == RenamedBlocks::none) {
+    const BlockRenames::Block& own = renamed_[section.block];
+    if (own.partner == BlockRenames::none) {
       section.text.add({0, (own.is_added ? "+ " : "- ") + own.address});
       if (own.is_added) print_contents(section.text, own.node);
     } else if (own.is_added) {
@@ -170,8 +170,8 @@ class ReportWriter final : public ChangeListener {
     out.shorten(from, most_lines, {indentation});
   }
 
-  void print_rename(ReportText& out, const RenamedBlocks::Block& before,
-                    const RenamedBlocks::Block& after) {
+  void print_rename(ReportText& out, const BlockRenames::Block& before,
+                    const BlockRenames::Block& after) {
     ReportWriter inner(secret_, with_comments_, &renamed_);
     inner.sections_.start(after.address).is_open = true;
     DocumentComparison<ChangeListener>(with_comments_, inner)
@@ -201,10 +201,10 @@ class ReportWriter final : public ChangeListener {
       }
     }
     for (ReportSection& section : sections_.all()) {
-      const bool has_block = section.block != RenamedBlocks::none;
+      const bool has_block = section.block != BlockRenames::none;
       if (!indexes.contains(section.address) || (has_block && !renamed_[section.block].is_added))
         continue;
-      const bool is_renamed = has_block && renamed_[section.block].partner != RenamedBlocks::none;
+      const bool is_renamed = has_block && renamed_[section.block].partner != BlockRenames::none;
       // The line of a renamed block follows that of its old address.
       const std::size_t line = is_renamed ? section.text.str().find('\n') + 1 : 0;
       section.text.add_note(line, to_text(locations[indexes[section.address]]));
@@ -217,7 +217,7 @@ class ReportWriter final : public ChangeListener {
   ReportedNodes old_nodes_;
   ReportedNodes new_nodes_;
   ReportSections sections_{};
-  RenamedBlocks renamed_{};
+  BlockRenames renamed_{};
   NodeRef named_sibling_{};
 };
 

@@ -4,7 +4,7 @@
 #include <tfpp/impl/document/model/comment_lines.hpp>
 #include <tfpp/impl/document/view/text_role.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
-#include <tfpp/impl/meaning/compare/report/renamed_blocks.hpp>
+#include <tfpp/impl/meaning/compare/report/block_renames.hpp>
 #include <tfpp/impl/meaning/compare/report/reported_expression.hpp>
 #include <tfpp/impl/meaning/compare/secret_nodes.hpp>
 
@@ -21,7 +21,7 @@ class ReportedNodes {
  public:
   /// @param renamed If not null, expressions get the new addresses of these blocks.
   ReportedNodes(const SecretNodes& secret, bool with_comments,
-                const RenamedBlocks* renamed = nullptr) noexcept
+                const BlockRenames* renamed = nullptr) noexcept
       : secret_(secret), with_comments_(with_comments), renamed_(renamed) {}
 
   [[nodiscard]] ReportedValue value(ValueRef node, grammar::Reading reading) const {
@@ -152,7 +152,7 @@ class ReportedNodes {
 
   const SecretNodes& secret_;
   bool with_comments_;
-  const RenamedBlocks* renamed_;
+  const BlockRenames* renamed_;
 };
 
 }  // namespace detail

@@ -23,7 +23,7 @@ namespace detail {
 
 /// Finds the added blocks that are removed ones under a new name. It uses `moved` blocks first,
 /// then equal contents, and then similar contents.
-class RenamedBlocks {
+class BlockRenames {
  public:
   struct Block {
     std::string address{};
