@@ -9,18 +9,22 @@
 namespace tfpp {
 inline namespace v1 {
 
-/// Returns `model` without all that `values` decide: variables, decided conditions and loops,
-/// blocks without instances, and null arguments. The rest keeps its order and comments, and no
-/// address changes. Reads no file. Takes time linear in the sizes of the model and the result.
+/// Returns `model` with `values` in place of its variables. It evaluates the conditions and loops
+/// that depend only on those values, and removes null arguments and blocks without instances. The
+/// rest keeps its order and comments, and no address changes. Reads no file. Takes time linear in
+/// the sizes of the model and the result.
 ///
 ///     // name = var.fifo ? "${var.name}.fifo" : var.name
 ///     render_template(model, {{"name", "jobs"}, {"fifo", true}});  // name = "jobs.fifo"
 ///
 /// @param values an object, map or struct, which behaves like the inputs of a module. A variable
 ///   without a value takes its default. A sensitive or ephemeral one stays a variable instead, and
-///   so does one that is given itself, as in `{"region", var("region")}`.
+///   so does one that is given itself, as in `{"region", var("region")}`. Likewise,
+///   `{"local.names", local("names")}` keeps that local value and its uses. The key `"//"` is
+///   skipped, and so is a YAML key that only holds an anchor.
 /// @throws Error for a missing value, a reference to a name that `model` declares too, an
-///   expression or condition that certainly fails, and wherever `fill_variables` throws.
+///   expression or condition that certainly fails, and wherever `fill_variables` throws. No message
+///   shows a secret.
 [[nodiscard]] Document render_template(const Document& model, const ValueView& values);
 
 /// Replaces variables everywhere in `document`, and removes their declarations. Unlike

@@ -60,7 +60,7 @@ class TemplateRenderer {
     Tape& out = rendered_[block.id()];
     renderer.append_to(out);
     if (out.empty()) return;
-    RenderErrors(model_, block).locate(BlockAddress::of(block).text(), [&] {
+    RenderErrors(context_.variables, block).locate(BlockAddress::of(block).text(), [&] {
       if (Tape filled; FilledProviders(context_.variables).append(filled, out.cursor<BlockRef>()))
         out = std::move(filled);
       IndirectReferences::apply(added_, block, out, 0);
