@@ -4,7 +4,7 @@
 
     check_schemas.py TFPP RECORDS PAGE...
 
-RECORDS/PAGE/NUMBER is the folder in which run_examples.py ran a block. It holds the files that the program saved,
+RECORDS/DIRECTORY/PAGE/NUMBER is where run_examples.py ran a block. It holds the files that the program saved,
 its output, and each document that it held (record_documents.cpp). A JSON or HCL block that is not a program's output
 is checked as it stands. A mistake passes only if the program prints it. A block fails if it declares a type that is
 in none of its checked documents. Exits with 77 if there are no schemas.
@@ -72,7 +72,7 @@ def blocks_of(page: Path, records: Path, scratch: Path) -> Iterator[Block]:
     follows_program = False
     for number, match in enumerate(FENCED.finditer(text), 1):
         block = Block(place(match), match[1], match[2])
-        run = records / page.stem / f"{number:02}"
+        run = records / page.parent.name / page.stem / f"{number:02}"
         is_named = FILE_NAME.search(text, 0, match.start())
         is_output = follows_program and not is_named and block.language in [*SUFFIXES, "text"]
         follows_program = run.is_dir() or block.language == "sh"
@@ -83,7 +83,7 @@ def blocks_of(page: Path, records: Path, scratch: Path) -> Iterator[Block]:
         elif is_output:
             continue
         elif block.language in SUFFIXES and DECLARED_IN_FILE.search(block.text):
-            file = scratch / page.stem / str(number) / ("main" + SUFFIXES[block.language])
+            file = scratch / page.parent.name / page.stem / str(number) / ("main" + SUFFIXES[block.language])
             file.parent.mkdir(parents=True)
             file.write_text(block.text, "utf-8")
             block.documents = [file]

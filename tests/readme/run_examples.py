@@ -5,7 +5,7 @@
     run_examples.py PAGE COMPILER FLAG... -- LIBRARY...
 
 docs/architecture/tests.md says which blocks are examples. If TFPP_RECORDS is set, the folder of each example is kept as
-TFPP_RECORDS/PAGE/NUMBER for check_schemas.py. Exits with 77 if the page needs a program that is not installed.
+TFPP_RECORDS/DIRECTORY/PAGE/NUMBER for check_schemas.py. Exits with 77 if the page needs a missing program.
 """
 import difflib
 import json
@@ -181,7 +181,7 @@ def main(page: Path, arguments: list[str]) -> int:
     programs, files = read_page(page.read_text("utf-8"))
     missing = what_to_install(programs)
     with tempfile.TemporaryDirectory() as scratch:
-        records = Path(os.environ.get("TFPP_RECORDS", scratch), page.stem)
+        records = Path(os.environ.get("TFPP_RECORDS", scratch), page.parent.name, page.stem)
         shutil.rmtree(records, ignore_errors=True)
         page_run = PageRun(page, files, records)
         for program in programs:
