@@ -54,8 +54,10 @@ std::string from_yaml(const std::string& declaration, const std::string& text) {
 }
 
 BOOST_AUTO_TEST_CASE(a_string_variable_gets_the_text_of_a_yaml_scalar) {
-  for (const std::string word : {"1.30", "8.0", "1234e56", "1e999999999999", "-0", "True", "FALSE"})
+  for (const std::string word : {"1.30", "8.0", "1234e56", "1e999999999999", "-0"})
     BOOST_TEST(from_yaml("type = string", "v: " + word) == '"' + word + '"');
+  // A template compares such a variable with "true".
+  BOOST_TEST(from_yaml("type = string", "v: True") == R"("true")");
   BOOST_TEST(from_yaml("type = string", R"({"v": 1.30})") == R"("1.30")");
   BOOST_TEST(from_yaml("default = \"1.29\"", "v: 1.30") == R"("1.30")");
   BOOST_TEST(value_of("type = string",

@@ -242,7 +242,8 @@ class FilledVariables final : public EvaluationScope {
   static EvaluatedType string_places(const FilledVariable& variable) {
     const bool has_string_default = variable.declaration.get("default").is_string();
     const std::string_view spelling = variable.given.node().yaml_spelling();
-    if (variable.declaration.get("type") || !has_string_default || spelling.empty())
+    if (variable.declaration.get("type") || !has_string_default ||
+        variable.given.node().yaml_note() != YamlNote::may_be_string)
       return variable.constraint.type();
     EvaluationScope nothing;
     const EvaluatedValue text =

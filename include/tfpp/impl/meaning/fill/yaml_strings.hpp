@@ -42,7 +42,7 @@ class YamlStrings {
 
   void append(ValueRef value, const EvaluatedType& type) {
     TapeBuilder builder(tape_);
-    if (type.is(EvaluatedKind::string) && !value.yaml_spelling().empty()) {
+    if (type.is(EvaluatedKind::string) && value.yaml_note() == YamlNote::may_be_string) {
       is_changed_ = true;
       return builder.text(value.yaml_spelling());
     }
