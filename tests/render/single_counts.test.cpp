@@ -170,6 +170,8 @@ output "o" { value = a.b[0].id }
   remove_single_counts(doc);
   BOOST_TEST(to_hcl(doc, {.layout = Layout::as_loaded}) == R"(# Kept.
 resource "a" "b" {
+  # Only if enabled.
+
   x = 1 # Kept too.
 
   y = <<-E

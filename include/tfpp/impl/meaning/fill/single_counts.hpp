@@ -10,6 +10,7 @@
 #include <tfpp/impl/meaning/fill/single_count_expression.hpp>
 #include <tfpp/impl/meaning/fill/single_count_moves.hpp>
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -88,10 +89,31 @@ class SingleCountRemover {
     if (!has_changed) return Fate::kept;
     Tape copy;
     values.copy(copy, block);
-    BodyStore result = BodyStore::copy_of(copy.cursor<BlockRef>());
-    if (is_single) result.erase("count");
-    tape.append(result.node());
+    if (is_single) {
+      append_without_count(tape, copy.cursor<BlockRef>());
+    } else {
+      tape.append(copy.cursor<BlockRef>());
+    }
     return Fate::rewritten;
+  }
+
+  /// The lines above `count` are often about the whole block, as a scanner's directive is. They
+  /// stay, as a comment that stands alone.
+  static void append_without_count(Tape& tape, BlockRef block) {
+    Tape copy;
+    const std::size_t start = TapeBuilder(copy).open_like(block);
+    for (const ItemRef item : block.items()) {
+      const CommentRef comment = item.as_comment();
+      if (comment && comment.attachment() == Attachment::next_argument &&
+          comment.path() == "count") {
+        append_comment(copy, comment.own_text(), Attachment::none);
+      } else {
+        copy.append(item);
+      }
+    }
+    BodyStore result = BodyStore::copy_of(TapeBuilder(copy).close_block(start));
+    result.erase("count");
+    tape.append(result.node());
   }
 
   /// The addresses in a move describe earlier states, so they keep their indexes.
