@@ -509,6 +509,12 @@ BOOST_AUTO_TEST_CASE(the_local_values_of_a_data_source_follow_its_name) {
   BOOST_TEST(!has(findings, "ambiguous-reference"), findings);
 }
 
+BOOST_AUTO_TEST_CASE(erasing_a_data_source_erases_its_local_values) {
+  Document part = render_template(template_of(reads_vpc), {{"id", expr("aws_vpc.hub.id")}});
+  BOOST_TEST(part.locals().size() == 1U);
+  BOOST_TEST(part.erase("data.aws_vpc.given").locals().empty());
+}
+
 BOOST_AUTO_TEST_CASE(a_variable_may_name_a_provider) {
   const std::string model = R"(
     variable "p" { type = string }

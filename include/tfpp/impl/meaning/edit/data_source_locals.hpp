@@ -8,12 +8,14 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 
 /// A filled template may have local values through which a data source refers to resources. Their
-/// names contain that of the data source, and follow it through `rename`. So two results have
-/// distinct local values whenever they have distinct data sources.
+/// names contain that of the data source, and `rename` and `erase` apply to them too. So two
+/// results have distinct local values whenever they have distinct data sources. A `Scope` needs
+/// neither, because it gives the local values its prefix.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
@@ -26,32 +28,55 @@ inline std::string data_source_suffix(std::string_view type, std::string_view na
   return joined({"_for_", type, "_", name});
 }
 
+/// Returns the names of the local values that the block at `address` refers to, if tfpp has added
+/// them for that block.
+/// @param suffix what those names contain
+inline std::set<std::string> added_locals_of(const Document& document, const BlockAddress& address,
+                                             const std::string& suffix) {
+  const BlockFinder finder(document);
+  const std::uint32_t entry = finder.find(address);
+  if (entry == BlockTree::none || note_of(finder.block(entry), added_locals_note).empty())
+    return {};
+  std::set<std::string> names;
+  walk_expressions(finder.block(entry), [&](const ValuePosition& at) {
+    for (const Reference& used :
+         references_in(at.value.node().text(), role_at(at), at.local_names)) {
+      const std::string& name = used.address.name;
+      if (used.address.kind == AddressKind::local && name.find(suffix) != std::string::npos &&
+          finder.find(BlockAddress::of_local(name)) != BlockTree::none)
+        names.insert(name);
+    }
+  });
+  return names;
+}
+
+inline bool may_have_added_locals(const BlockAddress& address) noexcept {
+  return address.labels.size() == 2 && (address.type == grammar::data_block.name ||
+                                        address.type == grammar::ephemeral_block.name);
+}
+
+/// Returns the names of the local values that exist only for a block that is about to be erased.
+inline std::set<std::string> locals_to_erase(const Document& document,
+                                             const BlockAddress& address) {
+  if (!may_have_added_locals(address)) return {};
+  return added_locals_of(document, address,
+                         data_source_suffix(address.labels[0], address.labels[1]));
+}
+
 /// Returns the old and new addresses of the local values of a block that has just been renamed.
 inline std::map<std::string, std::string> locals_to_rename(const Document& document,
                                                            const BlockAddress& from,
                                                            const BlockAddress& to) {
-  if (to.type != grammar::data_block.name && to.type != grammar::ephemeral_block.name) return {};
-  const BlockFinder finder(document);
-  const std::uint32_t entry = finder.find(to);
-  if (entry == BlockTree::none || note_of(finder.block(entry), added_locals_note).empty())
-    return {};
-  const auto is_declared = [&](const std::string& name) {
-    return finder.find(BlockAddress::of_local(name)) != BlockTree::none;
-  };
+  if (!may_have_added_locals(to)) return {};
   const std::string old_suffix = data_source_suffix(from.labels[0], from.labels[1]);
   const std::string new_suffix = data_source_suffix(to.labels[0], to.labels[1]);
   std::map<std::string, std::string> addresses;
-  walk_expressions(finder.block(entry), [&](const ValuePosition& at) {
-    for (const Reference& used :
-         references_in(at.value.node().text(), role_at(at), at.local_names)) {
-      std::string name = used.address.name;
-      const std::size_t suffix = name.rfind(old_suffix);
-      if (used.address.kind != AddressKind::local || suffix == std::string::npos) continue;
-      name.replace(suffix, old_suffix.size(), new_suffix);
-      if (is_declared(used.address.name) && !is_declared(name))
-        addresses.emplace(used.address.text(), "local." + name);
-    }
-  });
+  for (const std::string& old_name : added_locals_of(document, to, old_suffix)) {
+    std::string name = old_name;
+    name.replace(name.rfind(old_suffix), old_suffix.size(), new_suffix);
+    if (BlockFinder(document).find(BlockAddress::of_local(name)) == BlockTree::none)
+      addresses.emplace("local." + old_name, "local." + name);
+  }
   return addresses;
 }
 

@@ -15,6 +15,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -187,9 +188,11 @@ TFPP_INLINE void erase_at(Document& document, std::string_view address) {
       return;
     }
   }
+  const std::set<std::string> added = locals_to_erase(document, BlockAddress::parse(address));
   editor.rebuild([&](BlockRef, std::uint32_t id, Tape&) {
     return id == entry ? DocumentEditor::Fate::dropped : DocumentEditor::Fate::kept;
   });
+  for (const std::string& name : added) erase_at(document, "local." + name);
 }
 
 TFPP_INLINE std::size_t erase_where(Document& document, BlockCondition condition) {
