@@ -123,6 +123,7 @@ BOOST_AUTO_TEST_CASE(a_call_loses_the_arguments_that_do_nothing) {
 BOOST_AUTO_TEST_CASE(merge_stays_where_null_would_differ_from_an_empty_map) {
   const std::string merge = "merge(u.v.tags, var.on ? {} : var.tags)";
   BOOST_TEST(rest_of("jsonencode(" + merge + ")") == "jsonencode(merge({}, u.v.tags))");
+  BOOST_TEST(rest_of("keys(" + merge + ")") == "keys(merge({}, u.v.tags))");
   BOOST_TEST(rest_of("{ a = " + merge + " }") == "{\n  a = merge({}, u.v.tags)\n}");
   const auto keeps_merge = [](const std::string& use) {
     const std::string text = rendered_hcl(R"(variable "extra" { default = {} }

@@ -47,8 +47,9 @@ class RemovedVariables {
     for (const Reference& used : references_in(at.value.node().text(), role, at.local_names)) {
       const FilledVariable* const variable = variables_.find(used.address);
       if (variable == nullptr || of_caller_.contains(used.address.name)) continue;
-      variable->reject({at.value.place().name, " in ", at.block.address(),
-                        " takes no variable; write the name in the template, or edit the result"});
+      variable->reject(
+          {at.value.place().name, " in ", at.block.address(),
+           " takes no variable; write a constant there, and change it in the result with edit"});
     }
   }
 

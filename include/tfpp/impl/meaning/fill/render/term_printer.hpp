@@ -186,7 +186,7 @@ class TermPrinter {
     std::vector<std::string> items;
     items.reserve(codes.size());
     for (const Code& code : codes) items.push_back(code.as_argument());
-    if (needs_empty_object(term, requirements)) items.front().insert(0, "{}, ");
+    if (needs_empty_object(term)) items.front().insert(0, "{}, ");
     const BracketLayout layout(*term.content, items, '(', ')');
     if (layout.has_comments() || (has_line_for_each_argument(term) && layout.is_long()))
       return {name + layout.on_lines()};
@@ -252,10 +252,10 @@ class TermPrinter {
   }
 
   /// Terraform crashes if the only argument of `merge` is a null object, as an attribute may be.
-  static bool needs_empty_object(const Term& call, const TypeRequirements& requirements) {
+  static bool needs_empty_object(const Term& call) {
     if (!call.content->original_call || call.content->function != "merge") return false;
-    return call.parts().size() == 1 && !requirements.elements_only &&
-           call.part(0).value.type().is_dynamic() && is_rarely_null(call.part(0));
+    return call.parts().size() == 1 && call.part(0).value.type().is_dynamic() &&
+           is_rarely_null(call.part(0));
   }
 
   /// The line breaks around the old argument would not suit the new one.
