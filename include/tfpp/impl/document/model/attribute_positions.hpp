@@ -70,19 +70,30 @@ class AttributeLookup {
   PlainArray<Inner> inner_{};
 };
 
+/// Unlike `ValueRef::member`, this does not call `memcmp`.
+inline bool has_key_named(ValueRef object, std::string_view name) noexcept {
+  for (const MemberRef member : object.members())
+    if (text::same_name(member.key.text(), name)) return true;
+  return false;
+}
+
+inline bool has_null_part(ValueRef value) noexcept {
+  for (const ValueRef part : value.parts())
+    if (part.is_null()) return true;
+  return false;
+}
+
 /// Returns whether `object` has all members of the attribute at `at`, so that a list accepts it.
 /// Where versions differ, it may have those of an older one by chance. Only a null shows that the
 /// program has completed it on purpose.
 inline bool has_all_members(ValueRef object, const AttributeBlocks& at) noexcept {
-  bool has_null = false;
-  for (const ValueRef part : object.parts()) has_null = has_null || part.is_null();
-  if (at.is_implied()) return has_null;
+  if (at.is_implied()) return has_null_part(object);
   for (std::string_view versions = at.members(); !versions.empty();) {
     std::string_view members = take_version(versions);
     if (members == "*") continue;
-    while (object.member(grammar::take_word(members)))
+    while (has_key_named(object, grammar::take_word(members)))
       if (members.empty()) return true;
-    if (!has_null) break;
+    if (!has_null_part(object)) break;
   }
   return false;
 }

@@ -52,23 +52,30 @@ class DataBlocks {
 
   /// Returns whether `value` is blocks that Terraform does not accept as an argument at `at`.
   [[nodiscard]] TFPP_NOINLINE bool is_rejected(ValueRef value, const AttributeBlocks& at) const {
-    if (at.empty() || likeness_of(value) == BlockLikeness::impossible) return false;
-    if (at.is_implied() && usually_names_map(at.name())) return false;
-    // JSON spells a real block like data.
-    const bool needs_list = is_native_ || at.is_attribute_today();
-    if (needs_list && !value.is_list()) return true;
-    for (const ValueRef object : value.elements_or_self()) {
-      if (needs_list && (!has_all_members(object, at) || object.member("dynamic"))) return true;
-      for (const auto [key, member] : object.members()) {
-        if (!may_hold_objects(member)) continue;
-        const AttributeBlocks inner = at[key.text()];
-        if (!inner.is_implied() && is_rejected(member, inner)) return true;
-      }
-    }
-    return false;
+    // The likeness comes last, because it reads every character of every key.
+    return !at.empty() && !is_accepted(value, at) &&
+           likeness_of(value) != BlockLikeness::impossible;
   }
 
  private:
+  /// Returns whether `value`, if it is blocks, may stay an argument at `at`.
+  [[nodiscard]] TFPP_FLATTEN bool is_accepted(ValueRef value, const AttributeBlocks& at) const {
+    if (at.is_implied() && usually_names_map(at.name())) return true;
+    // JSON spells a real block like data.
+    const bool needs_list = is_native_ || at.is_attribute_today();
+    if (needs_list && !value.is_list()) return false;
+    for (const ValueRef object : value.elements_or_self()) {
+      if (needs_list && !has_all_members(object, at)) return false;
+      for (const auto [key, member] : object.members()) {
+        if (needs_list && key.text() == "dynamic") return false;
+        if (!may_hold_objects(member)) continue;
+        const AttributeBlocks inner = at[key.text()];
+        if (!inner.is_implied() && is_rejected(member, inner)) return false;
+      }
+    }
+    return true;
+  }
+
   static bool is_generated(BlockRef block, std::string_view type) noexcept {
     for (const BlockRef nested : block.items().blocks())
       if (is_generator_of(nested, type)) return true;
