@@ -90,6 +90,14 @@ BOOST_AUTO_TEST_CASE(several_complete_rules_stay_a_list) {
   BOOST_TEST(has_form(written(web.dynamic(Dynamic("ingress").for_each(var("a")).content({})))));
 }
 
+BOOST_AUTO_TEST_CASE(complete_rules_are_counted_for_each_type) {
+  auto web = group().block("ingress", complete_rule(80)).block("egress", complete_rule(81));
+  BOOST_TEST(says(written(web), {R"("ingress":{"for_each")", R"("egress":{"for_each")"}));
+  web.block("ingress", complete_rule(82));
+  BOOST_TEST(says(written(web), {R"("ingress":[{"from_port":80)", R"("egress":{"for_each")"}));
+  BOOST_TEST(!has_form(written(web.block("egress", complete_rule(83)))));
+}
+
 BOOST_AUTO_TEST_CASE(rules_that_are_completed_for_an_older_version_stay_a_list) {
   const auto twice = [](const ValueView& id) {
     const Body subnet{{"name", "a"}, {"address_prefix", "b"}, {"security_group", "c"}, {"id", id}};

@@ -35,6 +35,8 @@ class OnceSpelling {
                            const AttributeLookup& positions, GeneratedTypes& types) const {
     types.clear();
     bool needs_closer_look = false;
+    bool has_comment = false;
+    const AttributeLookup::Inner* last_complete = nullptr;
     for (const ItemRef item : resource.items()) {
       if (const ArgumentRef argument = item.as_argument()) {
         if (!may_hold_objects(argument.value())) continue;
@@ -49,17 +51,29 @@ class OnceSpelling {
           block ? positions.find(provided_type(block)) : nullptr;
       if (inner == nullptr) continue;
       std::size_t count = 0;
+      std::size_t letters = 0;
       for (const ItemRef member : block.items()) {
-        if (member.tag() == Tag::block) return false;
-        if (member.as_argument() && may_hold_objects(member.as_argument().value())) return false;
         ++count;
+        if (member.tag() == Tag::argument) {
+          if (may_hold_objects(member.as_argument().value())) return false;
+          letters += member.as_argument().name().size();
+        } else if (member.tag() == Tag::block) {
+          return false;
+        } else {
+          has_comment = true;
+        }
       }
-      if (count >= inner->fewest_members || !may_have_form(block)) {
+      if (count < inner->fewest_members && may_have_form(block)) {
+        if (!is_one_of(types, inner->at.name())) types.push_back(inner->at.name());
+      } else if (may_have_form(block) && has_length_of_members(letters + count, inner->at) &&
+                 (inner == last_complete || is_followed_by_its_type(block))) {
+        last_complete = inner;
+      } else {
         needs_closer_look = true;
-      } else if (!is_one_of(types, inner->at.name())) {
-        types.push_back(inner->at.name());
       }
     }
+    // Complete blocks stay a list, unless a comment or another block prevents it.
+    if (last_complete != nullptr && (has_comment || !types.empty())) needs_closer_look = true;
     if (needs_closer_look) list_types(resource, at, types);
     return true;
   }
@@ -117,6 +131,18 @@ class OnceSpelling {
            block.row() != grammar::dynamic_content_block;
   }
 
+  static bool is_followed_by_its_type(BlockRef block) noexcept {
+    const BlockRef next = block.next_block();
+    return next && text::same_name(next.type(), block.type());
+  }
+
+  /// Names are distinct, so their total length shows whether one is missing. If one is misspelled
+  /// instead, Terraform rejects the list.
+  /// @param length that of the names in a block, plus one for each
+  static bool has_length_of_members(std::size_t length, const AttributeBlocks& attribute) noexcept {
+    return length == attribute.members().size() + 1;
+  }
+
   /// Returns whether `parent` has blocks for `attribute` that do not make a valid list.
   [[nodiscard]] bool needs_form(BlockRef parent, const AttributeBlocks& attribute) const {
     if (!attribute.is_attribute()) return false;
@@ -137,8 +163,6 @@ class OnceSpelling {
 
   /// Returns whether `block` has all members, and no comment, which would become one more.
   [[nodiscard]] bool is_complete(BlockRef block, const AttributeBlocks& attribute) const {
-    // Names are distinct, so their total length shows whether one is missing. If one is misspelled
-    // instead, Terraform rejects the list.
     std::size_t length = 0;
     for (const ItemRef item : block.items()) {
       if (item.tag() != Tag::argument) {
@@ -148,8 +172,8 @@ class OnceSpelling {
       }
       length += item.name().size() + 1;
     }
-    const std::string_view members = attribute.members();
-    return length == members.size() + 1 || is_completed_with_nulls(block.items(), members);
+    return has_length_of_members(length, attribute) ||
+           is_completed_with_nulls(block.items(), attribute.members());
   }
 
   /// Where versions differ, a block may have the members of another version than the user's by
