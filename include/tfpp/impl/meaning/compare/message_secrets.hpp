@@ -6,6 +6,7 @@
 #include <tfpp/impl/meaning/compare/secrets.hpp>
 #include <tfpp/rules.hpp>
 
+#include <map>
 #include <string_view>
 #include <vector>
 
@@ -80,8 +81,17 @@ class MessageSecrets {
     return false;
   }
 
-  Secrets::Traces traces_{};
-  Secrets secrets_{traces_};
+  struct Recorder {
+    MessageSecrets* owner;
+    void operator()(NodeRef node, const Secrets::Trace& trace) const {
+      owner->traces_[node] = trace;
+    }
+  };
+
+  std::map<NodeRef, Secrets::Trace> traces_{};
+  Recorder recorder_{this};
+  Secrets::TraceSink sink_{recorder_};
+  Secrets secrets_{&sink_};
   SecretGraph::Harmless harmless_{};
 };
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/compare.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/meaning/compare/difference_recorder.hpp>
 #include <tfpp/impl/meaning/compare/document_comparison.hpp>
@@ -88,7 +87,7 @@ screened_changes(const Document& before, const Document& after, const ReportOpti
 TFPP_INLINE ReportedChanges screened_changes(const Document& before, const Document& after,
                                              const ReportOptions& options) {
   // Most comparisons find no change, and need no search for secrets.
-  if (equal_documents(before, after, options.with_comments)) return {};
+  if (recorded_changes(before, after, options.with_comments).empty()) return {};
   const SensitiveArguments* schemas = SensitiveArguments::of(DocumentAccess::source(after));
   if (schemas == nullptr) schemas = SensitiveArguments::of(DocumentAccess::source(before));
   Secrets secrets;

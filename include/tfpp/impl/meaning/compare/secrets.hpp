@@ -15,7 +15,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -58,14 +57,14 @@ class Secrets {
     SecretGraph::Part result = 0;
     SecretExpressions::Selectors selectors{};
   };
-  using Traces = std::map<NodeRef, Trace>;
+  using TraceSink = FunctionRef<void(NodeRef, const Trace&)>;
 
   /// @param keeps_strings Whether `strings` will be called.
   explicit Secrets(bool keeps_strings = false) : keeps_strings_(keeps_strings) {
     graph_.mark(always_);
   }
-  /// @param traces Gets an entry for each value. It must outlive this object.
-  explicit Secrets(Traces& traces) : Secrets() { traces_ = &traces; }
+  /// @param traces Is called for each value. It must outlive this object.
+  explicit Secrets(const TraceSink* traces) : Secrets() { traces_ = traces; }
   Secrets(const Secrets&) = delete;
   Secrets& operator=(const Secrets&) = delete;
 
@@ -383,7 +382,7 @@ class Secrets {
   Part add_value(std::string_view name, const ValueReader& value) {
     const Part part = value.node().is_compound() ? add_compound(name, value) : add_scalar(value);
     if (sensitive_.contains(value.node())) expressions_.mark(part, context_);
-    if (traces_ != nullptr) (*traces_)[value.node()] = {part, std::exchange(selectors_, {})};
+    if (traces_ != nullptr) (*traces_)(value.node(), Trace{part, std::exchange(selectors_, {})});
     return part;
   }
 
@@ -481,7 +480,7 @@ class Secrets {
   /// See `stored_in`. It is empty for other blocks.
   std::optional<Part> stored_{};
   /// May be null.
-  Traces* traces_ = nullptr;
+  const TraceSink* traces_ = nullptr;
   /// Those of the value that is being read.
   SecretExpressions::Selectors selectors_{};
 };
