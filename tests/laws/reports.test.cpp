@@ -189,10 +189,10 @@ BOOST_AUTO_TEST_CASE(an_added_or_renamed_block_whose_type_says_secret_hides_all_
 }
 
 BOOST_AUTO_TEST_CASE(a_secret_that_moves_to_a_harmless_member_stays_hidden) {
-  const Document before = in_syntax("locals { a = f({ token = \"hunter\" }) }", false);
+  const Document marked = in_syntax("locals { a = f({ token = \"hunter\" }) }", false);
   for (const char* value : {"f({ b = \"hunter\" })", "\"hunter\"", "g({ b = \"hunter\" })"}) {
-    const Document after = in_syntax(std::string("locals { a = ") + value + " }", false);
-    BOOST_TEST(!has(diff(before, after).text() + diff(after, before).text(), "hunter"), value);
+    const Document plain = in_syntax(std::string("locals { a = ") + value + " }", false);
+    BOOST_TEST(!has(diff(marked, plain).text() + diff(plain, marked).text(), "hunter"), value);
   }
 }
 

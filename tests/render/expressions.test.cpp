@@ -231,7 +231,7 @@ BOOST_AUTO_TEST_CASE(terraform_finds_the_same_values_without_the_removed_parts,
   for (std::size_t i = 0; i < cases.size(); ++i) {
     const std::string name = "c" + std::to_string(i);
     text += "locals {\n" + name + " = " + cases[i] + "\n}\n";
-    text += "output \"" + name + "\" { value = local." + name + " }\n";
+    text += detail::joined({"output \"", name, "\" { value = local.", name, " }\n"});
   }
   const auto expected = TerraformJudge::outputs({{"main.tf", text}});
   const auto actual = TerraformJudge::outputs({{"main.tf", rendered_hcl(text, Object())}});

@@ -54,10 +54,10 @@ std::string without_layout(std::string text) {
 
 /// Puts the shared declarations that `model` needs before it. Each may use those above it.
 std::string with_declarations(std::string model, const Lines& shared) {
-  for (auto line = shared.rbegin(); line != shared.rend(); ++line) {
-    const Lines words = split(*line, "\"");
+  for (const std::string& line : Lines(shared.rbegin(), shared.rend())) {
+    const Lines words = split(line, "\"");
     if (has(model, words[0] == "variable " ? "var." + words[1] : words[1] + "." + words[3]))
-      model.insert(0, *line + "\n");
+      model.insert(0, line + "\n");
   }
   return model;
 }

@@ -134,7 +134,7 @@ BOOST_AUTO_TEST_CASE(a_module_call_changes_only_with_a_moved_block) {
 BOOST_AUTO_TEST_CASE(extends_the_chain_of_existing_moves) {
   const std::string last = moved("a.b[0]", "a.b");
   for (const std::string& move : {moved("a.old", "a.b"), moved("a.old", "a.b[0]")})
-    check_change(counted + move, plain + move + last);
+    check_change(counted + move, detail::joined({plain, move, last}));
   check_change(counted + moved("a.b", "a.b[0]"), plain);
   check_change(counted + last, plain + last);
   check_change(counted + moved("a.old[1]", "a.b") + moved("a.b", "a.b[0]"),

@@ -69,9 +69,10 @@ class SpreadSettings {
       const std::string setting = setting_of(old.item);
       if (owner_of(old.item) != index) {
         items.append(old.items);
-      } else if (replaced.contains(setting)) {
         continue;
-      } else if (is_assigned && is_block_of(old.item, grammar::required_providers_block.name)) {
+      }
+      if (replaced.contains(setting)) continue;
+      if (is_assigned && is_block_of(old.item, grammar::required_providers_block.name)) {
         append_joined(items, old.item.as_block(), edited.items().block(old.item.name()));
       } else if (append_setting(items, edited, setting)) {
         replaced.insert(setting);

@@ -5,6 +5,7 @@
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/meaning/evaluate/text_parts.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
+#include <tfpp/impl/project/plan/mock_values.hpp>
 #include <tfpp/impl/project/plan/planned_json.hpp>
 #include <tfpp/plan/mocks.hpp>
 

@@ -218,16 +218,16 @@ class BlockContents : private RootFolders, protected InstanceTree {
     }
     for (auto& [type, by_label] : labeled)
       blocks[type].push_back(with_bodies({}, std::move(by_label)));
-    return with_bodies(std::move(members), std::move(blocks));
+    return with_bodies(std::move(members), blocks);
   }
 
   using BodiesByName = std::map<std::string, std::vector<EvaluatedValue>>;
 
   /// Returns an object with `members`, and with the body or the list of bodies for each name.
   static EvaluatedValue with_bodies(std::vector<EvaluatedValue::Member> members,
-                                    BodiesByName bodies) {
-    for (auto& [name, all] : bodies)
-      members.push_back({name, all.size() == 1 ? all[0] : EvaluatedValue::tuple(std::move(all))});
+                                    const BodiesByName& bodies) {
+    for (const auto& [name, all] : bodies)
+      members.push_back({name, all.size() == 1 ? all[0] : EvaluatedValue::tuple(all)});
     return EvaluatedValue::object(std::move(members));
   }
 

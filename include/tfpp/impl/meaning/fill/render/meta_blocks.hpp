@@ -18,12 +18,12 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns whether `block` is a `dynamic` block for a type that Terraform defines in `parent`.
-inline bool generates_meta_block(BlockRef parent, BlockRef block) {
-  if (block.row() != grammar::dynamic_block) return false;
-  const grammar::BlockType& row = parent.row();
+/// Returns whether `nested` is a `dynamic` block for a type that Terraform defines in `block`.
+inline bool generates_meta_block(BlockRef block, BlockRef nested) {
+  if (nested.row() != grammar::dynamic_block) return false;
+  const grammar::BlockType& row = block.row();
   if (grammar::unlisted_block(row) == nullptr) return true;
-  const grammar::NestedBlock* const listed = grammar::find_nested_block(row, block.label(0));
+  const grammar::NestedBlock* const listed = grammar::find_nested_block(row, nested.label(0));
   return listed != nullptr && listed->type != grammar::schema_escape_block;
 }
 
