@@ -7,6 +7,7 @@
 #include <tfpp/impl/files/load/declaration_check.hpp>
 #include <tfpp/impl/files/load/label.hpp>
 #include <tfpp/impl/files/load/lazy_parts.hpp>
+#include <tfpp/impl/files/load/once_folder.hpp>
 
 #include <cstddef>
 #include <source_location>
@@ -66,11 +67,18 @@ class BlockLoader {
       BodyCheck(state_, reporter_).check_siblings(parent());
   }
 
+  /// Offers the `dynamic` blocks that close from now on to `folder`, unless that is null.
+  void fold_with(OnceFolder* folder) noexcept { folder_ = folder; }
+
   void end_block() {
     OpenBody& body = state_.bodies().top();
     finish_block(state_.tape(), body.at);
     if (body.generates) add_flag(state_.tape().bytes_at(body.at), BlockFlag::generates_blocks);
-    if (body.row->has_required_items) BodyCheck(state_, reporter_).check_complete();
+    if (body.row->has_required_items) {
+      // Only a complete block is folded.
+      const bool is_folded = folder_ != nullptr && folder_->fold(state_);
+      if (!is_folded) BodyCheck(state_, reporter_).check_complete();
+    }
     if (state_.bodies().size() > 2) {
       add_to_parent(body);
     } else {
@@ -132,6 +140,7 @@ class BlockLoader {
   LoadState& state_;
   LoadReporter& reporter_;
   DeclarationCheck declarations_;
+  OnceFolder* folder_ = nullptr;
   /// `max_labels` entries for each open body.
   ReusedStack<LoadedLabel> labels_{};
 };

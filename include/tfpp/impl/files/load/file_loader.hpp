@@ -55,13 +55,14 @@ class FileLoader {
     return std::move(DocumentAccess::tape(document));
   }
 
-  /// Like `load`, but produces no diagnostics, and leaves out `JsonReading`.
+  /// Like `load`, but produces no diagnostics, and leaves out `OnceFolder` and `JsonReading`.
   Reloaded reload() && {
     if (is_native()) {
       HclPlaces places;
       const bool is_whole = parse_native(&places);
       return {std::move(document_), is_whole, std::move(places)};
     }
+    folds_ = false;
     if (!parse(source_.text)) parse_repaired();
     return {std::move(document_), !error_, {}, needs_reading_};
   }
@@ -106,7 +107,8 @@ class FileLoader {
     return !error_;
   }
   void parse(std::string_view text, Utf8 utf8) {
-    JsonLoader loader(document_, text, context_);
+    OnceFolder folder;
+    JsonLoader loader(document_, text, context_, folds_ ? &folder : nullptr);
     if (value_reading_) loader.expect_value(*value_reading_);
     error_ = parse_json(text, loader, utf8).error;
     stopped_at_ = loader.last_token();
@@ -166,6 +168,7 @@ class FileLoader {
   boost::system::error_code error_{};
   /// The last token that the parser delivered.
   TokenIndex stopped_at_ = no_token;
+  bool folds_ = true;
   bool needs_reading_ = false;
   bool has_dropped_text_ = false;
 };

@@ -16,6 +16,7 @@
 #include <tfpp/impl/document/write/generated_once.hpp>
 #include <tfpp/impl/files/load/block_loader.hpp>
 #include <tfpp/impl/files/load/json_value_loader.hpp>
+#include <tfpp/impl/files/load/once_folder.hpp>
 #include <tfpp/impl/files/load/property_loader.hpp>
 
 #include <cstddef>
@@ -38,10 +39,13 @@ class JsonLoader {
   static constexpr bool rejects_tokens = false;
 
   /// @param source The text being loaded.
-  JsonLoader(Document& document, std::string_view source, const LoadContext& context)
+  /// @param folder If null, blocks that have the form of `once_iterator` keep it.
+  JsonLoader(Document& document, std::string_view source, const LoadContext& context,
+             OnceFolder* folder)
       : state_(document, context),
         values_(state_, reporter_, source),
-        properties_(state_, reporter_, source) {
+        properties_(state_, reporter_, source),
+        folder_(folder) {
     state_.tape().reserve(expected_size(source));
   }
 
@@ -50,9 +54,11 @@ class JsonLoader {
 
   /// Returns the most recently read token.
   [[nodiscard]] TokenIndex last_token() const noexcept { return state_.token(); }
-  /// Returns whether `JsonReading` may have anything to change.
-  [[nodiscard]] bool needs_reading() const noexcept {
-    return needs_reading_ || properties_.has_paths();
+  /// Returns whether `JsonReading` may have anything to change. Call `finish` first.
+  [[nodiscard]] bool needs_reading() const {
+    if (properties_.has_paths()) return true;
+    if (!has_once_iterator_) return false;
+    return folder_ == nullptr || OnceFolder::may_be_in_argument(state_.document());
   }
   [[nodiscard]] bool must_stop() const noexcept { return values_.is_too_deep(); }
   /// Returns whether something else was found in the place of a block.
@@ -80,7 +86,7 @@ class JsonLoader {
 
   void text(std::string_view text) {
     if (text == once_iterator) [[unlikely]]
-      needs_reading_ = true;
+      note_once_iterator();
     scalar(/*is_null=*/false, [&](LoadedForm form) { values_.append_text(text, form); });
   }
   void number(std::string_view digits) {
@@ -144,6 +150,17 @@ class JsonLoader {
     std::size_t solid = 0;
     for (const char c : head) solid += c == ' ' || c == '\n' ? 0U : 1U;
     return source.size() / (head.size() + 1) * solid / 4 * 7;
+  }
+
+  TFPP_NOINLINE void note_once_iterator() noexcept {
+    has_once_iterator_ = true;
+    blocks_.fold_with(folder_);
+    // The name is a valid iterator, so it needs no check.
+    OpenProperty& property = state_.property();
+    if (!values_.in_value() && property.type == PropertyType::argument &&
+        property.reading == grammar::Reading::literal_identifier &&
+        state_.bodies().top().row == grammar::dynamic_block)
+      property.is_usual = true;
   }
 
   void drop_name_without_value() {
@@ -379,7 +396,8 @@ class JsonLoader {
   PropertyLoader properties_;
   BlockLoader blocks_{state_, reporter_};
   PlainArray<Bracket> brackets_{};
-  bool needs_reading_ = false;
+  OnceFolder* folder_;
+  bool has_once_iterator_ = false;
   bool has_dropped_text_ = false;
 };
 

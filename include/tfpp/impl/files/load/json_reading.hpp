@@ -4,6 +4,7 @@
 #include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/write/assumed_blocks.hpp>
 #include <tfpp/impl/document/write/generated_once.hpp>
+#include <tfpp/impl/files/load/once_folder.hpp>
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
 
 #include <cstddef>
@@ -15,7 +16,7 @@ namespace detail {
 
 /// The JSON loader stores one item for each property. This pass then restores the items that the
 /// writer had: plain blocks for the spelling of generated_once.hpp, and comments beside their
-/// items.
+/// items. `load` needs it only for what `OnceFolder` leaves.
 class JsonReading {
  public:
   static void apply(Document& document) {
@@ -32,19 +33,8 @@ class JsonReading {
  private:
   explicit JsonReading(Tape& out) noexcept : out_(out) {}
 
-  /// Returns the content of a block that has exactly the writer's form, or a null cursor.
-  static BlockRef content_of(BlockRef generator) {
-    if (!is_generated_once(generator) || generator.items().size() != 3) return {};
-    const ValueRef elements = generator.items().value("for_each");
-    const BlockRef content = generator.items().block(grammar::dynamic_content_block.name);
-    const bool is_plain = elements && elements.elements().size() == 1 && content &&
-                          elements.elements().front().tag() == Tag::number &&
-                          !content.may_hold_text(joined({once_iterator, "."}));
-    return is_plain ? content : BlockRef();
-  }
-
   void append(BlockRef block, const AttributeBlocks& at) {
-    const BlockRef content = at.is_attribute() ? content_of(block) : BlockRef();
+    const BlockRef content = at.is_attribute() ? content_generated_once(block) : BlockRef();
     const BlockRef body = content ? content : block;
     TapeBuilder builder(out_);
     const std::size_t start =

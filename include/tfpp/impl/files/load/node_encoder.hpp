@@ -8,6 +8,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
 #include <string>
 #include <string_view>
 
@@ -83,6 +84,24 @@ class NodeEncoder {
   }
   void close_comment(std::size_t at) {
     write_node_size(tape_.bytes_at(at), node_size(tape_.size() - at - sizeof(Node)));
+  }
+
+  /// Replaces the `dynamic` block at `at`, which ends the tape, with a plain block. Its label
+  /// becomes the type, and the items are those of `content`.
+  void replace_with_content(std::size_t at, BlockRef content) {
+    const std::string_view label = tape_.cursor<BlockRef>(at).labels().bytes();
+    const std::string_view items = content.items().bytes();
+    const std::uint8_t generates = content.generates_blocks() ? BlockFlag::generates_blocks : 0;
+    constexpr std::size_t type_at = sizeof(Node) + sizeof(BlockHead);
+    const std::size_t items_at = type_at + label.size();
+    char* const out = tape_.bytes_at(at);
+    std::memmove(out + type_at, label.data(), label.size());
+    std::memmove(out + items_at, items.data(), items.size());
+    tape_.truncate(at + items_at + items.size());
+    write_node(out, Node{Tag::block, static_cast<std::uint8_t>(BlockFlag::is_loaded | generates)});
+    write_head(out,
+               {0, node_size(items_at), &grammar::provider_nested_block, read_head(out).where});
+    finish_block(tape_, at);
   }
 
  private:

@@ -68,7 +68,7 @@ struct OpenProperty {
   LoadedForm form = LoadedForm::raw;
   /// Whether a provider might treat the value as nested blocks.
   bool is_open = false;
-  /// Whether this is an unlisted argument of an open body. It needs no check but for duplicates.
+  /// Whether this argument needs no check but for duplicates, like an unlisted one of an open body.
   bool is_usual = false;
   /// Whether the name is reserved for a block. That is an error only if the value contains a block.
   bool is_reserved_block = false;

@@ -19,7 +19,7 @@ struct Reloaded {
   bool is_whole = false;
   /// Empty for JSON.
   HclPlaces places{};
-  /// Whether `load` would go on to apply `JsonReading`.
+  /// Whether it takes `JsonReading` to make `document` what `load` returns.
   bool needs_reading = false;
 };
 
