@@ -69,8 +69,11 @@ Texts files_with(const std::string& form) {
       resource("azurerm_linux_web_app", R"("site_config":{)" + restriction + "}"),
       resource("azurerm_linux_web_app", dynamic("site_config", once(restriction))),
       group(rule) + "," + resource("aws_emr_cluster", R"("step":[{"name":"my_tfpp_once"}])"),
-      R"("data":{"aws_security_group":{"a":{)" + rule + "}}}",
-      R"("check":{"c":{"data":{"aws_security_group":{"a":{)" + rule + "}}}}}",
+      R"("data":{"azurerm_batch_account":{"a":{)" + dynamic("encryption", form) + "}}}",
+      R"("check":{"c":{"data":{"azurerm_batch_account":{"a":{)" + dynamic("encryption", form) +
+          "}}}}}",
+      R"("check":{"c":{"data":{"azurerm_logic_app_standard":{"a":{"site_config":{)" + restriction +
+          "}}}}}}",
       R"("unknown":{)" + rule + "}"};
 }
 

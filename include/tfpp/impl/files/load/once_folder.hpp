@@ -30,16 +30,16 @@ inline BlockRef content_generated_once(BlockRef generator) noexcept {
   for (const ItemRef item : generator.items()) {
     ++count;
     if (const ArgumentRef argument = item.as_argument()) {
-      if (argument.name() == "for_each") elements = argument.value();
-      if (argument.name() == "iterator") iterator = argument.value();
-    } else if (item.name() == grammar::dynamic_content_block.name) {
+      if (text::same_name(argument.name(), "for_each")) elements = argument.value();
+      if (text::same_name(argument.name(), "iterator")) iterator = argument.value();
+    } else if (text::same_name(item.name(), grammar::dynamic_content_block.name)) {
       content = item.as_block();
     }
   }
-  const bool is_exact = count == 3 && elements && iterator && content &&
-                        iterator.text() == once_iterator && elements.elements().size() == 1 &&
-                        elements.elements().front().tag() == Tag::number &&
-                        !may_use_once_iterator(content);
+  const bool is_exact =
+      count == 3 && elements && iterator && content &&
+      text::same_name(iterator.text(), once_iterator) && elements.elements().size() == 1 &&
+      elements.elements().front().tag() == Tag::number && !may_use_once_iterator(content);
   return is_exact ? content : BlockRef();
 }
 
@@ -48,7 +48,7 @@ inline BlockRef content_generated_once(BlockRef generator) noexcept {
 class OnceFolder {
  public:
   /// Folds the innermost open block, which must end the tape. Returns whether it had the form.
-  TFPP_NOINLINE bool fold(LoadState& state) {
+  TFPP_NOINLINE TFPP_FLATTEN bool fold(LoadState& state) {
     OpenBody& body = state.bodies().top();
     const BlockRef content = content_generated_once(state.tape().cursor<BlockRef>(body.at));
     if (!content || !is_at_attribute(state)) return false;
@@ -58,14 +58,16 @@ class OnceFolder {
   }
 
   /// Returns whether the form may be inside an argument, where only `JsonReading` finds it.
-  static bool may_be_in_argument(const Document& document) {
-    BlockRef previous;
+  TFPP_FLATTEN static bool may_be_in_argument(const Document& document) {
+    const grammar::BlockType* row = nullptr;
+    std::string_view type;
     bool is_nested = false;
     for (const BlockTree::Entry& entry : document.tree().entries()) {
       const auto block = document.tape().cursor<BlockRef>(entry.block);
-      if (!previous || previous.row() != block.row() ||
-          !text::same_name(previous.label(0), block.label(0))) {
-        previous = block;
+      const std::string_view label = block.label(0);
+      if (row != &block.row() || !text::same_name(type, label)) {
+        row = &block.row();
+        type = label;
         is_nested = may_have_nested_attributes(block);
       }
       if (is_nested && block.may_hold_text(once_iterator)) return true;
@@ -76,21 +78,26 @@ class OnceFolder {
  private:
   /// Returns whether the innermost open block stands for an attribute.
   bool is_at_attribute(const LoadState& state) {
-    const std::size_t depth = state.bodies().size() - 1;
-    const auto block = [&](std::size_t i) {
-      return state.tape().cursor<BlockRef>(state.bodies()[i].at);
-    };
-    AttributeBlocks at = positions_(block(1));
-    if (depth == 2) {
-      const AttributeLookup::Inner* const inner = positions_.find(block(2).label(0));
-      return inner != nullptr && inner->at.is_attribute();
-    }
-    for (std::size_t i = 2; i <= depth; ++i) at = attributes_of(block(i), at);
-    return at.is_attribute();
+    const AttributeBlocks& top = positions_(open_block(state, 1));
+    if (state.bodies().size() > 3) return innermost_position(state, top).is_attribute();
+    const AttributeLookup::Inner* const inner = positions_.find(open_block(state, 2).label(0));
+    return inner != nullptr && inner->at.is_attribute();
+  }
+
+  /// @param at the position of the open top-level block
+  TFPP_NOINLINE static AttributeBlocks innermost_position(const LoadState& state,
+                                                          AttributeBlocks at) {
+    for (std::size_t depth = 2; depth < state.bodies().size(); ++depth)
+      at = attributes_of(open_block(state, depth), at);
+    return at;
+  }
+
+  static BlockRef open_block(const LoadState& state, std::size_t depth) noexcept {
+    return state.tape().cursor<BlockRef>(state.bodies()[depth].at);
   }
 
   /// Returns whether a top-level block may have an attribute inside one of its nested blocks.
-  static bool may_have_nested_attributes(BlockRef block) {
+  TFPP_NOINLINE static bool may_have_nested_attributes(BlockRef block) {
     if (block.row() == grammar::check_block) return true;
     const AttributeBlocks at = attributes_of(block);
     for (AttributeBlocks inner = at.first_inside(); !inner.empty(); inner = at.after(inner))
