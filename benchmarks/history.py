@@ -3,7 +3,8 @@
 """Keeps the benchmark results in history.jsonl, one report per line.
 
 compare  Compares the JSON report on standard input with the last entry of the same compiler. Fails if
-         the instruction count has grown by more than 3 %. Times vary too much to fail on.
+         the instruction count of writing or loading has grown by more than 3 %.
+         Times vary too much to fail on.
 record   Appends the report.
 """
 import datetime
@@ -12,7 +13,8 @@ import sys
 from pathlib import Path
 
 HISTORY = Path(__file__).with_name("history.jsonl")
-INSTRUCTIONS = "instructions per resource (callgrind)"
+INSTRUCTIONS = {"writing": "instructions per resource (callgrind)",
+                "loading": "load: instructions per resource (callgrind)"}
 TOLERANCE = 1.03
 
 
@@ -42,11 +44,20 @@ def compare(report):
     for what, value in now["rows"].items():
         if before := last["rows"].get(what):
             print(f"{before:10g} {value:10g} {value / before - 1:+8.1%}  {what}")
-    if INSTRUCTIONS not in now["rows"]:
-        sys.exit("the report has no instruction count; install valgrind")
-    print(f"instructions: the limit is {TOLERANCE * last['rows'][INSTRUCTIONS]:.0f}")
-    if now["rows"][INSTRUCTIONS] > TOLERANCE * last["rows"][INSTRUCTIONS]:
-        sys.exit("the instruction count grew by more than 3 %; if that is intended, run ./dev bench --record")
+    grown = []
+    for work, what in INSTRUCTIONS.items():
+        if what not in now["rows"]:
+            sys.exit(f"the report has no instruction count for {work}; install valgrind")
+        if what not in last["rows"]:
+            print(f"instructions: skipped {work} (the history has no count for {now['compiler']})")
+            continue
+        limit = TOLERANCE * last["rows"][what]
+        print(f"instructions: the limit for {work} is {limit:.0f}")
+        if now["rows"][what] > limit:
+            grown.append(work)
+    if grown:
+        sys.exit(f"the instruction count for {' and '.join(grown)} grew by more than 3 %; "
+                 "if that is intended, run ./dev bench --record")
 
 
 def record(report):

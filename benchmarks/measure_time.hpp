@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include "implementations.hpp"
 #include "process.hpp"
 #include "report.hpp"
 #include "report_settings.hpp"
@@ -10,6 +11,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdlib>
+#include <filesystem>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -103,6 +105,28 @@ inline void measure_text(const Settings& settings, const WorkloadRunner& runner,
   report.add({"  the same, memcpy of the text", "GB/s", Bar::none, 0, copying});
 }
 
+/// Runs `command` under callgrind, and returns the number of its instructions.
+inline Measured instructions_of(std::vector<std::string> command) {
+  command.insert(command.begin(),
+                 {"valgrind", "--tool=callgrind", "--callgrind-out-file=/dev/null"});
+  const Process process = run_process(command);
+  const std::string_view mark = "Collected : ";
+  const std::size_t at = process.output.find(mark);
+  if (!process.succeeded || at == std::string::npos) return std::nullopt;
+  return std::strtod(process.output.c_str() + at + mark.size(), nullptr);
+}
+
+/// Counts the instructions for loading the workload's text. Another process writes that text.
+inline Measured instructions_to_load(const WorkloadRunner& runner, std::size_t n) {
+  const std::string path = temporary_file("counted");
+  Samples ignored;
+  runner.run(ignored, "handwritten", n, 1, path);
+  const Measured count =
+      instructions_of({runner.program(), "tfpp-load-file", std::to_string(n), "--output", path});
+  std::filesystem::remove(path);
+  return count;
+}
+
 /// Counts instructions per resource with callgrind. Machine load does not affect the count.
 inline void measure_instructions(const Settings&, const WorkloadRunner& runner, Report& report) {
   Row goal{"instructions per resource (callgrind)", "", Bar::none, 0, {}};
@@ -111,14 +135,8 @@ inline void measure_instructions(const Settings&, const WorkloadRunner& runner, 
     report.add(goal);
     return;
   }
-  const auto instructions = [&](const std::string& name, std::size_t n) -> Measured {
-    const Process process =
-        run_process({"valgrind", "--tool=callgrind", "--callgrind-out-file=/dev/null",
-                     runner.program(), name, std::to_string(n)});
-    const std::string_view mark = "Collected : ";
-    const std::size_t at = process.output.find(mark);
-    if (!process.succeeded || at == std::string::npos) return std::nullopt;
-    return std::strtod(process.output.c_str() + at + mark.size(), nullptr);
+  const auto instructions = [&](const std::string& name, std::size_t n) {
+    return instructions_of({runner.program(), name, std::to_string(n)});
   };
   // Subtracting two sizes cancels the startup cost.
   Table table{"instructions per resource, N = 1500 minus N = 500", {"instructions"}, {}};
@@ -131,6 +149,10 @@ inline void measure_instructions(const Settings&, const WorkloadRunner& runner, 
   }
   if (!runner.knows("tfpp")) goal.note = missing("tfpp");
   report.add(goal);
+  const Measured loading =
+      difference(instructions_to_load(runner, 1'500), instructions_to_load(runner, 500));
+  report.add(
+      Row{"load: instructions per resource (callgrind)", "", Bar::none, 0, ratio(loading, 1'000)});
   report.add(std::move(table));
 }
 
