@@ -37,7 +37,13 @@ class ModuleFacts {
 
   /// Returns the blocks of a type that no file can override, as their files have them.
   const std::vector<BlockView>& written(const grammar::BlockType& row) {
-    return sources()[std::string(row.name)];
+    const auto [known, is_new] = written_.try_emplace(row.name);
+    if (!is_new) return known->second;
+    for (const CheckedFile& file : module.files()) {
+      if (file.is_override || file.document->kind() != FileKind::configuration) continue;
+      for (const BlockView& block : file.document->blocks(row.name)) known->second.push_back(block);
+    }
+    return known->second;
   }
 
   /// The merged module is a copy, which has no lines. Returns the same part of a file.
@@ -96,6 +102,7 @@ class ModuleFacts {
   }
 
   std::unordered_map<NodeRef, const TypeConstraint*, NodeHash> constraints_{};
+  std::map<std::string_view, std::vector<BlockView>> written_{};
   std::map<std::string, std::vector<BlockView>> sources_{};
   std::unordered_map<NodeRef, NodeRef, NodeHash> originals_{};
 };

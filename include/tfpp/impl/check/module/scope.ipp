@@ -28,8 +28,7 @@ TFPP_INLINE ModuleScope::ModuleScope(const CheckedModule& module, const Override
       budget_(budget_for(module)) {
   for (const CheckedFile& file : module.files()) {
     if (file.document->kind() != FileKind::configuration) continue;
-    for (const BlockView& block : file.document->blocks()) {
-      if (block.row() != grammar::locals_block) continue;
+    for (const BlockView& block : file.document->blocks(grammar::locals_block.name)) {
       for (const ArgumentView& local : block.arguments()) {
         if (!overrides.replace(block, local.name))
           locals_[std::string(local.name)].source = local.value;

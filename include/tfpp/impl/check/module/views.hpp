@@ -96,6 +96,16 @@ void for_each_item_in(const BlockView& block, const F& f) {
   for (const ItemRef item : block.items())
     if (!item.as_comment()) f(ItemView(block.node(), item));
 }
+/// Calls `f(name, value)` for the arguments for which `is_wanted(ArgumentRef)` holds. Making a
+/// `ValueReader` costs more than most such tests.
+template <class Test, class F>
+void for_each_argument_if(const BlockView& block, const Test& is_wanted, const F& f) {
+  for (const ArgumentRef argument : block.items().arguments()) {
+    if (!is_wanted(argument)) continue;
+    f(argument.name(),
+      ValueReader(argument.value(), place_of(block.node(), argument, block.owner())));
+  }
+}
 /// Calls `f(const BlockView&)` for the nested blocks. Unlike `blocks()`, allocates nothing.
 template <class F>
 void for_each_block_in(const BlockView& block, const F& f) {

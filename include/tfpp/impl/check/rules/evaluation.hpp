@@ -143,8 +143,11 @@ class EvaluationCheck : public RuleCheck {
     if (body.row() == grammar::import_block) ImportCheck(module_, scope_, problems_).check(body);
     const bool has_schema = provider_bodies_.check(body);
     const bool is_open = body.row().content == grammar::Content::provider_schema;
-    body.for_each_argument([&](std::string_view name, const ValueReader& value) {
-      if (is_open && !may_refer_to_anything(value) && !Name(name).is_listed()) return;
+    const auto may_fail = [&](ArgumentRef argument) {
+      return !is_open || may_refer_to_anything(argument.value()) ||
+             Name(argument.name()).is_listed();
+    };
+    for_each_argument_if(body, may_fail, [&](std::string_view name, const ValueReader& value) {
       if (!module_.evaluates(value.place().reading)) return;
       const bool is_listed = grammar::find_argument(body.row(), name) != nullptr;
       if (is_listed && !is_evaluated(body, name)) return;

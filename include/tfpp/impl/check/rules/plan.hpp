@@ -34,7 +34,7 @@ class PlanCheck : public RuleCheck {
   /// @pre All validation rules have run.
   void on_finish() override {
     if (!context_.is_root && problems_.is_disabled(rules::planned_value)) return;
-    if (!module_.schemas().describes(module_.merged()) && !(knows_instances() && has_instances()))
+    if (!(knows_instances() && has_instances()) && !module_.schemas().describes(module_.merged()))
       return;
     for (const CheckProblem& problem : problems_.list()) {
       is_new(problem);

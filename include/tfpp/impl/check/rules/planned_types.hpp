@@ -71,10 +71,12 @@ class PlannedTypeCheck : public RuleCheck {
   void check_arguments(const BlockView& block) {
     const CheckedModule* child =
         block.row() == grammar::module_block ? children_.called(block.label(0)) : nullptr;
-    block.for_each_argument([&](std::string_view name, const ValueReader& value) {
-      if (!may_refer_to_anything(value) || value.place().reading != grammar::Reading::expression ||
-          overrides_.replace(block, name))
-        return;
+    const auto may_refer = [](ArgumentRef argument) {
+      return argument.reading() == grammar::Reading::expression &&
+             may_refer_to_anything(argument.value());
+    };
+    for_each_argument_if(block, may_refer, [&](std::string_view name, const ValueReader& value) {
+      if (overrides_.replace(block, name)) return;
       check_templates(value);
       if (child == nullptr) return;
       if (const BlockView variable = child->find(grammar::variable_block.name, {name})) {

@@ -38,7 +38,12 @@ TFPP_INLINE std::vector<BlockView> blocks_of(const Document& document,
 }
 
 TFPP_INLINE std::vector<BlockView> all_blocks_of(const Document& document) {
-  return blocks_where(document, [](BlockRef) { return true; });
+  std::vector<BlockView> out;
+  out.reserve(document.size());
+  const TapeShare owner = document.tape().share();
+  for (const BlockTree::Entry& entry : document.tree().entries())
+    out.emplace_back(block_of(document, entry), owner);
+  return out;
 }
 
 TFPP_INLINE std::vector<BlockView> blocks_of_type(const Document& document, std::string_view type) {
