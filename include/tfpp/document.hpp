@@ -47,6 +47,8 @@ struct Source {
   std::string loss{};
   /// The `BlockOrigins` of loaded blocks that came from other documents.
   Opaque origins{};
+  /// The `LoadRecord`, if the document may still be as it was loaded.
+  Opaque record{};
 };
 
 struct DocumentAccess;

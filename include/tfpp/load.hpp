@@ -113,6 +113,8 @@ Loaded load_source(Source source, FileKind kind, bool is_override);
 
 /// Like `load`, but applies the built-in provider's schema even if `options.schemas` is null.
 Loaded load_with_schemas(std::string text, const LoadOptions& options);
+/// The rest of `load_with_schemas`, for a text that has been loaded without them.
+Loaded apply_schemas(Loaded first, const LoadOptions& options);
 
 /// Like `load`, for a text in JSON. A header-only caller does not compile the native loader.
 Loaded load_json(std::string text, const LoadOptions& options, const SchemasOption& schemas);

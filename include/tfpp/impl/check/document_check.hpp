@@ -8,9 +8,11 @@
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/check/presentation.hpp>
 #include <tfpp/impl/check/rule_selection.hpp>
+#include <tfpp/impl/document/model/load_record.hpp>
 #include <tfpp/impl/files/load/loss.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/rewrite.hpp>
+#include <tfpp/save.hpp>
 
 #include <optional>
 #include <string>
@@ -31,6 +33,7 @@ class DocumentCheck {
 
   [[nodiscard]] Diagnostics run() {
     try {
+      if (is_result_of_load()) return check_result(apply_schemas({document_, {}}, load_options()));
       return check_text(text_in_syntax(
           document_, {.layout = Layout::as_loaded, .target = target_, .override_file = true},
           source_.syntax));
@@ -54,12 +57,32 @@ class DocumentCheck {
     return options;
   }
 
+  /// Returns whether loading the document's text without schemas would give just this document, and
+  /// no diagnostics.
+  [[nodiscard]] bool is_result_of_load() const {
+    const LoadRecord* const record = LoadRecord::if_unchanged(document_);
+    if (record == nullptr || !has_target_of_load()) return false;
+    const LoadRecord::Conditions& load = record->conditions();
+    return !load.has_diagnostics && !load.has_schemas &&
+           load.is_override == is_override_name(source_.name);
+  }
+
+  [[nodiscard]] bool has_target_of_load() const noexcept {
+    if (!target_) return true;
+    return source_.target && source_.target->product == target_->product &&
+           source_.target->version == target_->version;
+  }
+
   [[nodiscard]] Diagnostics check_text(std::string text) {
     const bool is_original = source_.is_loaded && source_.has_errors && text == source_.text;
     const Loaded loaded = load_with_schemas(std::move(text), load_options());
     // The text has no trace of what an added document has lost.
     if (!is_original && !source_.loss.empty() && DocumentAccess::loss(*loaded).empty())
       return loss_diagnostics(source_.loss);
+    return check_result(loaded);
+  }
+
+  [[nodiscard]] Diagnostics check_result(const Loaded& loaded) const {
     Diagnostics found = enabled(loaded.diagnostics(), options_);
     const LoadErrors errors(found);
     if (!errors.are_fatal()) {

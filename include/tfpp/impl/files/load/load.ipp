@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/read_file.hpp>
+#include <tfpp/impl/document/model/load_record.hpp>
 #include <tfpp/impl/files/load/file_loader.hpp>
 #include <tfpp/impl/files/load/parse_value.hpp>
 #include <tfpp/impl/files/load/reload.hpp>
@@ -42,16 +43,27 @@ TFPP_INLINE ParsedValue parse_value(std::string text, grammar::Reading reading) 
   return {.error = found[0]};
 }
 
+/// Ends a load by giving the document its `LoadRecord`.
+inline Loaded with_record(Document&& document, Diagnostics&& diagnostics, bool is_override) {
+  Source& source = DocumentAccess::source(document);
+  const LoadRecord::Conditions conditions{
+      .is_override = is_override,
+      .has_schemas = !source.schemas.empty(),
+      .has_diagnostics = !diagnostics.empty() || !diagnostics.notes().empty()};
+  source.record = Opaque::of(LoadRecord(document, conditions));
+  return {std::move(document), std::move(diagnostics)};
+}
+
 TFPP_INLINE Loaded load_source(Source source, FileKind kind, bool is_override) {
   Diagnostics diagnostics;
   Document document = FileLoader(std::move(source), kind, is_override).load(diagnostics);
-  return {std::move(document), std::move(diagnostics)};
+  return with_record(std::move(document), std::move(diagnostics), is_override);
 }
 
 inline Loaded load_json_source(Source source, FileKind kind, bool is_override) {
   Diagnostics diagnostics;
   Document document = FileLoader(std::move(source), kind, is_override).load_json(diagnostics);
-  return {std::move(document), std::move(diagnostics)};
+  return with_record(std::move(document), std::move(diagnostics), is_override);
 }
 
 inline bool is_override_file(const LoadOptions& options) noexcept {
@@ -87,11 +99,14 @@ inline Loaded without_sensitive_excerpts(Loaded loaded) {
   return {*std::move(loaded), std::move(screened)};
 }
 
-TFPP_INLINE Loaded load_with_schemas(std::string text, const LoadOptions& options) {
-  Loaded first = load_without_schemas(std::move(text), options, load_source);
+TFPP_INLINE Loaded apply_schemas(Loaded first, const LoadOptions& options) {
   if (bind_schemas(*first, options.schemas))
     first = with_blocks_of_schemas(std::move(first), options);
   return without_sensitive_excerpts(std::move(first));
+}
+
+TFPP_INLINE Loaded load_with_schemas(std::string text, const LoadOptions& options) {
+  return apply_schemas(load_without_schemas(std::move(text), options, load_source), options);
 }
 
 TFPP_INLINE Loaded load_json(std::string text, const LoadOptions& options,

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/document/model/load_record.hpp>
 #include <tfpp/impl/document/write/stray_marks.hpp>
 #include <tfpp/impl/files/json/source_text.hpp>
 #include <tfpp/impl/files/load/summaries.hpp>
@@ -92,6 +93,7 @@ TFPP_INLINE void detail::RewriteHeader::write(Output& out, const Document& docum
                                               const WriteOptions& options) {
   const Source& source = DocumentAccess::source(document);
   if (!source.is_loaded) return write_with_original_blank_lines(out, document, options);
+  if (LoadRecord::if_unchanged(document) != nullptr) return out.append(source.text);
   rewrite_source(source, document, options, /*is_loaded=*/true, out);
 }
 

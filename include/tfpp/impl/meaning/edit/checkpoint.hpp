@@ -139,6 +139,8 @@ class Checkpoint : public DocumentWatch {
     std::swap(DocumentAccess::tree(document), tree);
     std::swap(DocumentAccess::declarations(document), declarations);
     DocumentAccess::unused(document) = 0;
+    // The record would keep the old tape in memory.
+    DocumentAccess::source(document).record = Opaque();
   }
 
  private:

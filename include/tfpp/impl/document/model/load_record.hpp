@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/document.hpp>
+
+#include <cstdint>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// What a document held when it was loaded. Comparing with it finds any change, so edits need not
+/// report theirs.
+///
+/// It shares the document's buffers instead of copying them, because a tape never overwrites shared
+/// nodes.
+class LoadRecord {
+ public:
+  /// The circumstances of the load that `Source` does not keep.
+  struct Conditions {
+    bool is_override = false;
+    bool has_schemas = false;
+    bool has_diagnostics = false;
+  };
+
+  LoadRecord(const Document& document, Conditions conditions) noexcept
+      : shares_{document.tape().share(), document.header().share()},
+        blocks_(document.tape().items().bytes()),
+        header_(document.header().items().bytes()),
+        entries_(hash_entries(document)),
+        kind_(document.kind()),
+        conditions_(conditions) {}
+
+  /// Returns the record of a document that was loaded without errors and has not changed since.
+  /// Otherwise returns null. Takes linear time.
+  [[nodiscard]] static const LoadRecord* if_unchanged(const Document& document) noexcept {
+    const Source& source = DocumentAccess::source(document);
+    const auto* const record = source.record.get<LoadRecord>();
+    if (record == nullptr || source.has_errors || !source.loss.empty()) return nullptr;
+    return record->matches(document) ? record : nullptr;
+  }
+
+  [[nodiscard]] const Conditions& conditions() const noexcept { return conditions_; }
+
+ private:
+  [[nodiscard]] bool matches(const Document& document) const noexcept {
+    return document.kind() == kind_ && document.header().items().bytes() == header_ &&
+           document.tape().items().bytes() == blocks_ && hash_entries(document) == entries_;
+  }
+
+  /// Only the entries say where in the text each block is.
+  static std::uint64_t hash_entries(const Document& document) noexcept {
+    constexpr std::uint64_t factor = 0x9E3779B97F4A7C15U;
+    std::uint64_t hash = document.size();
+    for (const BlockTree::Entry& entry : document.tree().entries())
+      hash = (hash * factor + entry.block) * factor + entry.origin;
+    return hash;
+  }
+
+  TapeShare shares_[2];
+  std::string_view blocks_;
+  std::string_view header_;
+  std::uint64_t entries_;
+  FileKind kind_;
+  Conditions conditions_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
