@@ -4,7 +4,6 @@
 #include <tfpp/document.hpp>
 
 #include <cstdint>
-#include <string_view>
 
 namespace tfpp {
 inline namespace v1 {
@@ -26,8 +25,8 @@ class LoadRecord {
 
   LoadRecord(const Document& document, Conditions conditions) noexcept
       : shares_{document.tape().share(), document.header().share()},
-        blocks_(document.tape().items().bytes()),
-        header_(document.header().items().bytes()),
+        blocks_(document.tape().items()),
+        header_(document.header().items()),
         entries_(hash_entries(document)),
         kind_(document.kind()),
         conditions_(conditions) {}
@@ -45,8 +44,8 @@ class LoadRecord {
 
  private:
   [[nodiscard]] bool matches(const Document& document) const noexcept {
-    return document.kind() == kind_ && document.header().items().bytes() == header_ &&
-           document.tape().items().bytes() == blocks_ && hash_entries(document) == entries_;
+    return document.kind() == kind_ && document.header().items().is_copy_of(header_) &&
+           document.tape().items().is_copy_of(blocks_) && hash_entries(document) == entries_;
   }
 
   /// Only the entries say where in the text each block is.
@@ -59,8 +58,8 @@ class LoadRecord {
   }
 
   TapeShare shares_[2];
-  std::string_view blocks_;
-  std::string_view header_;
+  Items blocks_;
+  Items header_;
   std::uint64_t entries_;
   FileKind kind_;
   Conditions conditions_;
