@@ -12,6 +12,7 @@
 #include <fstream>
 #include <iostream>
 #include <string>
+#include <string_view>
 
 namespace record_documents {
 
@@ -20,11 +21,12 @@ using tfpp::Document;
 void write(const Document& document, const std::filesystem::path& folder) {
   // JSON made from native syntax would have to guess what only the schema knows.
   const bool is_json = tfpp::detail::DocumentAccess::source(document).syntax == tfpp::Syntax::json;
+  const std::string text = is_json ? tfpp::to_json(document) : tfpp::to_hcl(document);
   std::filesystem::create_directories(folder);
   std::ofstream file;
   file.exceptions(std::ios::failbit | std::ios::badbit);
   file.open(folder / (is_json ? "main.tf.json" : "main.tf"), std::ios::binary);
-  file << (is_json ? tfpp::to_json(document) : tfpp::to_hcl(document));
+  file << text;
   file.close();
 }
 
@@ -39,8 +41,11 @@ void record(const Document& document) noexcept {
   try {
     write(document, std::filesystem::path(folder) / std::to_string(++count));
   } catch (const std::exception& error) {
-    std::cerr << "cannot record a document: " << error.what() << '\n';
-    std::abort();
+    // A part that is meant for a scope cannot be written. The document that it joins is recorded.
+    if (std::string_view(error.what()).find("Scope::outer") == std::string_view::npos) {
+      std::cerr << "cannot record a document: " << error.what() << '\n';
+      std::abort();
+    }
   }
   is_writing = false;
 }
