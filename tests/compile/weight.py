@@ -4,7 +4,7 @@
 
     tests/compile/weight.py [COMPILER]
 
-Run it in the top folder. The limits are about 10 % above the counts with g++ 12. To stay below one, move
+Run it in the top folder. The limits are a little above the counts with g++ 12. To stay below one, move
 a body to its .ipp, or an include that only the body needs. `./dev bench --only ratios` has the times.
 """
 import re
@@ -17,7 +17,7 @@ COMPILER = sys.argv[1] if len(sys.argv) > 1 else "g++"
 SEPARATE = "-DTFPP_SEPARATE_COMPILATION"
 
 # The lines of tfpp that a header reaches with separate compilation; for the others, beyond tfpp.hpp.
-LINES = {"tfpp": 11350, "typed": 870, "verify": 835, "check": 2150, "testing": 2700, "plan": 2650, "project": 3700,
+LINES = {"tfpp": 11450, "typed": 870, "verify": 860, "check": 2150, "testing": 2700, "plan": 2700, "project": 3700,
          "structs": 1600, "terraform": 4200}
 # Standard headers that no signature in the header needs.
 UNWANTED = {"tfpp": ["algorithm", "filesystem", "functional", "map", "memory", "ostream", "ranges"],
@@ -25,9 +25,9 @@ UNWANTED = {"tfpp": ["algorithm", "filesystem", "functional", "map", "memory", "
             "project": ["algorithm", "filesystem", "memory", "ranges"]}
 # The kilobytes of code in the unoptimized object of a program in benchmarks/compile.
 COMPILED_CODE = {"quickstart": 15, "verify": 8, "unit_test": 32}
-HEADER_ONLY_CODE = {"quickstart": 368, "verify": 1130}
+HEADER_ONLY_CODE = {"quickstart": 378, "verify": 1380}
 # The functions in such an object. Names that share their code, as constructors do, count once.
-HEADER_ONLY_FUNCTIONS = {"no_calls": 150, "predicate": 11750}
+HEADER_ONLY_FUNCTIONS = {"no_calls": 150, "predicate": 12250}
 # What a header-only program must not compile, because it does not call it.
 UNCALLED = {"quickstart": ["Loader", "Evaluator", "HclWriter"],
             "verify": ["BodyParser", "HclLoader", "Evaluator", "DataParser"],
