@@ -98,6 +98,7 @@ void for_each_item_in(const BlockView& block, const F& f) {
 }
 /// Calls `f(name, value)` for the arguments for which `is_wanted(ArgumentRef)` holds. Making a
 /// `ValueReader` costs more than most such tests.
+/// @pre `block` is a real block, and not a view of an object.
 template <class Test, class F>
 void for_each_argument_if(const BlockView& block, const Test& is_wanted, const F& f) {
   for (const ArgumentRef argument : block.items().arguments()) {

@@ -7,7 +7,7 @@
 #include <tfpp/impl/files/load/declaration_check.hpp>
 #include <tfpp/impl/files/load/label.hpp>
 #include <tfpp/impl/files/load/lazy_parts.hpp>
-#include <tfpp/impl/files/load/once_folder.hpp>
+#include <tfpp/impl/files/load/once_folding.hpp>
 
 #include <cstddef>
 #include <source_location>
@@ -67,16 +67,16 @@ class BlockLoader {
       BodyCheck(state_, reporter_).check_siblings(parent());
   }
 
-  /// Offers the `dynamic` blocks that close from now on to `folder`, unless that is null.
-  void fold_with(OnceFolder* folder) noexcept { folder_ = folder; }
+  /// Offers the `dynamic` blocks that close from now on to `folding`, unless that is null.
+  void fold_with(OnceFolding* folding) noexcept { folding_ = folding; }
 
   void end_block() {
     OpenBody& body = state_.bodies().top();
     finish_block(state_.tape(), body.at);
     if (body.generates) add_flag(state_.tape().bytes_at(body.at), BlockFlag::generates_blocks);
     if (body.row->has_required_items) {
-      // Only a complete block is folded.
-      const bool is_folded = folder_ != nullptr && folder_->fold(state_);
+      // A folded block had all its required items, so it needs no check.
+      const bool is_folded = folding_ != nullptr && folding_->fold(state_);
       if (!is_folded) BodyCheck(state_, reporter_).check_complete();
     }
     if (state_.bodies().size() > 2) {
@@ -140,7 +140,7 @@ class BlockLoader {
   LoadState& state_;
   LoadReporter& reporter_;
   DeclarationCheck declarations_;
-  OnceFolder* folder_ = nullptr;
+  OnceFolding* folding_ = nullptr;
   /// `max_labels` entries for each open body.
   ReusedStack<LoadedLabel> labels_{};
 };

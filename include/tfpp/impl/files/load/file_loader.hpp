@@ -55,7 +55,7 @@ class FileLoader {
     return std::move(DocumentAccess::tape(document));
   }
 
-  /// Like `load`, but produces no diagnostics, and leaves out `OnceFolder` and `JsonReading`.
+  /// Like `load`, but produces no diagnostics, and leaves out `OnceFolding` and `JsonReading`.
   Reloaded reload() && {
     if (is_native()) {
       HclPlaces places;
@@ -107,8 +107,8 @@ class FileLoader {
     return !error_;
   }
   void parse(std::string_view text, Utf8 utf8) {
-    OnceFolder folder;
-    JsonLoader loader(document_, text, context_, folds_ ? &folder : nullptr);
+    OnceFolding folding;
+    JsonLoader loader(document_, text, context_, folds_ ? &folding : nullptr);
     if (value_reading_) loader.expect_value(*value_reading_);
     error_ = parse_json(text, loader, utf8).error;
     stopped_at_ = loader.last_token();

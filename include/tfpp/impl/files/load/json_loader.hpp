@@ -16,7 +16,7 @@
 #include <tfpp/impl/document/write/generated_once.hpp>
 #include <tfpp/impl/files/load/block_loader.hpp>
 #include <tfpp/impl/files/load/json_value_loader.hpp>
-#include <tfpp/impl/files/load/once_folder.hpp>
+#include <tfpp/impl/files/load/once_folding.hpp>
 #include <tfpp/impl/files/load/property_loader.hpp>
 
 #include <cstddef>
@@ -39,13 +39,13 @@ class JsonLoader {
   static constexpr bool rejects_tokens = false;
 
   /// @param source The text being loaded.
-  /// @param folder If null, blocks that have the form of `once_iterator` keep it.
+  /// @param folding If null, the `dynamic` blocks that stand for plain blocks stay as they are.
   JsonLoader(Document& document, std::string_view source, const LoadContext& context,
-             OnceFolder* folder)
+             OnceFolding* folding)
       : state_(document, context),
         values_(state_, reporter_, source),
         properties_(state_, reporter_, source),
-        folder_(folder) {
+        folding_(folding) {
     state_.tape().reserve(expected_size(source));
   }
 
@@ -58,7 +58,7 @@ class JsonLoader {
   [[nodiscard]] bool needs_reading() const {
     if (properties_.has_paths()) return true;
     if (!has_once_iterator_) return false;
-    return folder_ == nullptr || OnceFolder::may_be_in_argument(state_.document());
+    return folding_ == nullptr || OnceFolding::may_be_in_argument(state_.document());
   }
   [[nodiscard]] bool must_stop() const noexcept { return values_.is_too_deep(); }
   /// Returns whether something else was found in the place of a block.
@@ -154,7 +154,7 @@ class JsonLoader {
 
   TFPP_NOINLINE void note_once_iterator() noexcept {
     has_once_iterator_ = true;
-    blocks_.fold_with(folder_);
+    blocks_.fold_with(folding_);
     // The name is a valid iterator, so it needs no check.
     OpenProperty& property = state_.property();
     if (!values_.in_value() && property.type == PropertyType::argument &&
@@ -396,7 +396,7 @@ class JsonLoader {
   PropertyLoader properties_;
   BlockLoader blocks_{state_, reporter_};
   PlainArray<Bracket> brackets_{};
-  OnceFolder* folder_;
+  OnceFolding* folding_;
   bool has_once_iterator_ = false;
   bool has_dropped_text_ = false;
 };

@@ -4,7 +4,7 @@
 #include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/write/assumed_blocks.hpp>
 #include <tfpp/impl/document/write/generated_once.hpp>
-#include <tfpp/impl/files/load/once_folder.hpp>
+#include <tfpp/impl/files/load/once_folding.hpp>
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
 
 #include <cstddef>
@@ -16,7 +16,7 @@ namespace detail {
 
 /// The JSON loader stores one item for each property. This pass then restores the items that the
 /// writer had: plain blocks for the spelling of generated_once.hpp, and comments beside their
-/// items. `load` needs it only for what `OnceFolder` leaves.
+/// items. `load` needs it only for what `OnceFolding` leaves.
 class JsonReading {
  public:
   static void apply(Document& document) {

@@ -20,7 +20,8 @@ inline bool may_use_once_iterator(BlockRef content) noexcept {
   return content.may_hold_text("fpp_once.") && content.may_hold_text("tfpp_once.");
 }
 
-/// Returns the content of a block that has exactly the form of `once_iterator`, or a null cursor.
+/// Returns the content of a `dynamic` block that the writer has made from a plain block, or a null
+/// cursor. Such a block has only `for_each = [0]`, `iterator = tfpp_once` and one `content`.
 inline BlockRef content_generated_once(BlockRef generator) noexcept {
   if (!is_dynamic_block(generator)) return {};
   ValueRef elements;
@@ -43,9 +44,9 @@ inline BlockRef content_generated_once(BlockRef generator) noexcept {
   return is_exact ? content : BlockRef();
 }
 
-/// Turns a `dynamic` block that has the form of `once_iterator` back into a plain block, in place,
+/// Turns a `dynamic` block that `content_generated_once` accepts back into a plain block, in place,
 /// when the loader closes it.
-class OnceFolder {
+class OnceFolding {
  public:
   /// Folds the innermost open block, which must end the tape. Returns whether it had the form.
   TFPP_NOINLINE TFPP_FLATTEN bool fold(LoadState& state) {

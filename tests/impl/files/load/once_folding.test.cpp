@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 // Folding the form of `once_iterator` while loading gives the document that `JsonReading` gives.
 #include <tfpp/impl/files/load/json_reading.hpp>
-#include <tfpp/impl/files/load/once_folder.hpp>
+#include <tfpp/impl/files/load/once_folding.hpp>
 #include <tfpp/impl/files/load/reload.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/schema.hpp>
@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace once_folder_tests {
+namespace once_folding_tests {
 
 using namespace tfpp;
 using namespace tfpp::detail;
@@ -97,7 +97,7 @@ bool is_folded(const std::string& form) {
   return static_cast<bool>(loaded->tape().cursor<BlockRef>().items().block("ingress"));
 }
 
-BOOST_AUTO_TEST_SUITE(once_folder)
+BOOST_AUTO_TEST_SUITE(once_folding)
 
 BOOST_AUTO_TEST_CASE(only_the_exact_form_is_folded) {
   for (const std::string& form : exact_forms) BOOST_TEST(is_folded(form), form);
@@ -153,7 +153,7 @@ BOOST_AUTO_TEST_CASE(findings_are_those_of_a_block_with_another_iterator) {
 BOOST_AUTO_TEST_CASE(only_a_form_inside_an_argument_needs_the_second_pass) {
   const Texts files = files_with(once(""));
   const auto needs_pass = [](const std::string& members) {
-    return OnceFolder::may_be_in_argument(
+    return OnceFolding::may_be_in_argument(
         reload(Source(), FileKind::configuration, "{" + members + "}").document);
   };
   BOOST_TEST(!needs_pass(files[0]));
@@ -162,4 +162,4 @@ BOOST_AUTO_TEST_CASE(only_a_form_inside_an_argument_needs_the_second_pass) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
-}  // namespace once_folder_tests
+}  // namespace once_folding_tests
