@@ -216,8 +216,7 @@ class BlockContents : private RootFolders, protected InstanceTree {
         labeled[std::string(nested.type())][std::string(nested.label(0))].push_back(std::move(own));
       }
     }
-    for (auto& [type, by_label] : labeled)
-      blocks[type].push_back(with_bodies({}, std::move(by_label)));
+    for (auto& [type, by_label] : labeled) blocks[type].push_back(with_bodies({}, by_label));
     return with_bodies(std::move(members), blocks);
   }
 
