@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 // Generates a root module and a local module, loads them back, and finds a misspelled argument.
-// `./dev demo` runs this program. It needs no Terraform.
+// `./dev tour` runs this program. It needs no Terraform.
 //
 //     tour [OUTDIR [SCHEMAS]]     writes OUTDIR/main.tf.json and OUTDIR/subnet/main.tf
 #include <tfpp/check.hpp>
