@@ -131,9 +131,7 @@ class SingleCountRemover {
   [[nodiscard]] std::optional<Value> updated(const ValuePosition& at, bool is_single) const {
     const ValuePlace& place = at.value.place();
     const TextRole role = role_at(at);
-    if (role == TextRole::data) return std::nullopt;
-    if (may_have_json_comments(place) && at.path.find("[\"//\"]") != std::string_view::npos)
-      return std::nullopt;
+    if (role == TextRole::data || is_json_comment(at)) return std::nullopt;
     const SingleCountExpression expression(addresses_, at, role, is_single);
     if (at.value.node().is_text() && role != TextRole::template_text) return expression.source();
     std::optional<Value> value = expression.result();
