@@ -35,9 +35,11 @@ inline namespace v1 {
 ///
 /// @param values an object, map or struct with a value or an expression for each variable to
 ///   replace. Each is converted to its variable's type. References in `values` are not replaced.
-///   An empty optional is no value, so its variable stays.
+///   An empty optional is no value, so its variable stays. The key `"//"` is skipped, and so is a
+///   YAML key that only holds an anchor.
 /// @throws Error for an unknown name, a wrong type, a validation that fails or cannot be decided, a
-///   literal for a sensitive or ephemeral variable, or a reference that a loop would capture. The
+///   literal for a sensitive or ephemeral variable, or a reference that a loop would capture. Also
+///   if a variable is used where it cannot be replaced, as in `ignore_changes = [var.p]`. The
 ///   document is then unchanged.
 void fill_variables(Document& document, const ValueView& values);
 

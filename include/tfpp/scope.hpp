@@ -60,7 +60,7 @@ class Scope {  // Write ::Scope for a type of your own.
   ///
   /// @throws Error if the prefixed name is taken. The message names the C++ lines of both blocks.
   ///   Also if an earlier block that refers to this one has been renamed, moved or erased since,
-  ///   or if two `moved` blocks would lead from one address to different addresses.
+  ///   or if a `moved` block has the same `from` as an earlier one, but a different `to`.
   template <detail::AnyBlock B>
   B add(const B& block) {
     return detail::typed_block<B>(add_block(block));

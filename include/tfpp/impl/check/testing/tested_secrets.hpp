@@ -14,8 +14,8 @@ namespace detail {
 
 /// What the messages of a verdict must not show.
 struct TestedSecrets : SecretNodes {
-  /// For a secret expression, which of its strings and numbers are secret, in source order. If it
-  /// has a password in a string, one more element comes first.
+  /// For a secret expression, which of its strings and numbers are secret, in source order. They
+  /// follow one element for each string that has a password in its text.
   std::map<NodeRef, std::vector<bool>> literals{};
   /// Returns whether a string or number of a plan is a copy of a secret. May be empty.
   std::function<bool(std::string_view)> is_copy{};

@@ -160,8 +160,8 @@ enum class Attachment : std::uint8_t {
   after_element = 7 << 4,
 };
 
-/// What a YAML file said about a number, a bool or a key, beyond its value. It matters
-/// once the type is known that a struct's member or a template's variable asks for.
+/// What a YAML file said about a number, a bool or a key, beyond its value. For example, `1.30`
+/// is a number, until a struct's member or a template's variable asks for a string.
 enum class YamlNote : std::uint8_t {
   none,
   /// The number may be meant as a string, as the version `1.30` is.

@@ -42,7 +42,8 @@ struct PathStep {
 std::vector<PathStep> read_path(std::string_view path);
 
 /// Finds a key with dots that a path spells without brackets, as `config.a.b` spells the key `a.b`.
-/// Returns the path with brackets around the longest such key, or an empty string if there is none.
+/// Returns the corrected path, here `config["a.b"]`, or an empty string if no key matches. If
+/// several keys match, it takes the longest.
 /// @param first the index of the step that names a member of the object
 /// @param has_key returns whether the object has a key
 std::string with_dotted_key(const std::vector<PathStep>& steps, std::size_t first,

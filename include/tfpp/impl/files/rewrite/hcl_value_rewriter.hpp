@@ -265,7 +265,7 @@ class HclValueRewriter {
   }
 
   /// Comments distinguish elements with equal values. If a comment occurs on only one old element,
-  /// that element is paired with the new element that has the comment, whatever its value is.
+  /// that element is paired with the new element that has the comment, even if its value differs.
   Pairs pair_elements(const Elements& old, const Elements& now, grammar::Reading reading) const {
     std::vector<std::string> old_texts;
     std::vector<std::string> new_texts;

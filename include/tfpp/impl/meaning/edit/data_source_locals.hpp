@@ -12,10 +12,10 @@
 #include <string>
 #include <string_view>
 
-/// A filled template may have local values through which a data source refers to resources. Their
-/// names contain that of the data source, and `rename` and `erase` apply to them too. So two
-/// results have distinct local values whenever they have distinct data sources. A `Scope` needs
-/// neither, because it gives the local values its prefix.
+/// In a filled template, a data source refers to a resource through a local value, such as
+/// `local.hub_id_for_aws_vpc_given` for `data.aws_vpc.given`. `rename` and `erase` of the data
+/// source also rename or erase that local value. A program can therefore add the template twice
+/// without a scope, and the local values do not collide.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {

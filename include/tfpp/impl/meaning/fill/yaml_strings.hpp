@@ -14,7 +14,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Restores the text of YAML's numbers and bools where a type asks for a string. A conversion
+/// Restores the text of YAML's numbers where a type asks for a string. A conversion
 /// would turn the version `1.30` into `"1.3"`.
 class YamlStrings {
  public:
