@@ -330,6 +330,14 @@ BOOST_AUTO_TEST_CASE(an_attribute_named_for_does_not_come_first) {
   BOOST_CHECK_THROW(static_cast<void>(types::object({{"for", types::string}})), Error);
 }
 
+BOOST_AUTO_TEST_CASE(convert_writes_its_type_as_a_bare_constraint) {
+  BOOST_TEST(to_native(fn::convert("1", t::number)) == R"(convert("1", number))");
+  BOOST_TEST(to_native(fn::convert(List{1}, t::set(t::string))) == "convert([1], set(string))");
+  const Type server = t::object({{"name", t::optional(t::string, "${x}")}});
+  BOOST_TEST(to_native(fn::convert(Object(), server).attr("name")) ==
+             R"(convert({}, object({ name = optional(string, "$${x}") })).name)");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace type_tests

@@ -241,6 +241,17 @@ struct NamedAttribute {
 [[nodiscard]] Type object_from(detail::ArrayView<NamedAttribute> attributes);
 
 }  // namespace types
+
+namespace fn {
+
+/// Converts `value` to `type`. It needs Terraform 1.15 or OpenTofu 1.13.
+///
+///     fn::convert(var("ports"), types::set(types::number))   // convert(var.ports, set(number))
+///
+/// @see https://developer.hashicorp.com/terraform/language/functions/convert
+[[nodiscard]] Expr convert(const ValueView& value, const Type& type);
+
+}  // namespace fn
 }  // namespace v1
 }  // namespace tfpp
 

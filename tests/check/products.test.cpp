@@ -3,6 +3,8 @@
 // what `init` or `validate` of that program reports.
 #include "support/checked.hpp"
 #include "support/scratch_directory.hpp"
+#include <tfpp/blocks/output.hpp>
+#include <tfpp/type.hpp>
 
 #include <boost/test/unit_test.hpp>
 
@@ -61,6 +63,16 @@ BOOST_AUTO_TEST_CASE(the_second_argument_of_convert_is_a_type) {
   BOOST_TEST(of_file(output("convert(number, string)"), newer) == "Invalid reference");
   BOOST_TEST(of_file(output("convert(1)"), newer) == "Not enough function arguments");
   BOOST_TEST(of_file(output("convert(1, string)"), older) == "Call to unknown function");
+}
+
+BOOST_AUTO_TEST_CASE(a_built_call_of_convert_needs_terraform_1_15) {
+  const tfpp::Expr ports =
+      tfpp::fn::convert(tfpp::List{"80"}, tfpp::types::set(tfpp::types::number));
+  const tfpp::Document doc = tfpp::Document().add(tfpp::Output("o").value(ports));
+  BOOST_TEST(tfpp::check(doc, newer).empty());
+  const tfpp::Diagnostics found = tfpp::check(doc, older);
+  BOOST_TEST_REQUIRE(found.size() == 1U);
+  BOOST_TEST(found[0].summary == "Call to unknown function");
 }
 
 BOOST_AUTO_TEST_CASE(only_opentofu_has_the_object_tofu) {

@@ -146,7 +146,8 @@ void reject_value() {
                   "a pointer is not a value: write *pointer; use nullptr for null, or "
                   "std::optional for a value that may be omitted");
   } else if constexpr (std::same_as<T, Type> || std::same_as<T, KnownType>) {
-    static_assert(is_value<T>, "a type constraint is not a value: pass it to .type(...)");
+    static_assert(is_value<T>,
+                  "a type constraint is not a value: pass it to .type(...) or fn::convert");
   } else if constexpr (std::same_as<T, Expansion>) {
     static_assert(is_value<T>,
                   "expand(...) is not a value: it can only be the last argument of a call");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/expr/call.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/expr/native_printer.hpp>
 #include <tfpp/impl/language/syntax/type_printer.hpp>
@@ -165,6 +166,14 @@ TFPP_INLINE Type object_from(detail::ArrayView<NamedAttribute> attributes) {
 }
 
 }  // namespace types
+
+namespace fn {
+
+TFPP_INLINE Expr convert(const ValueView& value, const Type& type) {
+  return call("convert", value, expr(type.text()));
+}
+
+}  // namespace fn
 
 TFPP_INLINE ParsedType::ParsedType(Type type, std::vector<SyntaxProblem> problems)
     : type_(std::move(type)), problems_(std::move(problems)) {}
