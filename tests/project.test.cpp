@@ -150,8 +150,8 @@ BOOST_AUTO_TEST_CASE(reject_what_cannot_be_saved) {
   const Folder out;
   for (const char* path : {"", "/a", "a/../b", "a//b", "a\\b", "C:a"})
     BOOST_TEST(rejects([&] { return Root(path); }, {"is not a path within a project"}));
-  BOOST_TEST(
-      rejects([] { return Project().add(Root("a"), LocalModule("a")); }, {"two folders named a"}));
+  BOOST_TEST(rejects([] { return Project().add(Root("a"), LocalModule("a")); },
+                     {"two directories named a"}));
   BOOST_TEST(rejects([&] { return Project().file("a", "").file("A/b", "").save(out.path()); },
                      {"cannot both exist"}));
   Root app("app");

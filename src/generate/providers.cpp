@@ -128,7 +128,7 @@ void add_requirements(Library& library, const std::vector<Selection>& selections
   code.blank();
   code.comment(
       "Adds each of these providers to `required_providers` where a document, a root, a local "
-      "module or a folder of a project uses it and does not declare it.");
+      "module or a directory of a project uses it and does not declare it.");
   code.open(
       {"inline void require_used_providers(\n    tfpp::DocumentsRef documents, "
        "std::source_location "

@@ -58,7 +58,7 @@ BOOST_AUTO_TEST_CASE(a_committed_state_stays_committed) {
 BOOST_AUTO_TEST_CASE(rules_above_the_folder_that_a_copy_loses_are_named) {
   expect(run({{"old/.gitignore", "output/\n"}, {"old/infra/main.tf", resource}},
              "commit && tfpp init new --from old/infra --program ./none"),
-         {"old/.gitignore has rules for the old folder"}, {promise});
+         {"old/.gitignore has rules for the old directory"}, {promise});
 }
 
 BOOST_AUTO_TEST_CASE(a_file_that_a_filter_encrypts_is_neither_converted_nor_copied) {

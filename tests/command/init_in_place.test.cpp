@@ -52,7 +52,7 @@ BOOST_AUTO_TEST_CASE(a_later_run_rewrites_nothing_and_prints_the_lines_to_add) {
              "convert --in-place --only prod --only net; diff -r before new; "
              "convert --in-place --only dev"),
          {"target_sources(configuration PRIVATE\n  src/net/main.cpp\n  src/prod/queue.cpp)",
-          "project.add(LocalModule(\"net\")", "to the folder \"prod\"",
+          "project.add(LocalModule(\"net\")", "to the directory \"prod\"",
           ".file(\"queue.tf\", prod_root::queue_tf())", "Only in new/src/prod: queue.cpp",
           "has these files already"},
          {"\ndiff ", "Root(\"prod\")"});

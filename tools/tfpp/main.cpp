@@ -118,16 +118,16 @@ struct CommandLine {
         ->allow_extra_args(false);
     CLI::Option* from = init->add_option(
         "--from", init_arguments.from,
-        "Folder of existing Terraform code to convert, with all its roots and modules");
+        "Directory of existing Terraform code to convert, with all its roots and modules");
     init->add_flag("--in-place", init_arguments.is_in_place,
                    "Generate the files where they are, and copy nothing")
         ->needs(from);
     init->add_option("--only", init_arguments.only,
-                     "Folder or file to convert; the others stay hand-written (repeatable)")
+                     "Directory or file to convert; the others stay hand-written (repeatable)")
         ->allow_extra_args(false)
         ->needs(from);
     init->add_option("--except", init_arguments.except,
-                     "Folder or file to leave hand-written (repeatable)")
+                     "Directory or file to leave hand-written (repeatable)")
         ->allow_extra_args(false)
         ->needs(from);
     add_schemas_option(*init, init_arguments.sources.paths);
@@ -174,7 +174,7 @@ struct CommandLine {
         ->allow_extra_args(false);
     add_provider_options(*schema_pack, schema_pack_arguments.sources);
     schema_pack->add_option("--roots", schema_pack_arguments.roots,
-                            "Folder of roots whose lock files decide the versions to install "
+                            "Directory of roots whose lock files decide the versions to install "
                             "(default: only the current directory)");
   }
 

@@ -46,7 +46,7 @@ std::string literal_of_output(const std::string& output) {
 ConvertedTree opened_tree(const InitArguments& arguments) {
   const std::string directory = arguments.from.value_or("");
   if (!fs::is_directory(filesystem_path(directory)))
-    throw CommandError(directory + " is not a directory; pass the folder of the Terraform code");
+    throw CommandError(directory + " is not a directory; pass the directory of the Terraform code");
   const fs::path top = fs::canonical(filesystem_path(directory));
   const fs::path given = filesystem_path(arguments.directory);
   const fs::path project = (weakly_canonical(absolute(given)) / "").parent_path();
@@ -299,7 +299,7 @@ std::string Conversion::lines_to_add() const {
   out += section("Add this to that function, above `return project;`:", sources_.folders);
   for (const auto& [path, calls] : sources_.more_files)
     out += section(
-        joined({"Add this to the folder ", string_literal(path, true), " in that function:"}),
+        joined({"Add this to the directory ", string_literal(path, true), " in that function:"}),
         calls.substr(1) + '\n');
   std::set<std::string> lines = findings_.lines;
   const std::string known = read_text(tfpp::PathText(converted_.project / "known_findings.txt"));

@@ -69,7 +69,7 @@ class SourceWriter {
 
   [[nodiscard]] SourceFiles run() && {
     const std::map<std::string, std::string> stems = scope_stems_of(tree_);
-    Progress progress("Converting folder", converted_.folders.size());
+    Progress progress("Converting directory", converted_.folders.size());
     for (const auto& [path, folder] : converted_.folders) {
       progress.next(path);
       if (folder.converted.empty()) continue;

@@ -90,9 +90,10 @@ class CopySteps {
         moves);
     add_commands(out_.last, "Git tracks these states, so keep them in Git:", commits);
     for (const auto& [path, root] : converted_.needs.absolute_states)
-      warn({"The backend of ", root, " has the absolute path ", path,
-            ", so its state stays there. Do not delete it with the old folder; first change that "
-            "path and run `init -migrate-state`."});
+      warn(
+          {"The backend of ", root, " has the absolute path ", path,
+           ", so its state stays there. Do not delete it with the old directory; first change that "
+           "path and run `init -migrate-state`."});
     for (const auto& [path, root] : converted_.needs.absolute_reads)
       if (tree_.contains(filesystem_path(path)) && !converted_.needs.absolute_states.contains(path))
         warn({root, " reads the state ", path,
@@ -121,7 +122,7 @@ class CopySteps {
       warn({"No rule of Git hides the secrets in ", some_of(secret),
             ". They were not copied, so a clone of the project lacks them."});
     for (const std::string& line : converted_.needs.outside)
-      warn({line, ", which was not copied. Pass a folder that holds it", or_in_place, "."});
+      warn({line, ", which was not copied. Pass a directory that holds it", or_in_place, "."});
   }
 
   void add_copied_files(const TreeFindings& findings) {
@@ -146,8 +147,8 @@ class CopySteps {
       warn({"Git does not track ", some_of(with_secrets),
             " yet, and that may hold a secret. Look at the copy before you commit the project."});
     if (!with_places.empty())
-      warn({some_of(with_places), " uses the path of its folder, which has changed. Read the plan",
-            or_in_place, "."});
+      warn({some_of(with_places),
+            " uses the path of its directory, which has changed. Read the plan", or_in_place, "."});
     for (const auto& [path, place] : converted_.needs.written)
       warn({"Terraform writes ", tree_.shown(path), " (", place, "). It was copied once, to ",
             converted_.in_output(path), ", and the generator leaves it alone."});
@@ -175,7 +176,7 @@ class CopySteps {
       };
       if (std::ranges::any_of(tfpp::detail::text::lines_of(text), is_lost))
         warn({tfpp::PathText(file),
-              " has rules for the old folder that do not apply to the project, so Git may get "
+              " has rules for the old directory that do not apply to the project, so Git may get "
               "files that Terraform writes. Add them to the project's .gitignore",
               or_in_place, "."});
     }
@@ -226,14 +227,15 @@ void add_caveats_of_other_tools(const ConvertedTree& converted, std::vector<std:
         joined({"Terragrunt runs ", some_of(modules),
                 " as a module, so that is no root. Its units were neither converted nor evaluated",
                 tree.is_in_place ? "; run `terragrunt plan` in each."
-                                 : ", and the copy has only those in this folder; convert with "
+                                 : ", and the copy has only those in this directory; convert with "
                                    "--in-place to keep them working."}));
   if (!stacks.empty())
-    caveats.push_back(joined(
-        {"CDK for Terraform generates ", some_of(stacks),
-         tree.is_in_place ? ", and its next run replaces that folder. Convert without --in-place."
-                          : ". Stop deploying with it, and read the first plan, because its assets "
-                            "may have paths into the old folder."}));
+    caveats.push_back(
+        joined({"CDK for Terraform generates ", some_of(stacks),
+                tree.is_in_place
+                    ? ", and its next run replaces that directory. Convert without --in-place."
+                    : ". Stop deploying with it, and read the first plan, because its assets "
+                      "may have paths into the old directory."}));
 }
 
 }  // namespace

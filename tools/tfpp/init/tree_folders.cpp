@@ -280,7 +280,7 @@ TreeFolders load_folders(const SourceTree& tree, const std::set<std::string>& ch
   }
   tfpp::Diagnostics all_errors;
   std::string broken;
-  std::optional<Progress> progress(std::in_place, "Reading folder", has_tofu_files.size());
+  std::optional<Progress> progress(std::in_place, "Reading directory", has_tofu_files.size());
   for (const auto& [path, has_tofu] : has_tofu_files) {
     progress->next(path);
     TreeFolder& folder = folders[path];

@@ -271,7 +271,7 @@ class Assembly {
                            const FolderContent& folder) {
     const auto [other, is_new] = folders.try_emplace(folded_path(folder.path), &folder);
     if (is_new) return;
-    fail({"the folders ", other->second->path, " (", to_text(other->second->where), ") and ",
+    fail({"the directories ", other->second->path, " (", to_text(other->second->where), ") and ",
           folder.path, " (", to_text(folder.where),
           ") differ only in case, so some file systems make them one; rename one of them"});
   }
@@ -317,7 +317,7 @@ class Assembly {
           file != files_.end() && !file->second.source.empty()) {
         fail({"the project writes ", path, " and also copies it from ", file->second.source,
               "; keep generated files out of what it copies. Hand-written files in a root's own "
-              "folder need no copy"});
+              "directory need no copy"});
       }
       fail({"the project's files ", other->second.first, " and ", path,
             " cannot both exist on every file system; rename one of them"});

@@ -59,7 +59,7 @@ class FolderEdit : public Watch {
   }
 
   void commit(const std::vector<EditedFile>& files) {
-    require_open(*this, "folder");
+    require_open(*this, "directory");
     if (!new_main_.empty()) {
       const std::string name(main_file);
       Document& main = folder_->documents[name];
@@ -99,7 +99,7 @@ class FolderEdit : public Watch {
   [[nodiscard]] Document loaded(const std::string& name, const std::string& text) const {
     Loaded file = load(text, {.name = path_in(folder_->path, name)});
     if (!file) {
-      throw Error(joined({"cannot edit the folder ", folder_->path,
+      throw Error(joined({"cannot edit the directory ", folder_->path,
                           ", because a file does not load:\n", file.diagnostics().text()}));
     }
     return *std::move(file);

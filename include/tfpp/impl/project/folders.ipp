@@ -45,7 +45,7 @@ TFPP_INLINE const Document& FolderBuilder::existing_document(std::string_view na
   for (const auto& entry : content().documents)
     if (find_document(content(), entry.first) != nullptr)
       names += joined({names.empty() ? "" : ", ", entry.first});
-  fail({"the folder ", path(), " has no document ", name, "; it has ",
+  fail({"the directory ", path(), " has no document ", name, "; it has ",
         names.empty() ? "none" : names});
 }
 
@@ -85,7 +85,7 @@ TFPP_INLINE void FolderBuilder::copy(std::string_view name, const std::string& s
 TFPP_INLINE std::string FolderBuilder::new_name(std::string_view name) const {
   std::string checked = checked_path(name);
   if (find_document(content(), checked) != nullptr || content().files.contains(checked))
-    fail({"the folder ", path(), " already has a file named ", checked,
+    fail({"the directory ", path(), " already has a file named ", checked,
           "; choose another name, or keep generated files out of what it copies"});
   return checked;
 }

@@ -46,7 +46,7 @@ TFPP_INLINE Project& Project::copy(std::string_view path,
 }
 
 TFPP_INLINE Project& Project::saved_in(const PathText& folder) TFPP_LIFETIMEBOUND {
-  if (folder.empty()) throw Error("saved_in needs a folder; write \".\" for the current one");
+  if (folder.empty()) throw Error("saved_in needs a directory; write \".\" for the current one");
   own_.own_content().saved_in = folder;
   for (Root& root : roots_) locate(root.own_content());
   for (LocalModule& module : modules_) locate(module.own_content());
@@ -54,7 +54,7 @@ TFPP_INLINE Project& Project::saved_in(const PathText& folder) TFPP_LIFETIMEBOUN
 }
 
 TFPP_INLINE Project& Project::laid_over(const PathText& folder) TFPP_LIFETIMEBOUND {
-  if (folder.empty()) throw Error("laid_over needs a folder; write \".\" for the current one");
+  if (folder.empty()) throw Error("laid_over needs a directory; write \".\" for the current one");
   own_.own_content().is_laid_over = true;
   return saved_in(folder);
 }
@@ -96,7 +96,7 @@ TFPP_INLINE void Project::claim(const detail::FolderContent& folder) {
   auto& origins = origins_.ensure<std::map<std::string, std::source_location>>();
   const auto [other, is_new] = origins.try_emplace(folder.path, folder.where);
   if (is_new) return;
-  detail::fail({"the project has two folders named ", folder.path, ", created at ",
+  detail::fail({"the project has two directories named ", folder.path, ", created at ",
                 detail::to_text(other->second), " and at ", detail::to_text(folder.where),
                 "; rename one of them"});
 }

@@ -36,7 +36,7 @@ inline std::string advice_to_install(bool is_for_opentofu, const std::optional<S
   const std::string init = is_for_opentofu ? "\"tofu init\"" : "\"terraform init\"";
   if (!root) return joined({"Run ", init, " in the root module's directory."});
   const std::string place =
-      root->path == "." ? "its folder" : "its root " + text::printable(root->path);
+      root->path == "." ? "its directory" : "its root " + text::printable(root->path);
   if (root->directory.empty()) {
     return joined(
         {"Say where the project is saved, with Project::saved_in or the option directory, and run ",

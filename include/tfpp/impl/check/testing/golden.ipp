@@ -118,7 +118,7 @@ TFPP_INLINE Verdict matches_golden(const Subject& subject, const std::filesystem
     if (files.documents.size() != 1 || !files.texts.empty() || !files.missing_states.empty()) {
       return Verdict::cannot_tell(
           "cannot tell, because a golden file holds one document and the subject has other files; "
-          "compare them all with project.is_current(folder), or pass root.document(name) or "
+          "compare them all with project.is_current(directory), or pass root.document(name) or "
           "project.documents().at(path)");
     }
     document = &files.documents.begin()->second;

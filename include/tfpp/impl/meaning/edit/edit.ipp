@@ -152,7 +152,7 @@ TFPP_INLINE std::size_t edit_each(EditedModules& modules, BlockCondition is_want
       Serials serials = matching_serials(file.document, is_wanted, pattern);
       if (serials.empty()) continue;
       if (file.is_override) {
-        fail({"cannot edit the blocks of a folder whose override file ", file.name,
+        fail({"cannot edit the blocks of a directory whose override file ", file.name,
               " has a matching block, because one would undo the edit of the other; call for_each "
               "on document(name) for each file"});
       }

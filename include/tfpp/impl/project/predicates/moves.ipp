@@ -61,7 +61,7 @@ TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
   if (const std::string file = detail::file_in_new_folder(earlier, later); !file.empty()) {
     losses.lines.push_back(
         detail::joined({"cannot tell what ", file,
-                        " does to the root in its new folder; save the project with moves"}));
+                        " does to the root in its new directory; save the project with moves"}));
   }
   std::string message;
   for (const std::string& line : losses.lines)
@@ -69,7 +69,7 @@ TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
         .append(detail::text::printable(detail::without_passwords(line)));
   if (losses.is_certain && earlier.is_saved() && after.held() != nullptr)
     message +=
-        "\nThe moves that a save records are only in its folder; to count them, pass that "
+        "\nThe moves that a save records are only in its directory; to count them, pass that "
         "directory as the later version.";
   if (!message.empty())
     return losses.is_certain ? Verdict(false, message) : Verdict::cannot_tell(message);

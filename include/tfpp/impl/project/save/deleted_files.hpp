@@ -50,7 +50,7 @@ class DeletedFiles {
       if (saved.has(path)) continue;
       fail({"cannot hand back ", text::printable(path), ", because ",
             text::printable(saved.folder()),
-            " has no such file or folder, and the save would delete ", text::printable(*deleted),
+            " has no such file or directory, and the save would delete ", text::printable(*deleted),
             "; correct the path, or remove the call"});
     }
   }
@@ -64,10 +64,11 @@ class DeletedFiles {
     std::string out =
         "The save would delete these files, whose contents are not in this program:\n";
     for (const std::string& path : refused_) append_lines(out, path + '\n');
-    return joined({out,
-                   "If the program is out of date, build it again. If another program generates "
-                   "them, join the two, because a folder has only one project.\nTo delete them, ",
-                   remedy});
+    return joined(
+        {out,
+         "If the program is out of date, build it again. If another program generates "
+         "them, join the two, because a directory has only one project.\nTo delete them, ",
+         remedy});
   }
 
   /// Returns the line that ends any refusal of a save that deletes a file, or nothing.
@@ -77,7 +78,7 @@ class DeletedFiles {
         {"\nTo keep a file that has left the program, and maintain it by hand, add "
          "project.hand_back(\"",
          text::printable(refused_.empty() ? first_ : refused_.front()),
-         "\"). The call also takes the folder of a root or module."});
+         "\"). The call also takes the directory of a root or module."});
   }
 
  private:

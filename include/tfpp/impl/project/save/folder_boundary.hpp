@@ -38,7 +38,7 @@ class FolderBoundary {
       place = real_path(place);
       if (std::mismatch(top_.begin(), top_.end(), place.begin(), place.end()).first != top_.end()) {
         reject(joined({path, " is a link to ", PathText(place),
-                       ", which is outside the folder; remove the link"}));
+                       ", which is outside the directory; remove the link"}));
       }
       if (fs::is_other(fs::status(place, ignored)))
         reject(joined({path, " is not a regular file or a directory; remove it"}));

@@ -70,7 +70,7 @@ class FolderUpdate {
         out += edit_of(path, SavedFolder::side_of(path, found, '=').str(),
                        "their side of its conflict");
       } else {
-        out += edit_of(path, found, "the one in the folder");
+        out += edit_of(path, found, "the one in the directory");
       }
     }
     return out;

@@ -182,7 +182,7 @@ class MoveRecorder {
         failed.unknown.push_back(
             {"the root " + root,
              "it has errors, so this save records no moves; if blocks have moved, restore the "
-             "folder, repair the errors and save again, or add moved blocks"});
+             "directory, repair the errors and save again, or add moved blocks"});
       for (const MoveWarning& one : failed.unknown)
         lost_.by_root[root].push_back({one.address, one.reason});
       return failed;

@@ -67,7 +67,7 @@ inline std::string add_refusals(SaveReport& report, const Refusal& losses,
 TFPP_INLINE SaveOutcome save_project(const Project& project, const std::string& folder,
                                      const ProjectOptions& options, const std::string& command) {
   if (folder.empty())
-    throw Error("cannot save a project without a folder; write \".\" for the current one");
+    throw Error("cannot save a project without a directory; write \".\" for the current one");
   if (options.refuse_losses && !options.moves)
     throw Error(
         "refuse_losses needs the comparison of a save with moves; set ProjectOptions::moves too");
@@ -146,7 +146,8 @@ TFPP_INLINE int save_as_command(const Project& project, ProjectOptions options, 
   }
   try {
     const std::string& folder = project.own_files().saved_in;
-    if (folder.empty()) throw Error("the project has no folder; name it with Project::laid_over");
+    if (folder.empty())
+      throw Error("the project has no directory; name it with Project::laid_over");
     const SaveReport report = detail::save_project(project, folder, options, command).report;
     // A copy of a built checkout still saves into the original.
     const std::string place = PathText(detail::real_path(detail::filesystem_path(folder)));

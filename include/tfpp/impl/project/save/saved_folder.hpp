@@ -349,7 +349,7 @@ class SavedFolder {
       if (found && found != content.text) {
         fail({"cannot save the project in ", folder(), ": it would change ", path,
               ", which is the source of a copy; edit that file by hand, or copy it from outside "
-              "the folder"});
+              "the directory"});
       }
       if (found && (content.source == real(path) || !manifest_.files.contains(path))) {
         spared_.insert(path);
@@ -367,7 +367,7 @@ class SavedFolder {
     const auto require = [&](bool holds) {
       if (!holds)
         fail({"cannot read ", path_of(journal_file),
-              ", which an interrupted save left; restore the folder from version control"});
+              ", which an interrupted save left; restore the directory from version control"});
     };
     const auto take = [&](std::size_t size, std::size_t skipped) {
       require(size <= rest.size());

@@ -95,11 +95,11 @@ class UnmanagedRoots {
 
   /// @param place That of the first error, if it is known.
   void warn_of_unread(const std::string& path, const std::string& place = {}) {
-    warn(
-        joined({path,
-                " cannot be read or has errors, so tfpp cannot tell what it "
-                "uses; repair ",
-                place.empty() ? std::string_view("it") : place, ", or move it out of the folder"}));
+    warn(joined({path,
+                 " cannot be read or has errors, so tfpp cannot tell what it "
+                 "uses; repair ",
+                 place.empty() ? std::string_view("it") : place,
+                 ", or move it out of the directory"}));
   }
 
   /// Returns the folders with hand-written configuration files that no `copy` reads.

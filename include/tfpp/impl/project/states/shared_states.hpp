@@ -170,7 +170,7 @@ class SharedStates {
         if (const auto other = by_key.find(std::string("local").append(1, '\0').append(path));
             other != by_key.end())
           add((std::min)(&location, other->second), (std::max)(&location, other->second), false,
-              "if the project is saved in a certain folder; write both paths alike");
+              "if the project is saved in a certain directory; write both paths alike");
       }
     }
   }
