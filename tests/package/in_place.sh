@@ -14,8 +14,9 @@ export CMAKE_PREFIX_PATH=$1 TF_CLI_CONFIG_FILE=$judges/offline.tfrc PATH=$1/bin:
 export GIT_CONFIG_GLOBAL=/dev/null CMAKE_GENERATOR=Ninja
 export GIT_AUTHOR_NAME=a GIT_AUTHOR_EMAIL=a@example.com GIT_COMMITTER_NAME=a GIT_COMMITTER_EMAIL=a@example.com
 unset TFPP_TERRAFORM
-mkdir "$work/guide" "$work/recipe"
+mkdir "$work/guide" "$work/reference" "$work/recipe"
 split_fences "$source_dir/docs/converting.md" "$work/guide"
+split_fences "$source_dir/docs/reference/converting.md" "$work/reference"
 split_fences "$source_dir/docs/recipes/ci.md" "$work/recipe"
 
 fail() { echo "$1" && exit 1; }
@@ -57,7 +58,7 @@ git switch -q convert
 git merge -q --no-edit main
 ! infra/build/generate 2>"$work/log" || fail 'the edit was overwritten'
 grep 'terraform_data.queue' "$work/log"
-bash -e "$work/guide/04.sh"
+bash -e "$work/reference/01.sh"
 plans dev 'No changes'
 commit 'take the queue'
 
@@ -69,12 +70,12 @@ terraform -chdir=envs/dev apply -auto-approve >/dev/null
 git commit -qam tasks
 git switch -q convert
 git merge -q --no-edit main
-bash -e "$work/guide/04.sh"
+bash -e "$work/reference/01.sh"
 git diff --quiet envs || fail 'the guide changes what the colleague wrote'
 commit 'take the tasks'
 
 echo '== convert more, and rename before the first save of the new files'
-bash -e "$work/guide/05.sh" | tee "$work/steps"
+bash -e "$work/guide/04.sh" | tee "$work/steps"
 [[ $(git status --porcelain --untracked-files=no) == ' M .tfpp-manifest.json' ]] || fail 'a later run rewrote a file'
 infra/build/tests
 printed 'at the end of CMakeLists' >>infra/CMakeLists.txt

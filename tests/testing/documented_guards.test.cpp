@@ -126,6 +126,10 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
       none(plan, creates("aws_db_instance"), with("storage_encrypted", one_of(absent(), false))));
   TFPP_REJECTS(none(plan, creates("aws_db_instance"),
                     with("publicly_accessible", all_of(anything(), true))));
+  TFPP_REJECTS(
+      all(plan, creates("aws_db_instance"), with("storage_encrypted", all_of(anything(), true))));
+  TFPP_REJECTS(
+      all(plan, creates("aws_db_instance"), with("publicly_accessible", one_of(absent(), false))));
   TFPP_REJECTS(none(plan, data_sources("aws_iam_policy_document"),
                     with("statement", contains(superset({{"actions", contains("s3:*")}})))));
   TFPP_REJECTS(all(plan, creates("aws_*").having("tags"), with("tags.Owner")));
