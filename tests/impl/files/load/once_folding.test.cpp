@@ -77,12 +77,32 @@ Texts files_with(const std::string& form) {
       R"("unknown":{)" + rule + "}"};
 }
 
+/// Returns how `items` are stored, with the number of each block's row in place of its address,
+/// because each object file may have its own copy of a row.
+std::string stored_form(Items items) {
+  std::string out;
+  for (const ItemRef item : items) {
+    const BlockRef block = item.as_block();
+    if (!block) {
+      out += item.bytes();
+      continue;
+    }
+    std::string start(block.first_byte(), block.items().bytes().data());
+    BlockHead head = read_head(start.data());
+    head.row = nullptr;
+    write_head(start.data(), head);
+    out += start + std::to_string(block.row().number) + stored_form(block.items());
+  }
+  return out;
+}
+
 void check_against_second_pass(const std::string& text, const LoadOptions& options = {}) {
   BOOST_TEST_CONTEXT(text) {
     Loaded loaded = load(text, options);
     Reloaded expected = reload(DocumentAccess::source(*loaded), FileKind::configuration, text);
     if (expected.needs_reading) JsonReading::apply(expected.document);
-    BOOST_TEST((loaded->tape().items().bytes() == expected.document.tape().items().bytes()));
+    BOOST_TEST(
+        (stored_form(loaded->tape().items()) == stored_form(expected.document.tape().items())));
     BOOST_REQUIRE(loaded->size() == expected.document.size());
     for (std::size_t i = 0; i < loaded->size(); ++i) {
       const BlockTree::Entry& entry = loaded->tree().entries()[i];
