@@ -16,6 +16,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include <cstddef>
+#include <sstream>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -717,6 +718,21 @@ BOOST_AUTO_TEST_CASE(a_failed_validation_does_not_repeat_a_secret) {
                          " error_message = \"Not ${var.url}.\"\n}\n}\n"}}))
           .text();
   BOOST_TEST((has(found, "fails a validation") && !has(found, mark)), found);
+}
+
+BOOST_AUTO_TEST_CASE(a_comment_does_not_name_a_key_of_a_secret) {
+  const auto variable = [](const std::string& comment) {
+    return load("variable v {\n sensitive = true\n default = {\n" + comment +
+                    " hunter2 = 1\n }\n}\n",
+                {.name = "main.tf"})
+        .value();
+  };
+  for (const Document& before : {variable(""), variable(" # Old.\n"), Document()}) {
+    std::ostringstream report;
+    report << diff(before, variable(" # Rotated yearly.\n"));
+    BOOST_TEST((has(report.str(), "comment on default:") && !has(report.str(), mark)),
+               report.str());
+  }
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -52,8 +52,7 @@ class CommentChanges {
     std::vector<Item> items = changed_items(by_path(before), by_path(after));
     const std::size_t shifted = drop_shifted(items);
     const std::size_t from = out_.size();
-    for (const Item& item : items)
-      print_item(comment_subject(body_path_, item.path), item.before, item.after);
+    for (const Item& item : items) print_item(item.path, item.before, item.after);
     if (shifted != 0) {
       out_.add(
           {indentation_, joined({"~ ", comment_subject(body_path_, {}), ":"})},
@@ -147,9 +146,12 @@ class CommentChanges {
   }
 
   /// A secret in either version hides both, because the other may hold it too.
-  void print_item(const std::string& subject, const Comment& before, const Comment& after) {
+  void print_item(std::string_view path, const Comment& before, const Comment& after) {
     if (before.text == after.text && before.values.hash == after.values.hash) return;
-    if (before.is_secret || after.is_secret)
+    const bool is_secret = before.is_secret || after.is_secret;
+    const std::string subject =
+        comment_subject(body_path_, is_secret ? commented_argument(path) : path);
+    if (is_secret)
       return out_.add({indentation_, joined({sign_between(before.text, after.text), subject, ":"})},
                       hidden_text);
     if (before.text != after.text)

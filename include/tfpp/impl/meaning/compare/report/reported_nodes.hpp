@@ -16,6 +16,12 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+/// Returns the argument with which the path of a comment starts. A report shows no more of the path
+/// of a secret comment, because the keys inside a secret value are secret too.
+constexpr std::string_view commented_argument(std::string_view path) noexcept {
+  return path.substr(0, path.find_first_of(".[", 1));
+}
+
 /// Converts the values and blocks of a document to `ReportedValue`s, without their secrets.
 class ReportedNodes {
  public:
@@ -76,8 +82,9 @@ class ReportedNodes {
       std::string text(is_hidden ? hidden_text : line.text);
       if (line.value && !is_hidden)
         text = value(line.value, grammar::Reading::literal_data).one_line();
+      const std::string_view path = is_hidden ? commented_argument(line.path) : line.path;
       object.parts.push_back(
-          {.kind = Kind::comment, .step = std::string(line.path), .hcl = std::move(text)});
+          {.kind = Kind::comment, .step = std::string(path), .hcl = std::move(text)});
       if (is_hidden) return;
     }
   }
