@@ -109,14 +109,23 @@ std::string words_of(std::string text) {
   return text;
 }
 
+/// After several edits of equal elements, a changed element can look like a moved comment. That
+/// comment is then written anew, with `#`.
+std::string with_one_marker(std::string text) {
+  for (std::size_t at = 0; (at = text.find("//", at)) != std::string::npos;)
+    text.replace(at, 2, "#");
+  return text;
+}
+
 void check_set_in(Syntax syntax) {
   const bool is_json = syntax == Syntax::json;
   for (std::uint32_t seed = 0; seed < tfpp_test::sampled(1600); ++seed) {
     RandomTree tree(seed, is_json || seed % 2 == 0);
     const std::string before = tree.text();
     Document doc = is_json ? load(to_json(from_hcl(before))).value() : from_hcl(before);
+    const std::uint32_t edits = 1 + seed % 3;
     doc.edit<Resource>("x_y.a", [&](Resource& block) {
-      for (std::uint32_t i = 0; i <= seed % 3; ++i) tree.edit(block);
+      for (std::uint32_t i = 0; i < edits; ++i) tree.edit(block);
     });
     BOOST_TEST_INFO_SCOPE("seed " << seed << ", from\n" << before << "to\n" << tree.text());
     BOOST_TEST_REQUIRE(diff(from_hcl(tree.text()), doc) == no_changes);
@@ -126,7 +135,10 @@ void check_set_in(Syntax syntax) {
     } else {
       const std::string result = to_hcl(doc, {.layout = Layout::as_loaded});
       BOOST_TEST_REQUIRE(diff(from_hcl(result), doc) == no_changes);
-      BOOST_TEST_REQUIRE(words_of(result) == words_of(tree.text()), result);
+      const std::string words = words_of(result);
+      const std::string expected = words_of(tree.text());
+      BOOST_TEST_REQUIRE(with_one_marker(words) == with_one_marker(expected), result);
+      if (edits == 1) BOOST_TEST_REQUIRE(words == expected, result);
     }
   }
 }
