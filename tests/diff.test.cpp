@@ -287,6 +287,18 @@ BOOST_AUTO_TEST_CASE(the_name_of_a_loop_variable_is_no_difference) {
   BOOST_TEST(differ("[for a in var.a : {a = 1}]", "[for b in var.a : {b = 1}]"));
 }
 
+BOOST_AUTO_TEST_CASE(a_block_whose_label_looks_like_a_comment_is_reported_as_a_block) {
+  const Loaded plain = load(R"({"resource": {"a_b": {"r": {}}}})");
+  for (const std::string nested :
+       {R"("provisioner": {"//": {"size": 1}})",
+        R"("dynamic": {"//": {"for_each": [1], "content": {"size": 1}}})"}) {
+    const Loaded labeled = load(R"({"resource": {"a_b": {"r": {)" + nested + "}}}}");
+    std::ostringstream report;
+    report << diff(*plain, *labeled) << diff(*labeled, *plain);
+    BOOST_TEST(report.str().find("size") != std::string::npos, report.str());
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace diff_tests

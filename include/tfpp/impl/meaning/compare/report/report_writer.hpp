@@ -70,7 +70,9 @@ class ReportWriter final : public ChangeListener {
 
   void found(Change change, const Fragment* before, const Fragment* after) override {
     const Fragment& any = after != nullptr ? *after : *before;
-    if (path_ends_in_comment()) return print_comments(change, before, after);
+    // The path of a block can end in the same way, if its type or its label does.
+    if (path_ends_in_comment() && !is_block(before) && !is_block(after))
+      return print_comments(change, before, after);
     if (any.kind == Fragment::Kind::block && change.path.empty()) {
       sections_.start(change.address).block =
           renamed_.add(change.address, any.at.as_block(), after != nullptr);
@@ -84,6 +86,10 @@ class ReportWriter final : public ChangeListener {
     const std::size_t from = sibling() ? sections_.below(change.address).size() : 0;
     sections_.add_value(change, old_value, new_value, reads_sets(any.reading));
     name_sibling(change, from);
+  }
+
+  static bool is_block(const Fragment* fragment) noexcept {
+    return fragment != nullptr && fragment->at.as_block();
   }
 
   static ReportedValue value_of(const Fragment* fragment, const ReportedNodes& nodes) {
