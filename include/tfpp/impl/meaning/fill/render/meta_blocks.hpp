@@ -44,7 +44,7 @@ class MetaBlockWriter {
   void append(const grammar::BlockType& parent, std::string_view type, std::string_view label,
               BlockRef content, const std::vector<std::string>& comments = {}) {
     const Labels labels{&label, label.empty() ? 0U : 1U};
-    // With a temporary name, g++ 13 and later would warn that the row may dangle.
+    // With a temporary name, g++ 16 would warn that the row may dangle.
     const Name name = type;
     const grammar::BlockType& row = nested_row(parent, name, labels);
     if (row.labels.size() != labels.size()) {
