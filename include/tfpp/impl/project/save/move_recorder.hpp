@@ -9,6 +9,7 @@
 #include <tfpp/impl/project/save/lost_objects.hpp>
 #include <tfpp/impl/project/save/merged_moves.hpp>
 #include <tfpp/impl/project/save/missing_moves.hpp>
+#include <tfpp/impl/project/save/project_change.hpp>
 #include <tfpp/impl/project/save/state_succession.hpp>
 
 #include <algorithm>
