@@ -338,6 +338,22 @@ BOOST_AUTO_TEST_CASE(convert_writes_its_type_as_a_bare_constraint) {
              R"(convert({}, object({ name = optional(string, "$${x}") })).name)");
 }
 
+BOOST_AUTO_TEST_CASE(convert_does_not_quote_an_attribute_that_is_named_like_a_keyword) {
+  const Type rule =
+      t::object({{"for", t::string}, {"null", t::list(t::object({{"true", t::any}}))}});
+  const std::string call =
+      "convert(var.x, object({ null = list(object({ true = any })), for = string }))";
+  BOOST_TEST(to_native(fn::convert(expr("var.x"), rule)) == call);
+  BOOST_TEST(to_native(expr(call)) == call);
+}
+
+BOOST_AUTO_TEST_CASE(convert_still_quotes_such_a_key_in_its_value_and_in_a_default) {
+  const std::string call =
+      R"(convert({ "for" = 1 }, object({ a = optional(map(any), { "for" = 1, "null" = 2 }) })))";
+  BOOST_TEST(to_native(expr(call)) == call);
+  BOOST_TEST(to_native(expr(R"(object({ "for" = any }))")) == R"(object({ "for" = any }))");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace type_tests

@@ -248,8 +248,6 @@ namespace fn {
 ///
 ///     fn::convert(var("ports"), types::set(types::number))   // convert(var.ports, set(number))
 ///
-/// The type must have no attribute named `for`, `true`, `false` or `null`. tfpp writes such a name
-/// in quotes, which Terraform rejects in a type; `check` reports that as `invalid-type`.
 /// @see https://developer.hashicorp.com/terraform/language/functions/convert
 [[nodiscard]] Expr convert(const ValueView& value, const Type& type);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar/type_kind.hpp>
 #include <tfpp/impl/base/exchange.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
@@ -79,6 +80,8 @@ class SyntaxPrinter {
 
  private:
   enum class Job : std::uint8_t { word, node, literal };
+  /// Terraform rejects a quoted attribute name in a type, such as the second argument of `convert`.
+  enum class Keys : std::uint8_t { of_value, of_type };
 
   struct Task {
     Job job = Job::word;
@@ -179,7 +182,7 @@ class SyntaxPrinter {
       case SyntaxKind::tuple:
         return tuple(at);
       case SyntaxKind::object:
-        return object(at);
+        return object(at, Keys::of_value);
       case SyntaxKind::for_tuple:
       case SyntaxKind::for_object:
         return for_expression(at);
@@ -247,12 +250,17 @@ class SyntaxPrinter {
   }
 
   void call(const SyntaxNode& at) {
+    const bool is_object_type = at.text() == grammar::type_word(grammar::TypeKind::object);
     word(at.text());
     word("(");
     std::string_view separator;
     for (const SyntaxNode argument : at) {
       word(separator);
-      node(argument);
+      if (is_object_type && argument.kind() == SyntaxKind::object) {
+        object(argument, Keys::of_type);
+      } else {
+        node(argument);
+      }
       separator = ", ";
     }
     word(at.expands() ? "...)" : ")");
@@ -293,17 +301,26 @@ class SyntaxPrinter {
     return node.kind() == SyntaxKind::reference && name == "for";
   }
 
-  void object(const SyntaxNode& at) {
+  void object(const SyntaxNode& at, Keys keys) {
     if (at.empty()) return word("{}");
     std::string_view separator = "{ ";
     for (SyntaxNode::Iterator child = at.begin(); child != at.end(); ++child) {
       word(separator);
-      key(*child);
+      if (keys == Keys::of_type && is_attribute_name(*child, child == at.begin())) {
+        word((*child).text());
+      } else {
+        key(*child);
+      }
       word(" = ");
       node(*++child);
       separator = ", ";
     }
     word(" }");
+  }
+  /// Returns whether `key` is valid without quotes. A leading `for` would start a for expression.
+  static bool is_attribute_name(const SyntaxNode& key, bool is_first) {
+    return key.kind() == SyntaxKind::text && text::is_identifier(key.text()) &&
+           !(is_first && key.text() == "for");
   }
   void key(const SyntaxNode& at) {
     switch (at.kind()) {
