@@ -70,6 +70,11 @@ BOOST_AUTO_TEST_CASE(a_block_needs_ref_only_as_an_operand_or_a_key) {
     BOOST_TEST(has(code, part));
 }
 
+BOOST_AUTO_TEST_CASE(a_call_that_takes_a_type_stays_in_native_syntax) {
+  const std::string call = "convert(var.x, object({ a = number, for = string }))";
+  BOOST_TEST(has(to_cpp(native("output o { value = " + call + " }")), "expr(\"" + call + "\")"));
+}
+
 BOOST_AUTO_TEST_CASE(a_name_is_as_short_as_it_can_be) {
   const std::string code = to_cpp(native(R"(
     resource x_vpc main {}

@@ -29,8 +29,9 @@ def read(*arguments, **options):
 
 
 version = read("version", "-json")["terraform_version"]
+# A function that takes a type is written by hand in type.hpp.
 functions = {name: signature for name, signature in read("metadata", "functions", "-json")["function_signatures"].items()
-             if "::" not in name}
+             if "::" not in name and not FACTS.get(name, {}).get("takes_type")}
 
 
 def type_text(signature_type):

@@ -305,6 +305,8 @@ class ExpressionTranslator {
   [[nodiscard]] std::optional<Piece> call(const SyntaxTree& tree, const SyntaxNode& node,
                                           int depth) const {
     const BuiltInFunction* function = find_function(node.text());
+    // A type would be translated as a value, and an `Object` quotes a key such as `for`.
+    if (function_traits(without_core(node.text())).takes_type) return std::nullopt;
     Pieces arguments = children(tree, node, depth);
     // A call has no place for a comment after its last argument.
     if (node.expands()) {
