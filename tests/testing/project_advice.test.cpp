@@ -5,6 +5,7 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <filesystem>
 #include <string>
 
 namespace project_advice_tests {
@@ -79,6 +80,22 @@ BOOST_AUTO_TEST_CASE(a_pin_does_not_hide_a_loss) {
   BOOST_TEST(!keeps_addresses(pinned, calling("store", "1.0.0")));
   BOOST_TEST(result_of(keeps_addresses(pinned, calling("store", "1.0.0"), modules("db"))) ==
              "fails");
+}
+
+BOOST_AUTO_TEST_CASE(advice_on_a_local_module_finds_the_loss_inside_it) {
+  const Document caller = Document().add(server(), Module("db").source("./db"));
+  const ScratchDirectory before;
+  const ScratchDirectory after;
+  for (const ScratchDirectory* version : {&before, &after}) {
+    std::filesystem::create_directory(version->path() / "db");
+    caller.save(version->path() / "main.tf.json");
+  }
+  Document().add(server()).save(before.path() / "db/main.tf.json");
+  Document().add(Variable("unused")).save(after.path() / "db/main.tf.json");
+  const Verdict unread = keeps_addresses(caller, caller);
+  expect_safe({{unread, "compare two directories",
+                keeps_addresses(load_directory(before.path()), load_directory(after.path()))}});
+  BOOST_TEST(unread.message().find("modules(") == std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(advice_on_a_saved_project_does_not_hide_a_loss) {
