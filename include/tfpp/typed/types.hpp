@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/body.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/expr/static_type.hpp>
 #include <tfpp/impl/document/model/body_store.hpp>

@@ -6,6 +6,7 @@
 #include <tfpp/impl/check/testing/match_record.hpp>
 #include <tfpp/impl/check/testing/object_matcher.hpp>
 #include <tfpp/impl/meaning/compare/difference_recorder.hpp>
+#include <tfpp/impl/meaning/evaluate/convert.hpp>
 
 #include <memory>
 #include <optional>

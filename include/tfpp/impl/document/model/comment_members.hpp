@@ -6,6 +6,7 @@
 #include <tfpp/impl/document/model/body_object.hpp>
 #include <tfpp/impl/document/model/comment_lines.hpp>
 #include <tfpp/impl/document/tape/content_key.hpp>
+#include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/value.hpp>
 
 #include <cstddef>

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/grammar.hpp>
+#include <tfpp/impl/document/tape/cursor.hpp>
 #include <tfpp/impl/document/tape/offset_index.hpp>
 
 #include <cstddef>

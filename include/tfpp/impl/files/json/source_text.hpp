@@ -4,6 +4,7 @@
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
+#include <tfpp/impl/base/utf8.hpp>
 #include <tfpp/impl/files/json/lexer.hpp>
 #include <tfpp/impl/language/hcl/excerpt_screen.hpp>
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/error.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/files/rewrite/text_changes.hpp>
 #include <tfpp/impl/language/hcl/outline.hpp>

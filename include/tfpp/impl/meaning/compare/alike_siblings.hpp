@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/tape/cursor.hpp>
+#include <tfpp/impl/language/grammar/readings.hpp>
 
 #include <cstddef>
 #include <cstdint>

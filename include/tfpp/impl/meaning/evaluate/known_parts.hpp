@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/error.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/meaning/evaluate/rebuilt.hpp>
 #include <tfpp/impl/meaning/evaluate/text_parts.hpp>

@@ -3,6 +3,7 @@
 
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/expr/visit.hpp>
+#include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/stable_sort.hpp>

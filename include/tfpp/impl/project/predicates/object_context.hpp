@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/check/module/views.hpp>
 #include <tfpp/impl/check/testing/narrowing.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
 #include <tfpp/impl/project/predicates/tested_plans.hpp>

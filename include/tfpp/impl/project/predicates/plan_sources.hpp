@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/syntax/address/instance_address.hpp>
 #include <tfpp/plan/values.hpp>
 

@@ -3,6 +3,7 @@
 
 #include <tfpp/compare.hpp>
 #include <tfpp/impl/base/file_text.hpp>
+#include <tfpp/impl/language/hcl/text.hpp>
 #include <tfpp/impl/project/save/moved_file.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/rewrite.hpp>

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/stack.hpp>
 #include <tfpp/impl/language/hcl/comments.hpp>
+#include <tfpp/impl/language/syntax/template_parts.hpp>
 #include <tfpp/impl/meaning/fill/render/call_reducer.hpp>
 #include <tfpp/impl/meaning/fill/render/instance_count_conditions.hpp>
 #include <tfpp/impl/meaning/fill/render/loop_reducer.hpp>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/language/syntax/printer.hpp>
 #include <tfpp/impl/meaning/fill/render/expression_source.hpp>
 #include <tfpp/impl/meaning/fill/typed_spelling.hpp>
 
