@@ -94,9 +94,9 @@ TFPP_INLINE Losses find_losses(const ComparedVersion& before, const ComparedVers
     if (entry.item.is_pinned && entry.risk == PossibleLosses::Risk::none && out.selected != 0) {
       out.assumptions += joined({"\n  not read, but pinned and unchanged: ", address});
     } else if (ModuleFolders::is_local(entry.item.source())) {
-      out.lines.push_back(joined({"cannot tell what ", address,
-                                  " holds: this local module was not read; compare two directories "
-                                  "in which it loads without errors"}));
+      out.lines.push_back(
+          joined({"cannot tell what ", address, " holds: ", MoveOutcome::unread_reason,
+                  "; compare two directories from which its source can be loaded"}));
     } else {
       const char* remedy = entry.item.is_pinned
                                ? "; nothing outside it is selected, so read the plan"
