@@ -1,0 +1,11 @@
+variable "on" {
+  type = bool
+}
+
+module "dns" {
+  source = "./dns"
+
+  lifecycle {
+    enabled = var.on
+  }
+}

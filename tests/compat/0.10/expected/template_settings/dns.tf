@@ -1,0 +1,6 @@
+module "dns" {
+  source = "./dns"
+  providers = {
+    aws = aws.west
+  }
+}

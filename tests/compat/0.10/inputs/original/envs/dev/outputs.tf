@@ -1,0 +1,1 @@
+output "network" { value = cloud_network.main.id }

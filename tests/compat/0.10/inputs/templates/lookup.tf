@@ -1,0 +1,5 @@
+variable "id" {}
+
+data "aws_vpc" "given" {
+  id = var.id
+}
