@@ -167,7 +167,7 @@ class BlockView {
 
  private:
   /// Views an object, or a list of objects, as a block whose arguments are the members.
-  BlockView(detail::ValueRef value, std::string_view name, const BlockView& parent) noexcept;
+  BlockView(detail::ValueRef value, std::string_view name, const BlockView& parent);
 
   /// Calls `f(key, value)` for the members of every object that this view stands for.
   template <class F>

@@ -10,6 +10,7 @@
 #include <tfpp/impl/check/testing/shape.hpp>
 #include <tfpp/impl/check/testing/tested_secrets.hpp>
 #include <tfpp/impl/check/testing/tested_value.hpp>
+#include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/impl/language/grammar/default_switches.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
@@ -431,8 +432,8 @@ TFPP_INLINE TestedValue TestedValue::in_body(const BlockView& body, std::string_
   if (value) {
     out.is_ordered_ = listed != nullptr && listed->ordered;
     if (!out.item_)
-      out.may_be_blocks_ = listed == nullptr && !value.place().is_data &&
-                           grammar::unlisted_block(body.row()) != nullptr;
+      out.may_be_blocks_ =
+          listed == nullptr && !value.place().is_data && allows_unlisted_blocks(body.row());
     out.is_sensitive_ =
         (name == "default" || name == "value") && !value.is_expr() && is_declared_sensitive(body);
     out.hold_member(value.node(), value.place().reading);

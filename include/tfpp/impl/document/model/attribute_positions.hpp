@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/document/model/generated_order.hpp>
+#include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/language/grammar/attribute_blocks.hpp>
 
 #include <string>
@@ -30,6 +31,13 @@ inline AttributeBlocks attributes_of(BlockRef nested, const AttributeBlocks& out
   if (nested.label_count() == 2) return attributes_of(nested);
   if (nested.row() == grammar::dynamic_content_block) return outer;
   return outer.block(provided_type(nested));
+}
+
+/// Returns the position of `argument` in `block`, which is at the position `at`. It is empty for
+/// Terraform's own arguments, such as the `for_each` of a `dynamic` block.
+inline AttributeBlocks attributes_of(BlockRef block, ArgumentRef argument,
+                                     const AttributeBlocks& at) noexcept {
+  return allows_unlisted_blocks(block.row()) ? at[argument.name()] : AttributeBlocks();
 }
 
 /// Does what `attributes_of` does for a writer, which mostly meets one type several times in a row.

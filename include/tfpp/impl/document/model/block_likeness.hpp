@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/model/comment_slots.hpp>
+#include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/language/grammar/provider_habits.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 
@@ -23,7 +24,7 @@ inline bool is_built_in_resource(BlockRef block) noexcept {
 /// Returns whether `argument` of `block` is at a position that a provider defines.
 inline bool needs_schema(BlockRef block, ArgumentRef argument) noexcept {
   const grammar::BlockType& row = block.row();
-  return grammar::unlisted_block(row) != nullptr && !is_built_in_resource(block) &&
+  return allows_unlisted_blocks(row) && !is_built_in_resource(block) &&
          row.rest != grammar::Reading::backend_argument &&
          grammar::find_argument(row, argument.name()) == nullptr;
 }

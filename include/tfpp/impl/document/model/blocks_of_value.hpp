@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/document/model/block_likeness.hpp>
 #include <tfpp/impl/document/model/comment_slots.hpp>
+#include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/language/syntax/address/step_scanner.hpp>
 
@@ -30,12 +31,13 @@ class BlocksOfValue {
       : out_(out), where_(where), finish_(finish) {}
 
   /// @param argument an argument in a body of `row`
+  /// @throws Error if `row` allows only the blocks that the grammar lists.
   void append(const grammar::BlockType& row, const CommentedItem& argument) {
     if (!argument.items.empty()) {
       above_ = argument.items.before(argument.item);
       inside_ = argument.items.after(argument.item);
     }
-    append_blocks(*grammar::unlisted_block(row), argument.item.name(), {},
+    append_blocks(unlisted_row(row, argument.item.name()), argument.item.name(), {},
                   argument.item.as_argument().value(), 1);
     append_comments(above_, Attachment::none);
     append_comments(inside_, Attachment::none);

@@ -5,6 +5,7 @@
 #include <tfpp/impl/document/model/attribute_positions.hpp>
 #include <tfpp/impl/document/model/body_arguments.hpp>
 #include <tfpp/impl/document/model/body_object.hpp>
+#include <tfpp/impl/document/model/unlisted_blocks.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -230,7 +231,8 @@ inline void nest_block(BodyStorage& parent, const BodyStorage& nested,
         is_listed_row(outer, own) ? own : nested_row(outer, name, labels);
     const bool keeps_row = row == own;
     // A built-in block type is allowed only where the grammar lists it.
-    if (!keeps_row && grammar::unlisted_block(outer) == row) fail_unknown(outer, "block", type);
+    if (!keeps_row && allows_unlisted_blocks(outer) && unlisted_row(outer, type) == row)
+      fail_unknown(outer, "block", type);
     if (!keeps_row) check_labels(row, type, labels);
     if (extend != nullptr && parent.index().may_hold(name.key()) &&
         extend(parent, name, labels, nested, /*is_list=*/false)) [[unlikely]]

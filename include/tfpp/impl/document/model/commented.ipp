@@ -7,6 +7,7 @@
 #include <tfpp/impl/document/model/body_store.hpp>
 #include <tfpp/impl/document/model/comment_functions.hpp>
 #include <tfpp/impl/document/model/item_paths.hpp>
+#include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/model/commented.hpp>
 
@@ -62,8 +63,7 @@ inline bool comment_on_argument(BodyStorage& body, std::string_view path, Commen
   StepScanner steps(path);
   const ArgumentRef argument = body.argument(text::KeyText::from_text(steps.next().text));
   if (!argument) return false;
-  SlotFinder finder(argument,
-                    grammar::unlisted_block(body.row()) != nullptr && is_open_to_blocks(argument));
+  SlotFinder finder(argument, allows_unlisted_blocks(body.row()) && is_open_to_blocks(argument));
   const CommentSlot slot = finder.find(steps, place);
   if (!slot.item) return false;
   Tape added;

@@ -8,6 +8,7 @@
 #include <tfpp/impl/document/model/comment_functions.hpp>
 #include <tfpp/impl/document/model/comment_members.hpp>
 #include <tfpp/impl/document/model/item_paths.hpp>
+#include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/document/tape/content_key.hpp>
 
 #include <cstddef>
@@ -148,7 +149,7 @@ class DataForBlocks {
   /// JSON, and `objects` would drop those comments.
   static bool hides_comments(const grammar::BlockType& row, ArgumentRef argument,
                              ValueRef objects) {
-    return objects && objects.is_compound() && grammar::unlisted_block(row) != nullptr &&
+    return objects && objects.is_compound() && allows_unlisted_blocks(row) &&
            is_open_to_blocks(argument) && has_comment_member(argument.value()) &&
            is_assumed_blocks(argument) && likeness_of(objects) != BlockLikeness::impossible &&
            !has_comment_member(objects);

@@ -4,6 +4,7 @@
 #include <tfpp/impl/document/model/argument_check.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
+#include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/document/tape/item_encoder.hpp>
 #include <tfpp/model/name.hpp>
 
@@ -27,12 +28,12 @@ inline const grammar::BlockType& nested_row(const grammar::BlockType& parent, co
       return *row;
     }
   }
-  const grammar::BlockType* row = grammar::unlisted_block(parent);
   const bool reserved = !unlisted && (grammar::is_reserved(parent, type.view()) ||
                                       grammar::find_argument(parent, type.view()) != nullptr);
-  if (row == nullptr || reserved) fail_unknown(parent, "block", type.view());
-  check_name(*row, type.view(), type.key().is_identifier());
-  return *row;
+  if (reserved) fail_unknown(parent, "block", type.view());
+  const grammar::BlockType& row = unlisted_row(parent, type.view());
+  check_name(row, type.view(), type.key().is_identifier());
+  return row;
 }
 
 /// Returns whether `parent` lists exactly this row for nested blocks without labels. This is faster

@@ -5,6 +5,7 @@
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/json_comments.hpp>
+#include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/document/tape/item_encoder.hpp>
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
@@ -26,9 +27,9 @@ TFPP_INLINE BlockView::BlockView(const detail::BodyStore& body) noexcept
 }
 
 TFPP_INLINE BlockView::BlockView(detail::ValueRef value, std::string_view name,
-                                 const BlockView& parent) noexcept
+                                 const BlockView& parent)
     : node_(value),
-      row_(grammar::unlisted_block(parent.row())),
+      row_(&detail::unlisted_row(parent.row(), name)),
       name_(name),
       owner_(parent.owner_) {}
 
@@ -113,7 +114,7 @@ inline bool is_body_value(ValueRef value) noexcept {
 
 TFPP_INLINE void BlockView::append_bodies(std::vector<BlockView>& out, std::string_view name,
                                           detail::ValueRef value) const {
-  if (grammar::unlisted_block(row()) == nullptr || grammar::find_argument(row(), name) != nullptr)
+  if (!detail::allows_unlisted_blocks(row()) || grammar::find_argument(row(), name) != nullptr)
     return;
   for (const detail::ValueRef body : value.elements_or_self())
     if (!detail::is_body_value(body)) return;

@@ -38,7 +38,7 @@ class DataBlocks {
     const ValueRef value = argument.value();
     const bool has_generators = block.generates_blocks();
     if (!has_generators && !may_hold_objects(value)) return false;
-    const AttributeBlocks inner = at[argument.name()];
+    const AttributeBlocks inner = attributes_of(block, argument, at);
     if (inner.empty()) return false;
     // An attribute cannot be both set and generated. An empty list becomes no blocks.
     if (has_generators && (is_native_ || inner.is_attribute_today()) &&

@@ -33,7 +33,9 @@ class ListBlocks {
       if (const BlockRef nested = next.item.as_block()) {
         append(nested, attributes_of(nested, at), /*was_object=*/false,
                earlier.block(nested.type()), by_default);
-      } else if (argument && (argument.has_block_syntax() || at[argument.name()].is_attribute()) &&
+      } else if (argument &&
+                 (argument.has_block_syntax() ||
+                  attributes_of(block, argument, at).is_attribute()) &&
                  is_list_of_bodies(argument.value()) && !earlier.argument(argument.name()) &&
                  (by_default || earlier.block(argument.name()))) {
         has_changed_ = true;

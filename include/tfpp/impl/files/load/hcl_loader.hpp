@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/document/model/comment_slots.hpp>
+#include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/document/write/hcl_value_writer.hpp>
 #include <tfpp/impl/files/load/block_loader.hpp>
 #include <tfpp/impl/files/load/hcl_value_loader.hpp>
@@ -169,10 +170,10 @@ class HclLoader {
     if (const grammar::BlockType* row =
             may_be_listed ? state_.context().find_block(parent, type) : nullptr)
       return check_labels(head, row->labels, row->labels.size()) ? row : nullptr;
-    const grammar::BlockType* row = grammar::unlisted_block(parent);
     const bool is_taken = may_be_listed && (grammar::is_reserved(parent, type) ||
                                             grammar::find_argument(parent, type) != nullptr);
-    if (row != nullptr && !is_taken) return check_labels(head, {}, max_labels) ? row : nullptr;
+    if (allows_unlisted_blocks(parent) && !is_taken)
+      return check_labels(head, {}, max_labels) ? &unlisted_row(parent, type) : nullptr;
 
     reporter_.unknown_property(parent, type, static_cast<TokenIndex>(head.type.begin), Tag::block);
     // The document keeps a block that a later version of Terraform may know.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/language/grammar/object_settings.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/meaning/compare/alike_siblings.hpp>
@@ -102,11 +103,12 @@ class BodyComparison : public ValueComparison<Listener> {
       return a.is_value() ? named(open, b, row) : named(a, open, row);
     }
     const grammar::NestedBlock* listed = grammar::find_nested_block(row, name);
-    const grammar::BlockType* nested =
-        listed != nullptr ? listed->type : grammar::unlisted_block(row);
     if (listed == nullptr && a.is_value() && b.is_value())
       return arguments(*a.first, *b.first, row);
-    if (nested != nullptr && (listed != nullptr || !a.are_values() || !b.are_values())) {
+    if (listed != nullptr ||
+        (allows_unlisted_blocks(row) && (!a.are_values() || !b.are_values()))) {
+      const grammar::BlockType* nested =
+          listed != nullptr ? listed->type : &unlisted_row(row, name);
       const std::size_t labels = labels_of(a, b, *nested);
       BodyElements x(*nested, labels);
       BodyElements y(*nested, labels);

@@ -10,6 +10,7 @@
 #include <tfpp/impl/document/model/generated_content.hpp>
 #include <tfpp/impl/document/model/item_paths.hpp>
 #include <tfpp/impl/document/model/json_comments.hpp>
+#include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/view/walk.hpp>
 
@@ -34,7 +35,7 @@ inline std::vector<BlockView> blocks_in_argument(const BodyStore& block, ItemRef
 /// plain objects, as `ingress = var.rules` does.
 inline bool may_hide_blocks(const BodyStore& block, ItemRef item, std::string_view type) {
   const ArgumentRef argument = item.as_argument();
-  if (!argument || argument.name() != type || grammar::unlisted_block(block.row()) == nullptr ||
+  if (!argument || argument.name() != type || !allows_unlisted_blocks(block.row()) ||
       grammar::find_argument(block.row(), type) != nullptr)
     return false;
   for (const ValueRef part : argument.value().elements_or_self()) {

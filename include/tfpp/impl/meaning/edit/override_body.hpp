@@ -3,6 +3,7 @@
 
 #include <tfpp/edit/override_problem.hpp>
 #include <tfpp/grammar/override_rules.hpp>
+#include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/view/block_view.hpp>
 
 #include <set>
@@ -30,7 +31,8 @@ class OverriddenBody {
   }
   /// Returns whether a nested block is defined by the provider rather than by the language.
   [[nodiscard]] bool is_open(BlockRef block) const {
-    return grammar::unlisted_block(body_.row()) == block.row() ||
+    return (allows_unlisted_blocks(body_.row()) &&
+            unlisted_row(body_.row(), block.type()) == block.row()) ||
            block.row() == grammar::dynamic_block;
   }
   /// Returns a nested block's type, or the generated type for a `dynamic` block.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/linked.hpp>
 #include <tfpp/impl/meaning/fill/filled_expression.hpp>
@@ -42,7 +43,7 @@ class BlockFiller {
     if (at.is_key) return TypeNeed::converted;
     if (place.block.row() == grammar::locals_block) return TypeNeed::exact;
     if (at.path == "for_each" || at.path.ends_with(".for_each")) return TypeNeed::elements;
-    if (grammar::unlisted_block(place.block.row()) == nullptr || place.name == "for_each")
+    if (!allows_unlisted_blocks(place.block.row()) || place.name == "for_each")
       return TypeNeed::exact;
     return need_of_provider(place);
   }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/document/model/block_likeness.hpp>
+#include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
 #include <tfpp/view/walk.hpp>
 
@@ -43,7 +44,7 @@ inline TextRole role_in_template(ValueRef value, grammar::Reading reading, bool 
 /// Returns whether a member `"//"` in the value at `place` is taken for a nested block's comment.
 inline bool may_have_json_comments(const ValuePlace& place) {
   if (!place.block || place.is_data || usually_names_map(place.name)) return false;
-  return grammar::unlisted_block(place.block.row()) != nullptr && place.name != "for_each" &&
+  return allows_unlisted_blocks(place.block.row()) && place.name != "for_each" &&
          !is_built_in_resource(place.block);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/meaning/fill/render/argument_writer.hpp>
 #include <tfpp/impl/meaning/fill/render/definitions.hpp>
 #include <tfpp/impl/meaning/fill/render/dynamic_block_count.hpp>
@@ -119,7 +120,7 @@ class ArgumentRenderer {
   Value guarded(BlockRef block, const Term& term, const TypeRequirements& requirements) {
     // A provisioner for destroying still runs for the instances that a state has.
     const bool is_for_provider =
-        grammar::unlisted_block(block.row()) != nullptr || block.row() == grammar::dynamic_block;
+        allows_unlisted_blocks(block.row()) || block.row() == grammar::dynamic_block;
     if (instances_ == Instances::none && is_for_provider) return guard_.no_value();
     return guard_.around(printed(term, requirements));
   }

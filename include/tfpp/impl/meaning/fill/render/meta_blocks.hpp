@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/document/model/body_store.hpp>
 #include <tfpp/impl/document/model/placement.hpp>
+#include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/meaning/fill/render/argument_renderer.hpp>
 
 #include <cstddef>
@@ -22,7 +23,7 @@ namespace detail {
 inline bool generates_meta_block(BlockRef block, BlockRef nested) {
   if (nested.row() != grammar::dynamic_block) return false;
   const grammar::BlockType& row = block.row();
-  if (grammar::unlisted_block(row) == nullptr) return true;
+  if (!allows_unlisted_blocks(row)) return true;
   const grammar::NestedBlock* const listed = grammar::find_nested_block(row, nested.label(0));
   return listed != nullptr && listed->type != grammar::schema_escape_block;
 }

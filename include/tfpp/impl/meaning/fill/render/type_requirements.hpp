@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/language/grammar/function_table.hpp>
 #include <tfpp/impl/meaning/fill/render/common_types.hpp>
 #include <tfpp/impl/meaning/fill/render/term_types.hpp>
@@ -94,7 +95,7 @@ inline TypeRequirements argument_requirements(const ValuePlace& place, const Ter
   const grammar::BlockType& row = place.block.row();
   if (row == grammar::output_block) return output_requirements(term);
   if (row == grammar::module_block) return {.set_conversion = true};
-  if (grammar::unlisted_block(row) == nullptr || place.role() != grammar::Role::none) return {};
+  if (!allows_unlisted_blocks(row) || place.role() != grammar::Role::none) return {};
   const TypeNeed level = need_of_provider(place);
   if (level == TypeNeed::exact) return TypeRequirements::all();
   if (level == TypeNeed::data) return TypeRequirements::for_encoding();
