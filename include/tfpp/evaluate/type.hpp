@@ -75,13 +75,13 @@ class EvaluatedType {
   /// Returns true for a list, set or tuple.
   [[nodiscard]] bool is_sequence() const noexcept { return grammar::is_sequence(kind_); }
 
-  /// Returns the element type of a collection.
+  /// Returns the element type of a collection. A primitive or object type gives `any`.
   [[nodiscard]] const EvaluatedType& element() const noexcept;
   /// Returns the type that all elements or attributes have, or `any` if there is no such type.
   [[nodiscard]] EvaluatedType shared_element() const;
-  /// Returns the element types of a tuple.
+  /// Returns the element types of a tuple. A primitive or object type has none.
   [[nodiscard]] const std::vector<EvaluatedType>& elements() const noexcept;
-  /// Returns the attributes of an object, sorted by name.
+  /// Returns the attributes of an object, sorted by name. Other types have none.
   [[nodiscard]] const std::vector<Attribute>& attributes() const noexcept;
   /// Returns the index of an attribute, or `attributes().size()` if it is missing.
   [[nodiscard]] std::size_t find(std::string_view name) const noexcept;
@@ -109,6 +109,7 @@ class EvaluatedType {
   EvaluatedType(EvaluatedKind kind, Inner inner);
 
   [[nodiscard]] std::string name_where(Naming naming) const;
+  [[nodiscard]] const Inner& inner() const noexcept;
 
   EvaluatedKind kind_ = EvaluatedKind::dynamic;
   std::shared_ptr<const Inner> inner_{};
@@ -136,14 +137,20 @@ struct EvaluatedType::Inner {
   void count(const EvaluatedType& part) noexcept;
 };
 
+inline const EvaluatedType::Inner& EvaluatedType::inner() const noexcept {
+  if (inner_) return *inner_;
+  static const Inner none;
+  return none;
+}
 inline const EvaluatedType& EvaluatedType::element() const noexcept {
-  return inner_->elements.front();
+  static const EvaluatedType any;
+  return elements().empty() ? any : elements().front();
 }
 inline const std::vector<EvaluatedType>& EvaluatedType::elements() const noexcept {
-  return inner_->elements;
+  return inner().elements;
 }
 inline const std::vector<EvaluatedType::Attribute>& EvaluatedType::attributes() const noexcept {
-  return inner_->attributes;
+  return inner().attributes;
 }
 
 inline bool EvaluatedType::has_dynamic() const noexcept {

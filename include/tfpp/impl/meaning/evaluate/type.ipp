@@ -68,7 +68,7 @@ TFPP_INLINE std::size_t EvaluatedType::find(std::string_view name) const noexcep
 }
 
 TFPP_INLINE EvaluatedType EvaluatedType::shared_element() const {
-  if (!inner_ || (elements().empty() && attributes().empty())) return {};
+  if (elements().empty() && attributes().empty()) return {};
   const EvaluatedType& first = elements().empty() ? attributes().front().type : element();
   for (const EvaluatedType& other : elements())
     if (other != first) return {};
