@@ -64,13 +64,19 @@ class StringTemplatePrinter {
     std::string sequence{};
   };
 
+  /// A constant has its text even if it fails where it stands, as a string for `for_each` does.
+  static std::optional<std::string> literal_of(const Term& term) {
+    if (term.form != TermForm::constant) return std::nullopt;
+    return string_of(constant_term(term.value));
+  }
+
   void append(const Term& term) {
     const bool is_directive = term.source && term.form != TermForm::constant &&
                               term.node().kind() >= SyntaxKind::template_if;
     if (term.form == TermForm::string_template) {
       for (const TermPart& part : term.parts()) append(part.term);
-    } else if (term.form == TermForm::constant && string_of(term)) {
-      pieces_.back().literal += *string_of(term);
+    } else if (const std::optional<std::string> literal = literal_of(term)) {
+      pieces_.back().literal += *literal;
     } else if (!is_directive) {
       lone_ = print_(term, {});
       is_lone_string_ =
