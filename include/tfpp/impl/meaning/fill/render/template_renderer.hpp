@@ -38,8 +38,8 @@ class TemplateRenderer {
     for (const BlockView& block : model_.blocks()) render_block(block.node());
     const std::vector<const Definition*>& locals = definitions_.locals();
     for (std::size_t i = locals.size(); i != 0; --i) render_local(*locals[i - 1]);
-    for (const BlockView& block : model_.blocks(grammar::locals_block.name))
-      gather_locals(block.node());
+    for (const BlockView& block : model_.blocks())
+      if (block.row() == grammar::locals_block) gather_locals(block.node());
     const auto rendered = [this](BlockRef block) { return rendered_[block.id()].items(); };
     Document result = RemainingBlocks(model_, rendered).document();
     for (const LookupTables::Table& table : printer_.tables().all())
