@@ -7,9 +7,11 @@
 #include <boost/test/unit_test.hpp>
 
 #include <cstddef>
+#include <optional>
 #include <ostream>
 #include <sstream>
 #include <string>
+#include <utility>
 
 namespace ostream_tests {
 
@@ -42,6 +44,35 @@ Stream& operator<<(Stream& stream, const BlockView& view) {
 }
 void log(std::ostream& stream, const BlockView& view) { stream << view; }
 }  // namespace with_template
+
+namespace with_wrappers {
+struct Quoted {
+  Quoted(BlockView block) : view(std::move(block)) {}  // NOLINT(google-explicit-constructor)
+  BlockView view;
+};
+std::ostream& operator<<(std::ostream& stream, const std::optional<BlockView>& found) {
+  if (!found) return stream << "none";
+  return stream << *found;
+}
+std::ostream& operator<<(std::ostream& stream, const Quoted& quoted) {
+  return stream << '`' << quoted.view << '`';
+}
+std::string logged(const BlockView& view) {
+  std::ostringstream log;
+  log << view << std::optional(view) << Quoted(view) << std::optional<BlockView>();
+  return log.str();
+}
+}  // namespace with_wrappers
+
+namespace with_both {
+using with_plain_operator::operator<<;
+using with_wrappers::operator<<;
+std::string logged(const BlockView& view) {
+  std::ostringstream log;
+  log << view << std::optional<BlockView>();
+  return log.str();
+}
+}  // namespace with_both
 
 /// A stream that does not derive from `std::ostream`.
 struct Recorder {
@@ -100,6 +131,13 @@ BOOST_AUTO_TEST_CASE(the_programs_own_operator_prints_a_view) {
   std::ostringstream log;
   with_template::log(log, doc.at("t.db"));
   BOOST_TEST(log.str() == "t.db");
+}
+
+BOOST_AUTO_TEST_CASE(the_programs_operator_for_a_wrapper_can_print_the_view_in_it) {
+  const Document doc = Document().add(Resource("t", "db").set("size", 1));
+  const std::string block = printed(doc.at("t.db"));
+  BOOST_TEST(with_wrappers::logged(doc.at("t.db")) == block + block + '`' + block + "`none");
+  BOOST_TEST(with_both::logged(doc.at("t.db")) == "t.dbnone");
 }
 
 BOOST_AUTO_TEST_CASE(prints_a_view_to_any_stream) {

@@ -63,6 +63,10 @@ struct Printing<T> {
   }
 };
 
+namespace bases {
+class BlockViewBase;
+}  // namespace bases
+
 std::string body_text(const BodyStore& body);
 
 template <std::derived_from<BodyStore> T>
@@ -82,18 +86,10 @@ concept StandardStream = requires(Stream& stream) {
   detail::accept_standard_stream(stream);
 };
 
-/// The text of a `BlockView`. A view needs a conversion to become this, so any `<<` that a program
-/// defines for views is a better match than ours.
-class BlockViewText {
- public:
-  template <std::same_as<BlockView> T>
-  BlockViewText(const T& view)  // NOLINT(google-explicit-constructor)
-      : text_(view ? body_text(view.store()) : "no block") {}
-  [[nodiscard]] const std::string& text() const noexcept { return text_; }
-
- private:
-  std::string text_;
-};
+template <std::same_as<BlockView> T>
+std::string view_text(const T& view) {
+  return view ? body_text(view.store()) : "no block";
+}
 
 }  // namespace detail
 
@@ -114,15 +110,15 @@ Stream& operator<<(Stream& stream, const Address& address) {
 }
 /// Prints a `BlockView` as JSON, or `no block` if the view is absent. If your program has its own
 /// `<<` for `BlockView`, the compiler chooses yours.
-template <class Char, class Traits>
+template <class Char, class Traits, std::same_as<BlockView> T = BlockView>
 requires detail::TextStream<std::basic_ostream<Char, Traits>> std::basic_ostream<Char, Traits>
-&operator<<(std::basic_ostream<Char, Traits>& stream, const detail::BlockViewText& view) {
-  return detail::write_text(stream, view.text());
+&operator<<(std::basic_ostream<Char, Traits>& stream, const detail::bases::BlockViewBase& view) {
+  return detail::write_text(stream, detail::view_text(static_cast<const T&>(view)));
 }
 /// Prints a `BlockView` in the same way to a stream that does not derive from `std::ostream`.
 template <detail::TextStream Stream, std::same_as<BlockView> T>
 requires(!detail::StandardStream<Stream>) Stream& operator<<(Stream& stream, const T& view) {
-  return detail::write_text(stream, detail::BlockViewText(view).text());
+  return detail::write_text(stream, detail::view_text(view));
 }
 /// Prints the source and target of a reference, such as `aws_instance.web, tags.Name: var.env`.
 template <detail::TextStream Stream, std::same_as<BlockReference> T>

@@ -29,6 +29,13 @@ inline namespace v1 {
 
 namespace detail {
 struct ViewHeader {};  // See base/included.hpp.
+
+// A namespace of its own keeps the functions in `detail` out of argument-dependent lookup.
+namespace bases {
+/// tfpp's `<<` takes this base of `BlockView`. That makes it a worse match than a program's `<<`
+/// for `BlockView`, and a better match than a `<<` for `std::optional<BlockView>`.
+class BlockViewBase {};
+}  // namespace bases
 }  // namespace detail
 
 /// The name and value of an argument.
@@ -51,7 +58,7 @@ struct ArgumentView {
 /// block. Without schemas, the loader stores it as an argument, whereas `.block(...)` stores a
 /// block. `blocks(type)` finds both forms. After loading with schemas, or after `conform`, it no
 /// longer mistakes an attribute such as `tags` for a block.
-class BlockView {
+class BlockView : public detail::bases::BlockViewBase {
  public:
   BlockView() = default;
   /// Internal. Views a stored block. Without an `owner`, the view is valid until the tape changes.
