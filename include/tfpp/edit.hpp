@@ -195,8 +195,9 @@ Document& Document::add_or_replace(const B& block) TFPP_LIFETIMEBOUND {
   return detail::replace_namesake(*this, block) ? *this : add(block);
 }
 
-/// Moves the block or local value at `address` to the end of another document. Takes time linear in
-/// the size of `from`.
+/// Moves the block or local value at `address` to the end of another document. A local value that
+/// `render_template` or `fill_variables` added for the block moves too, unless `from` still uses
+/// it. Takes time linear in the size of `from`.
 ///
 ///     move_block(main, "output.ip", outputs);
 ///

@@ -33,6 +33,24 @@ inline BodyStore with_note(const BodyStore& block, std::string_view key, std::st
       .with_moving_comments();
 }
 
+/// Returns whether `block` has this note. A key may have several values.
+inline bool has_note(BlockRef block, std::string_view key, std::string_view value) noexcept {
+  for (const MemberRef note : block.notes())
+    if (note.key.text() == key && note.value.text() == value) return true;
+  return false;
+}
+
+/// Returns a copy of `block` with a further note for each of `values`.
+template <class Values>
+BodyStore with_more_notes(const BodyStore& block, std::string_view key, const Values& values) {
+  Tape head;
+  TapeBuilder builder(head);
+  const std::size_t at = builder.open_like(block.node());
+  for (const std::string_view value : values) builder.note(at, key, value);
+  return BodyStore::copy_of(block.row(), builder.close_block(at), block.items())
+      .with_moving_comments();
+}
+
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp

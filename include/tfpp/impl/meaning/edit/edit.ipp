@@ -58,6 +58,45 @@ inline BodyStore edited(const BlockView& block, BlockEdit edit) {
   }
 }
 
+/// Erases the block or local value at `address`, and nothing else.
+inline void erase_only(Document& document, std::string_view address) {
+  DocumentEditor editor(document);
+  const std::uint32_t entry = editor.entry_at(address);
+  if (const auto local = BlockAddress::parse(address).local) {
+    BodyStore locals = BlockView(editor.block(entry)).store();
+    locals.erase(*local);
+    if (!locals.items().empty()) return editor.replace(entry, locals);
+  }
+  editor.rebuild([&](BlockRef, std::uint32_t id, Tape&) {
+    return id == entry ? DocumentEditor::Fate::dropped : DocumentEditor::Fate::kept;
+  });
+}
+
+/// Erases the added local values that are unused, and are orphaned or among `released`.
+/// @param erased the resources that have just been erased
+inline void erase_added_locals(Document& document, const AddressTexts& erased,
+                               AddressTexts released = {}) {
+  DataSourceLocals added(document);
+  added.note_orphans(erased);
+  released.merge(added.orphans());
+  for (const std::string& local : added.unused(released)) erase_only(document, local);
+}
+
+/// Replaces a block, which may have been the last to use an orphaned local value.
+inline void replace_block(Document& document, std::uint32_t entry, const BodyStore& block) {
+  const bool uses_orphan =
+      !DataSourceLocals(document).used_by(block_of(document, entry), orphaned_local_note).empty();
+  DocumentEditor(document).replace(entry, block);
+  if (uses_orphan) erase_added_locals(document, {});
+}
+
+/// Returns a `locals` block that has only the local value at `address`.
+inline Locals single_local(const Document& document, std::string_view address) {
+  const std::string name = *BlockAddress::parse(address).local;
+  const auto is_wanted = [&](ItemRef item) { return item.as_argument() && item.name() == name; };
+  return typed_block<Locals>(with_items(document.at(address).store(), is_wanted));
+}
+
 /// Returns false if the block has been erased before its turn.
 inline bool edit_by_serial(Document& document, const Watch& watch, std::size_t serial,
                            BlockEdit edit) {
@@ -77,7 +116,7 @@ inline bool edit_by_serial(Document& document, const Watch& watch, std::size_t s
         " changed its type or labels during edit(); use rename() to rename a block, or erase() and "
         "add() to replace it");
   }
-  DocumentEditor editor(document);
+  const DocumentEditor editor(document);
   const std::uint32_t entry = editor.entry_of(serial);
   if (entry != BlockTree::none && editor.block(entry).is_copy_of(before.node())) {
     const std::string former = former_name_in(block, checkpoint.events(), first_event);
@@ -86,7 +125,7 @@ inline bool edit_by_serial(Document& document, const Watch& watch, std::size_t s
                      ", which was renamed while a callback was editing the block; rename after the "
                      "edit has returned, or refer to the new name"}));
     }
-    editor.replace(entry, block);
+    replace_block(document, entry, block);
   } else if (!block.node().is_copy_of(before.store().node())) {
     reject(joined({entry == BlockTree::none ? " was erased from" : " was changed in",
                    " the document while a callback was editing it, so one of the two changes would "
@@ -178,21 +217,13 @@ TFPP_INLINE std::size_t edit_each(EditedModules& modules, BlockCondition is_want
 }
 
 TFPP_INLINE void erase_at(Document& document, std::string_view address) {
-  DocumentEditor editor(document);
-  const std::uint32_t entry = editor.entry_at(address);
-  if (const auto local = BlockAddress::parse(address).local) {
-    BodyStore locals = BlockView(editor.block(entry)).store();
-    locals.erase(*local);
-    if (!locals.items().empty()) {
-      editor.replace(entry, locals);
-      return;
-    }
-  }
-  const std::set<std::string> added = locals_to_erase(document, BlockAddress::parse(address));
-  editor.rebuild([&](BlockRef, std::uint32_t id, Tape&) {
-    return id == entry ? DocumentEditor::Fate::dropped : DocumentEditor::Fate::kept;
-  });
-  for (const std::string& name : added) erase_at(document, "local." + name);
+  const BlockRef block = block_of(document, DocumentEditor(document).entry_at(address));
+  const BlockAddress erased = BlockAddress::parse(address);
+  const AddressTexts released =
+      DataSourceLocals(document).named_after(block, data_source_suffix(erased));
+  const AddressTexts resources{erased.text()};
+  erase_only(document, address);
+  erase_added_locals(document, resources, released);
 }
 
 TFPP_INLINE std::size_t erase_where(Document& document, BlockCondition condition) {
@@ -216,12 +247,16 @@ TFPP_INLINE std::size_t erase_where(Document& document, BlockCondition condition
       if (is_erased) erased.push_back(entry.serial);
     }
     const std::size_t before = document.size();
-    DocumentEditor(document).rebuild([&](BlockRef, std::uint32_t id, Tape&) {
-      return std::binary_search(erased.begin(), erased.end(), document.tree().entry(id).serial)
-                 ? DocumentEditor::Fate::dropped
-                 : DocumentEditor::Fate::kept;
+    AddressTexts resources;
+    DocumentEditor(document).rebuild([&](BlockRef block, std::uint32_t id, Tape&) {
+      if (!std::binary_search(erased.begin(), erased.end(), document.tree().entry(id).serial))
+        return DocumentEditor::Fate::kept;
+      if (block.row() == grammar::resource_block) resources.insert(BlockAddress::of(block).text());
+      return DocumentEditor::Fate::dropped;
     });
-    return before - document.size();
+    const std::size_t count = before - document.size();
+    erase_added_locals(document, resources);
+    return count;
   });
 }
 
@@ -242,7 +277,7 @@ TFPP_INLINE bool replace_namesake(Document& document, const BodyStore& block) {
   const std::uint32_t entry =
       BlockFinder(document).find(BlockAddress::parse(block.view().address()));
   if (entry == BlockTree::none) return false;
-  DocumentEditor(document).replace(entry, block);
+  replace_block(document, entry, block);
   return true;
 }
 
@@ -254,18 +289,23 @@ TFPP_INLINE void move_block(Document& from, std::string_view address, Document& 
   // Undoing one half of the move would lose the block, or leave it in both documents.
   detail::Checkpoint::tie(from, to);
   detail::Checkpoint::tie(to, from);
-  if (const auto local = detail::BlockAddress::parse(address).local) {
-    const auto is_moved = [&](detail::ItemRef item) {
-      return item.as_argument() && item.name() == *local;
-    };
-    to.add(detail::typed_block<Locals>(detail::with_items(block.store(), is_moved)));
+  const detail::DataSourceLocals added(from);
+  detail::AddressTexts locals;
+  if (detail::BlockAddress::parse(address).local) {
+    to.add(detail::single_local(from, address));
   } else {
+    locals = added.used_by(block.node());
     to.add(block.copy<Block>());
     const std::uint32_t entry = detail::DocumentEditor(from).entry_at(address);
     if (detail::Checkpoint::is_edited(to))
       detail::Checkpoint::record(from, {.moved = from.tree().entry(entry).serial});
   }
-  from.erase(address);
+  detail::erase_only(from, address);
+  for (const std::string& local : added.unused(locals)) {
+    // The program may have copied the local value already.
+    if (!to.find(local)) to.add(detail::single_local(from, local));
+    detail::erase_only(from, local);
+  }
 }
 
 }  // namespace v1

@@ -27,10 +27,13 @@ namespace detail {
 /// - `{former_name_note, b}`: a `moved` or `removed` block names `b`, which got no prefix.
 /// - `{inner_note, b}`: `Scope::inner` chose `b`.
 /// - `{rendered_note, rendered_note}`: `render_template` wrote the block.
+/// - `{added_local_note, b}`, `{orphaned_local_note, b}`: see data_source_locals.hpp.
 using ScopeNotes = std::set<std::pair<std::string, std::string>>;
 inline constexpr std::string_view rendered_note = "rendered";
 inline constexpr std::string_view former_name_note = "from";
 inline constexpr std::string_view inner_note = "inner";
+inline constexpr std::string_view added_local_note = "added";
+inline constexpr std::string_view orphaned_local_note = "orphaned";
 
 /// Returns the addresses by which expressions refer to what `block` declares.
 inline std::vector<std::string> declared_by(BlockRef block) {

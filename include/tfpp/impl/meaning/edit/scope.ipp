@@ -74,7 +74,11 @@ class ScopeAddition {
   BodyStore bind(const BodyStore& block) {
     ScopeUse use;
     const ScopeNotes old = notes_of(block.node());
-    ScopeNotes notes = old;
+    ScopeNotes notes;
+    for (const auto& [key, address] : old) {
+      const bool names_own_local = key == added_local_note || key == orphaned_local_note;
+      notes.emplace(key, names_own_local ? scope_.prefixed(address) : address);
+    }
     for (const std::string& address : addresses_in(block.node())) {
       const ScopeMention& mention = use.mentions.emplace_back(scope_.look_up(address));
       if (block.row() == grammar::moved_block || block.row() == grammar::removed_block)

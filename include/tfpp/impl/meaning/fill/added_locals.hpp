@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/blocks/locals.hpp>
+#include <tfpp/impl/meaning/edit/data_source_locals.hpp>
 #include <tfpp/impl/meaning/fill/filled_variables.hpp>
 
 #include <cstddef>
@@ -9,6 +10,7 @@
 #include <string>
 #include <unordered_map>
 #include <unordered_set>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -39,6 +41,12 @@ class AddedLocals {
 
   void set(const std::string& name, const Value& value) { locals_.set(name, value, where_); }
 
+  /// Like `set`, for a value that edit/data_source_locals.hpp keeps with its data source.
+  void set_for_data_source(const std::string& name, const Value& value) {
+    set(name, value);
+    for_data_sources_.push_back("local." + name);
+  }
+
   /// Returns a reference to `text`, because Terraform's `templatestring` takes nothing else.
   std::string pattern(const Value& text) {
     std::string& name = patterns_[to_native(text)];
@@ -50,13 +58,16 @@ class AddedLocals {
   }
 
   void add_to(Document& document) const {
-    if (!attempts_.empty()) document.add(locals_);
+    if (attempts_.empty()) return;
+    document.add(
+        typed_block<Locals>(with_more_notes(locals_, added_local_note, for_data_sources_)));
   }
 
  private:
   const Document& model_;
   std::source_location where_;
   Locals locals_{std::source_location()};
+  std::vector<std::string> for_data_sources_{};
   /// The addresses that are reserved, or that the caller's values refer to.
   std::unordered_set<std::string> taken_{};
   std::unordered_map<std::string, std::size_t> attempts_{};

@@ -36,10 +36,8 @@ class IndirectReferences {
     if (references.locals_.empty()) return;
     Tape copy;
     references.values_.copy(copy, filled);
-    const BodyStore noted = with_note(BodyStore::copy_of(copy.cursor<BlockRef>()),
-                                      added_locals_note, added_locals_note);
     tape.truncate(start);
-    tape.append(noted.node());
+    tape.append(copy.cursor<BlockRef>());
   }
 
  private:
@@ -153,7 +151,7 @@ class IndirectReferences {
     if (!address.empty()) return address;
     const std::string name =
         added_.reserve(wish + data_source_suffix(block_.label(0), block_.label(1)));
-    added_.set(name, expr(reference));
+    added_.set_for_data_source(name, expr(reference));
     address = "local." + name;
     return address;
   }
