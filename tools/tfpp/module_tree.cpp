@@ -4,6 +4,7 @@
 #include "directories.hpp"
 #include <tfpp/impl/check/module/computed_sources.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/load_directory.hpp>
 
 #include <cstddef>
@@ -85,7 +86,7 @@ class CallGraph {
           value && tfpp::detail::may_refer_to_anything(value.node()))
         nodes_[index].has_computed_source = true;
       const std::string source = call.get("source").try_as<std::string>().value_or("");
-      if (!ModuleFolders::is_local(source)) continue;
+      if (!tfpp::detail::is_local_source(source)) continue;
       const std::string path = ModuleFolders::path_of(loaded.path(), source);
       if (!is_directory_path(path)) continue;
       const std::size_t called = index_of(path);
@@ -123,19 +124,19 @@ class CallGraph {
       const auto& [caller, name] = call;
       for (const std::string& text : source.texts) {
         const std::string path = ModuleFolders::path_of(caller->folder(), text);
-        if (!ModuleFolders::is_local(text) || !is_directory_path(path)) continue;
+        if (!tfpp::detail::is_local_source(text) || !is_directory_path(path)) continue;
         const std::size_t called = index_of(path);
         if (called != root) nodes_[root].computed_calls.push_back(called);
       }
       if (!source.has_unknown) continue;
-      add_possible_calls(
-          root, caller->folder(),
-          tfpp::detail::literal_start_of(caller->find("module", {name}).get("source")));
+      add_possible_calls(root, caller->folder(),
+                         tfpp::detail::local_source_path(tfpp::detail::literal_start_of(
+                             caller->find("module", {name}).get("source"))));
     }
   }
 
   void add_possible_calls(std::size_t root, const std::string& from, const std::string& start) {
-    if (!ModuleFolders::is_local(start)) return;
+    if (!tfpp::detail::is_local_source(start)) return;
     const std::size_t name = start.rfind('/') + 1;
     const std::filesystem::path parent = tfpp::detail::filesystem_path(
         identity_of(ModuleFolders::path_of(from, start.substr(0, name))));

@@ -9,6 +9,7 @@
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
+#include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 #include <tfpp/impl/meaning/compare/secrets.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
@@ -82,7 +83,7 @@ class PathSearch {
             "chart filename script scripts source source_dir source_file source_path working_dir",
             name);
     const auto add_value = [&](const std::string& text) {
-      if (is_source) return ModuleFolders::is_local(text) ? add(text, Use::call) : void();
+      if (is_source) return tfpp::detail::is_local_source(text) ? add(text, Use::call) : void();
       if (takes_path) add(text, is_target ? Use::write : Use::mention);
       add_words(text);
     };
@@ -169,7 +170,7 @@ class PathSearch {
     if (is_marked(text)) add(text, Use::mention);
     for (std::size_t at = 0; (at = text.find_first_not_of(separators, at)) < text.size();) {
       const std::string word = text.substr(at, text.find_first_of(separators, at) - at);
-      if (is_marked(word) || (ModuleFolders::is_local(word) && (is_command_ || word == text)))
+      if (is_marked(word) || (tfpp::detail::is_local_source(word) && (is_command_ || word == text)))
         add(word, Use::mention);
       at += word.size();
     }

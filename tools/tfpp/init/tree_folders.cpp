@@ -11,6 +11,7 @@
 #include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/check/held_files.hpp>
+#include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/project/folder_reader.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/load.hpp>
@@ -100,7 +101,7 @@ std::set<std::string> with_related_folders(const SourceTree& tree,
     const tfpp::Loaded file = tfpp::load(text, {.name = path});
     for (const tfpp::BlockView& call : file->modules()) {
       const std::string_view source = tfpp::detail::text_in(call.get("source"));
-      if (!tfpp::detail::ModuleFolders::is_local(source)) continue;
+      if (!tfpp::detail::is_local_source(source)) continue;
       const std::string called =
           reader.without_links(tfpp::detail::called_folder(folder_of(path), source));
       calls[folder_of(path)].insert(called);

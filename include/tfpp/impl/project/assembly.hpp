@@ -6,6 +6,7 @@
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
+#include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/project/hand_written.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
 #include <tfpp/impl/project/scope_moves.hpp>
@@ -208,7 +209,7 @@ class Assembly {
     for (const Document& file : configuration_of(folder, target_)) {
       for (const BlockView& call : file.modules()) {
         const std::string_view source = text_in(call.get("source"));
-        if (!ModuleFolders::is_local(source)) continue;
+        if (!is_local_source(source)) continue;
         const std::string& called = *known->second.insert(called_folder(path, source)).first;
         if (hand_written_) known->second.insert(hand_written_->reader().without_links(called));
       }

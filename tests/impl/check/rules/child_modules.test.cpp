@@ -80,6 +80,17 @@ BOOST_AUTO_TEST_CASE(checks_calls_against_the_declarations_of_the_child) {
     BOOST_TEST(check_folder(one.files) == one.expected, one.files.at("main.tf.json"));
 }
 
+BOOST_AUTO_TEST_CASE(follows_a_source_with_backslashes) {
+  const auto with_source = [](const std::string& source) {
+    return tfpp_test::checked({{"main.tf", "module \"m\" { source = \"" + source + "\" }"},
+                               {"a/m/main.tf", "output \"o\" { value = var.nope }"}});
+  };
+  const std::string expected = with_source("./a/m");
+  BOOST_TEST(expected.find("undeclared-variable") != std::string::npos, expected);
+  for (const char* source : {R"(.\\a\\m)", R"(./a\\m)", R"(.\\a\\..\\a\\m)"})
+    BOOST_TEST(with_source(source) == expected, source);
+}
+
 BOOST_AUTO_TEST_CASE(a_template_source_is_not_a_directory_for_older_targets) {
   const tfpp_test::Files files = {
       {"main.tf.json", R"({"module": {"m": {"source": "${\"./c\"}"}}})"}};

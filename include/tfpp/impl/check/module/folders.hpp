@@ -129,11 +129,6 @@ class ModuleFolders {
     return loaded_.saved_root;
   }
 
-  /// Returns whether a module source is a local path.
-  static bool is_local(std::string_view source) noexcept {
-    return source.starts_with("./") || source.starts_with("../");
-  }
-
   /// Resolves `source` relative to the calling module's directory, `from`.
   static std::string path_of(const std::string& from, std::string_view source);
   /// Likewise, but without looking for links on the disk.

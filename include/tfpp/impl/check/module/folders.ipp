@@ -9,6 +9,7 @@
 #include <tfpp/impl/check/module/static_scope.hpp>
 #include <tfpp/impl/check/module/unread_parts.hpp>
 #include <tfpp/impl/files/load/directory_with_schemas.hpp>
+#include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/language/syntax/version_constraint.hpp>
 
 #include <algorithm>
@@ -62,7 +63,8 @@ TFPP_INLINE void ComputedSource::add(const std::optional<std::string>& text,
 
 TFPP_INLINE std::string ModuleFolders::written_path_of(const std::string& from,
                                                        std::string_view source) {
-  std::string path = PathText((filesystem_path(from) / filesystem_path(source)).lexically_normal());
+  std::string path = PathText(
+      (filesystem_path(from) / filesystem_path(local_source_path(source))).lexically_normal());
   // libstdc++ reduces the two leading separators to one.
   if (system::is_network_path(from) && !system::is_network_path(path)) path.insert(0, 1, '/');
   return path;
@@ -73,7 +75,8 @@ TFPP_INLINE std::string ModuleFolders::path_of(const std::string& from, std::str
   if (source.find("..") == std::string_view::npos) return path;
   // Terraform resolves the links in `from` before it applies `..`.
   const std::string real = identity_of(
-      PathText((filesystem_path(identity_of(from)) / filesystem_path(source)).lexically_normal()));
+      PathText((filesystem_path(identity_of(from)) / filesystem_path(local_source_path(source)))
+                   .lexically_normal()));
   return identity_of(path) == real ? path : real;
 }
 
@@ -116,7 +119,7 @@ TFPP_INLINE const CalledFolder& ModuleFolders::locate(const CheckedModule& paren
 
 TFPP_INLINE CalledFolder ModuleFolders::follow(const CheckedModule& parent, const BlockView& call,
                                                std::string_view source) {
-  if (!is_local(source) && !is_remote_source(source)) return {};
+  if (!is_local_source(source) && !is_remote_source(source)) return {};
   if (!manifest_) manifest_.emplace(root_folder_);
   const auto caller = loaded_.modules.find(&parent);
   ModuleOrigin origin =
@@ -124,7 +127,7 @@ TFPP_INLINE CalledFolder ModuleFolders::follow(const CheckedModule& parent, cons
   const std::string key = origin.prefix ? joined({*origin.prefix, call.label(0)}) : std::string();
   origin.prefix.reset();
   if (!key.empty() && manifest_->has_entry_below(key + '.')) origin.prefix = key + '.';
-  if (is_local(source)) {
+  if (is_local_source(source)) {
     std::string& path = loaded_.sources[joined({parent.folder(), "\n", source})];
     if (path.empty()) path = path_of(parent.folder(), source);
     return {path, load(path, std::move(origin)), {}};

@@ -6,6 +6,7 @@
 
 #include <tfpp/impl/base/text/ascii_case.hpp>
 #include <tfpp/impl/files/schema/provider_source.hpp>
+#include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/language/grammar/registry.hpp>
 
 #include <algorithm>
@@ -23,11 +24,6 @@ inline bool starts_with_any(std::string_view text,
                             std::initializer_list<std::string_view> prefixes) noexcept {
   return std::any_of(prefixes.begin(), prefixes.end(),
                      [&](std::string_view prefix) { return text.starts_with(prefix); });
-}
-
-/// Returns whether a module source is a path relative to the calling module.
-inline bool is_local_source(std::string_view source) noexcept {
-  return starts_with_any(source, {"./", "../", ".\\", "..\\"});
 }
 
 /// Recognizes registry module addresses: `[HOST/]NAMESPACE/NAME/SYSTEM[//SUBDIRECTORY]`.

@@ -6,6 +6,7 @@
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/rules/references.hpp>
 #include <tfpp/impl/check/rules/test_targets.hpp>
+#include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
 
 #include <algorithm>
@@ -134,7 +135,7 @@ class ModulesUnderTest {
   /// Returns the directory of a run's module, if its source is a local path that can be resolved.
   [[nodiscard]] std::optional<std::string> path_of(const BlockView& call) const {
     const auto source = call.get("source").try_as<std::string>();
-    if (!source || !ModuleFolders::is_local(*source) || !is_in_its_folder()) return std::nullopt;
+    if (!source || !is_local_source(*source) || !is_in_its_folder()) return std::nullopt;
     return ModuleFolders::path_of(module_.folder(), *source);
   }
   /// Returns false for a directory with only test files, because their module is elsewhere.

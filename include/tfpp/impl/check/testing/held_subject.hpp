@@ -5,6 +5,7 @@
 #include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
+#include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/write.hpp>
 
@@ -109,7 +110,7 @@ class HeldSubject {
   void follow_calls(const LoadedDirectory& directory) {
     for (const BlockView& call : directory->blocks(grammar::module_block.name)) {
       const std::string source = call.get("source").try_as<std::string>().value_or("");
-      if (ModuleFolders::is_local(source)) reach(called_folder(directory.path(), source));
+      if (is_local_source(source)) reach(called_folder(directory.path(), source));
     }
   }
 

@@ -7,6 +7,7 @@
 #include <tfpp/impl/check/module/source_address.hpp>
 #include <tfpp/impl/check/testing/block_index.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
+#include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/language/syntax/version_constraint.hpp>
 
 #include <algorithm>
@@ -135,7 +136,7 @@ class ModuleTree {
     const std::string source = call.get("source").try_as<std::string>().value_or("");
     const std::string& from = caller.directory->path();
     const std::string key = joined({caller.key, call.label(0)});
-    const bool is_local = ModuleFolders::is_local(source);
+    const bool is_local = is_local_source(source);
     // The source is not shown, because a URL may hold credentials.
     if (from.empty() || (!is_local && !is_remote_source(source)))
       return "its source is not a local directory";

@@ -6,6 +6,7 @@
 #include <tfpp/impl/base/text/trim.hpp>
 #include <tfpp/impl/document/model/comment_lines.hpp>
 #include <tfpp/impl/document/model/generated_content.hpp>
+#include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/language/grammar/provider_habits.hpp>
 #include <tfpp/impl/language/syntax/parser.hpp>
 #include <tfpp/impl/meaning/compare/guessed_secrets.hpp>
@@ -313,7 +314,9 @@ class Secrets {
         body.get("for_each") && grammar::find_argument(body.row(), "for_each") != nullptr;
     if (repeats) bind(iterator, body.get("for_each"));
     const bool is_call = body.row() == grammar::module_block;
-    const bool is_local_call = is_call && text_of(body.get("source")).starts_with('.');
+    // The slash covers "..", which is invalid but meant as a path.
+    const bool is_local_call =
+        is_call && is_local_source(joined({text_of(body.get("source")), "/"}));
     const SecretExpressions::Holder holder{
         body.type(), is_credential_pair([&](std::string_view label) { return body.get(label); })};
     for (const ArgumentView& argument : body.arguments()) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
+#include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/project/refactor/comparison.hpp>
 #include <tfpp/impl/project/refactor/move_finder.hpp>
 #include <tfpp/impl/project/refactor/possible_losses.hpp>
@@ -93,7 +94,7 @@ TFPP_INLINE Losses find_losses(const ComparedVersion& before, const ComparedVers
     if (!entry.item.place.is_module() || filter.selects_calls) continue;
     if (entry.item.is_pinned && entry.risk == PossibleLosses::Risk::none && out.selected != 0) {
       out.assumptions += joined({"\n  not read, but pinned and unchanged: ", address});
-    } else if (ModuleFolders::is_local(entry.item.source())) {
+    } else if (is_local_source(entry.item.source())) {
       out.lines.push_back(
           joined({"cannot tell what ", address, " holds: ", MoveOutcome::unread_reason,
                   "; compare two directories from which its source can be loaded"}));

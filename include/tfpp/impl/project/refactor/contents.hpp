@@ -6,6 +6,7 @@
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
+#include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/language/syntax/printer.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
 #include <tfpp/impl/project/refactor/root_version.hpp>
@@ -436,9 +437,8 @@ class BlockContents : private RootFolders, protected InstanceTree {
 
   /// `init` may have run in only one of the two versions that are compared.
   const CheckedModule* module_of(BlockInstances& call) override {
-    return ModuleFolders::is_local(text_in(call.block.get("source")))
-               ? InstanceTree::module_of(call)
-               : nullptr;
+    return is_local_source(text_in(call.block.get("source"))) ? InstanceTree::module_of(call)
+                                                              : nullptr;
   }
 
  private:

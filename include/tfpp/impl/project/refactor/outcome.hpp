@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/check/instances/move_graph.hpp>
+#include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/project/refactor/object_matching.hpp>
 #include <tfpp/refactor/suggestions.hpp>
 
@@ -95,7 +96,7 @@ class MoveOutcome {
     if (old_item.unknowns != after_.items()[partner].unknowns) return false;
     // The files of a local module can change while its call stays the same.
     return !old_item.place.is_module() ||
-           (!changes_.contains(item) && !ModuleFolders::is_local(old_item.source()));
+           (!changes_.contains(item) && !is_local_source(old_item.source()));
   }
 
   /// Describes a fate other than `kept`.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/check/instances/move_graph.hpp>
+#include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/project/refactor/inventory.hpp>
 #include <tfpp/impl/project/refactor/outcome.hpp>
 #include <tfpp/impl/project/refactor/variable_files.hpp>
@@ -250,7 +251,7 @@ class PossibleLosses {
     std::set<InstanceAddress> blocks;
     AddressTree remote_calls;
     for (const InventoryItem& item : after.items()) {
-      if (item.place.is_module() && !ModuleFolders::is_local(item.source()))
+      if (item.place.is_module() && !is_local_source(item.source()))
         remote_calls.add(with_any_keys(item.place));
       declared.emplace(item.place, &item);
       blocks.insert(item.place.without_keys());

@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/project/refactor/root_version.hpp>
 #include <tfpp/impl/project/save/saved_folder.hpp>
 #include <tfpp/temporary_directory.hpp>
@@ -145,7 +146,7 @@ class FolderPreview {
             .first->second;
     for (const BlockView& call : loaded->blocks(grammar::module_block.name)) {
       const std::string_view source = text_in(call.get("source"));
-      if (ModuleFolders::is_local(source) && loaded_.size() < most_folders)
+      if (is_local_source(source) && loaded_.size() < most_folders)
         load_real(*called_.insert(below(real, source)).first);
     }
     return loaded;

@@ -5,6 +5,7 @@
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/files/places/secret_templates.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
+#include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/meaning/compare/secret_changes.hpp>
 #include <tfpp/impl/project/real_path.hpp>
 #include <tfpp/load.hpp>
@@ -46,8 +47,7 @@ class FolderSecrets {
     for (const BlockView& run : file.blocks(grammar::run_block.name))
       calls.push_back(run.block(grammar::module_block.name));
     for (const BlockView& call : calls) {
-      if (const std::string_view source = text_in(call.get("source"));
-          ModuleFolders::is_local(source))
+      if (const std::string_view source = text_in(call.get("source")); is_local_source(source))
         add_folder(filesystem_path(path).parent_path() / filesystem_path(source));
     }
     const ModuleSchemas described(file, schemas_, {});
