@@ -119,7 +119,7 @@ if(WIN32)
   return()
 endif()
 
-tfpp_add_test(running)
+tfpp_add_test(running RANDOM)
 tfpp_add_test(check_judged CONFORMANCE RANDOM)
 tfpp_add_test(expr_judged CONFORMANCE RANDOM)
 tfpp_add_test(files_judged CONFORMANCE RANDOM)

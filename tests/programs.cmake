@@ -42,8 +42,8 @@ tfpp_assign(project
   project project_like_document refactor scope source_map structs)
 tfpp_assign(running
   impl/project/terraform/
-  impl/base/read_file impl/base/replacement_file impl/project/save/folder_boundary terraform/options terraform/program
-  terraform/results)
+  impl/base/read_file impl/base/replacement_file impl/project/save/folder_boundary laws/crashes terraform/options
+  terraform/program terraform/results)
 tfpp_assign(check_judged
   conformance/bug_cases conformance/check_verdicts conformance/grammar_acceptance conformance/mutations)
 tfpp_assign(expr_judged
