@@ -674,6 +674,35 @@ BOOST_AUTO_TEST_CASE(nested_dynamic_blocks_are_counted_before_they_are_generated
   BOOST_TEST(has(rendered_hcl(nested("var.v"), {{"v", List{1, 2}}}), "p = 1"));
 }
 
+BOOST_AUTO_TEST_CASE(a_list_for_a_primitive_type_is_an_error) {
+  for (const std::string type : {"string", "number", "bool", "list(string)", "tuple([bool])"}) {
+    Document model = template_of("variable \"v\" { type = " + type + " }");
+    const Object values{{"v", List{List{"a"}, List{"b"}}}};
+    BOOST_CHECK_THROW((void)render_template(model, values), Error);
+    BOOST_CHECK_THROW(fill_variables(model, values), Error);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_string_for_a_dynamic_block_is_left_to_terraform_like_a_number) {
+  const std::string model = R"(
+    variable "ports" {}
+    resource "aws_security_group" "web" {
+      for_each = aws_vpc.all
+      dynamic "ingress" {
+        for_each = var.ports
+        content { from_port = ingress.value }
+      }
+    })";
+  std::string expected = rendered_hcl(model, {{"ports", 80}});
+  expected.replace(expected.find("80"), 2, "\"80\"");
+  BOOST_TEST(rendered_hcl(model, {{"ports", "80"}}) == expected);
+}
+
+BOOST_AUTO_TEST_CASE(an_unknown_block_named_locals_is_rendered_once) {
+  const Document model = *load("locals {\n  a = 1\n}\n", {.name = "a.tftest.hcl"});
+  BOOST_TEST(render_template(model, Object()).size() == 1U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace rendered_blocks_tests

@@ -230,6 +230,28 @@ BOOST_AUTO_TEST_CASE(check_finds_a_loop_that_terraform_cannot_expand) {
   BOOST_TEST(found_for(List{1}, var("b")).empty());
 }
 
+BOOST_AUTO_TEST_CASE(the_arguments_of_a_dynamic_block_never_become_blocks) {
+  const std::string text = R"(resource "azurerm_linux_web_app" "a" {
+  site_config {
+    ip_restriction {
+      dynamic "headers" {
+        for_each = [{ id = "1" }]
+
+        content {
+          x_azure_fdid = [headers.value.id]
+        }
+      }
+    }
+  }
+}
+)";
+  const Document doc = load(text, {.name = "main.tf"}).value();
+  BOOST_TEST(to_hcl(doc, {.attributes_as_blocks = true}) == to_hcl(doc));
+  const Document from_json = load(to_json(doc)).value();
+  BOOST_TEST((from_json == doc));
+  BOOST_TEST(to_hcl(from_json).find("for_each = [") != std::string::npos);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace data_blocks_tests
