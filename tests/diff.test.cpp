@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include <tfpp/diff.hpp>
 #include <tfpp/load.hpp>
+#include <tfpp/schema.hpp>
 #include <tfpp/test_file.hpp>
 #include <tfpp/tfpp.hpp>
 
@@ -297,6 +298,17 @@ BOOST_AUTO_TEST_CASE(a_block_whose_label_looks_like_a_comment_is_reported_as_a_b
     report << diff(*plain, *labeled) << diff(*labeled, *plain);
     BOOST_TEST(report.str().find("size") != std::string::npos, report.str());
   }
+}
+
+BOOST_AUTO_TEST_CASE(compares_duplicates_that_have_a_malformed_dynamic_block) {
+  const Schemas schemas = *parse_schemas(R"({"format_version": "1.0", "provider_schemas": {"a/t": {
+    "resource_schemas": {"t_a": {"block": {
+      "block_types": {"rule": {"nesting_mode": "list", "block": {}}}}}}}}})");
+  const auto with_size = [&](const std::string& size) {
+    const std::string body = R"({"rule": {"dynamic": {"size": )" + size + "}}}";
+    return conform(*load(R"({"resource": {"t_a": {"a": [)" + body + ", {}]}}}"), schemas);
+  };
+  BOOST_TEST(!diff(with_size("1"), with_size("2")).empty());
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -31,13 +31,13 @@ class CanonicalBody {
       }
     }
     for (const BodyPart& part : parts.parts()) {
-      out += '=';
+      out += part.generates() ? '*' : '=';
       CanonicalForm<Tree>::append_sized(out, part.name);
-      if (part.kind == BodyPart::Kind::value) {
+      if (const BlockRef nested = part.at.as_block()) {
+        append(out, nested, with_comments);
+      } else {
         CanonicalForm<Tree>::append(out, part.at.as_value(), part.reading,
                                     part.is_ordered_in(block.row()));
-      } else {
-        append(out, part.at.as_block(), with_comments);
       }
     }
     out += '>';
