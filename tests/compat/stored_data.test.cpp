@@ -4,6 +4,7 @@
 #include "compat/data/fleet.hpp"
 #include "compat/data/gateway.hpp"
 #include "compat/data/project.hpp"
+#include "compat/data/queues.hpp"
 #include "compat/data/shop.hpp"
 #include "compat/data/sites.hpp"
 #include "compat/data/teams.hpp"
@@ -439,6 +440,14 @@ BOOST_AUTO_TEST_CASE(the_stored_digests_tell_a_change_of_layout_from_an_edit) {
 BOOST_AUTO_TEST_CASE(a_dynamic_block_that_stands_for_a_plain_one_loads_as_that_block) {
   const Document doc = load_file(stored("0.8/kept_layout/app/firewall.tf.json")).value();
   BOOST_TEST(to_hcl(doc) == to_hcl(stored_data::gateway_firewall()));
+}
+
+BOOST_AUTO_TEST_CASE(a_project_whose_module_source_has_a_backslash_saves_without_a_loss) {
+  const StoredProject folder("0.10/backslash");
+  ProjectOptions options = with_moves(2);
+  options.refuse_losses = true;
+  BOOST_TEST(stored_data::queues().is_current(folder.path(), options));
+  BOOST_TEST(addresses_at_risk(stored_data::queues().save(folder.path(), options)) == "");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

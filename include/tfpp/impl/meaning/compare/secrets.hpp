@@ -314,7 +314,7 @@ class Secrets {
         body.get("for_each") && grammar::find_argument(body.row(), "for_each") != nullptr;
     if (repeats) bind(iterator, body.get("for_each"));
     const bool is_call = body.row() == grammar::module_block;
-    // The slash covers "..", which is invalid but meant as a path.
+    // Terraform rejects the source "..", but its author meant "../", so hide those inputs too.
     const bool is_local_call =
         is_call && is_local_source(joined({text_of(body.get("source")), "/"}));
     const SecretExpressions::Holder holder{

@@ -437,8 +437,10 @@ class BlockContents : private RootFolders, protected InstanceTree {
 
   /// `init` may have run in only one of the two versions that are compared.
   const CheckedModule* module_of(BlockInstances& call) override {
-    return is_local_source(text_in(call.block.get("source"))) ? InstanceTree::module_of(call)
-                                                              : nullptr;
+    const std::string_view source = text_in(call.block.get("source"));
+    // Manifests describe a call whose source has a backslash by its inputs, like a remote call.
+    if (is_recorded() && source.find('\\') != std::string_view::npos) return nullptr;
+    return is_local_source(source) ? InstanceTree::module_of(call) : nullptr;
   }
 
  private:

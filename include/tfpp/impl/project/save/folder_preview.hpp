@@ -147,7 +147,7 @@ class FolderPreview {
     for (const BlockView& call : loaded->blocks(grammar::module_block.name)) {
       const std::string_view source = text_in(call.get("source"));
       if (is_local_source(source) && loaded_.size() < most_folders)
-        load_real(*called_.insert(below(real, source)).first);
+        load_real(*called_.insert(below(real, local_source_path(source))).first);
     }
     return loaded;
   }

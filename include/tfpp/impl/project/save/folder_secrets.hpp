@@ -48,7 +48,8 @@ class FolderSecrets {
       calls.push_back(run.block(grammar::module_block.name));
     for (const BlockView& call : calls) {
       if (const std::string_view source = text_in(call.get("source")); is_local_source(source))
-        add_folder(filesystem_path(path).parent_path() / filesystem_path(source));
+        add_folder(filesystem_path(path).parent_path() /
+                   filesystem_path(local_source_path(source)));
     }
     const ModuleSchemas described(file, schemas_, {});
     return templates_.add_to(secrets_, path, file, schemas_ == nullptr ? nullptr : &described);
