@@ -49,6 +49,9 @@ struct Source {
   Opaque origins{};
   /// The `LoadRecord`, if the document may still be as it was loaded.
   Opaque record{};
+  /// The local values that an edit has erased or moved by itself, each followed by a space. The
+  /// program may still ask for the same; see data_source_locals.hpp.
+  std::string released_locals{};
 };
 
 struct DocumentAccess;

@@ -131,6 +131,27 @@ BOOST_AUTO_TEST_CASE(the_programs_own_local_values_stay) {
   BOOST_TEST(doc.locals()[0].name == "id_for_others");
 }
 
+BOOST_AUTO_TEST_CASE(a_moved_local_value_goes_with_its_last_use) {
+  Document doc = with_hub();
+  Document other;
+  move_block(doc, given, other);
+  erase_by_condition(other, given);
+  BOOST_TEST(other.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_program_may_still_erase_or_move_the_local_value_itself) {
+  const std::string local = "local.hub_id_for_aws_vpc_given";
+  Document doc = with_hub();
+  erase_by_condition(doc, given);
+  BOOST_TEST(doc.erase(hub).erase(local).empty());
+  BOOST_CHECK_THROW(doc.erase("local.hub_id_for_aws_vpc_other"), Error);
+  doc = with_hub(in_check);
+  Document other;
+  move_block(doc, "check.c", other);
+  move_block(doc, local, other);
+  BOOST_TEST(errors_in(doc, other) == "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace added_locals_tests

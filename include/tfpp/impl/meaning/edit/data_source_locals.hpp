@@ -17,7 +17,8 @@
 
 /// In a filled template, a data source refers to a resource through an added local value, such as
 /// `local.hub_id_for_aws_vpc_given` for `data.aws_vpc.given` and `aws_vpc.hub`. The `locals` block
-/// has an `added_local_note` for each, and an `orphaned_local_note` once that resource is erased.
+/// has an `added_local_note` for each. It also gets an `orphaned_local_note` when the resource is
+/// erased, or when `move_block` takes the local value to another document.
 ///
 /// An edit never erases such a local value while the document uses it. Another file may use it too,
 /// so an unused one is erased only if it is orphaned, or if `erase` removes the data source that
@@ -91,7 +92,7 @@ class DataSourceLocals {
     }
   }
 
-  /// Returns the orphaned local values whose resource has not been added again.
+  /// Returns the orphaned local values whose resource is not in the document.
   [[nodiscard]] AddressTexts orphans() const {
     AddressTexts found;
     for_each_noted(orphaned_local_note, [&](std::size_t, const std::string& local) {

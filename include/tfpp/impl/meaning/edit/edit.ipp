@@ -72,6 +72,18 @@ inline void erase_only(Document& document, std::string_view address) {
   });
 }
 
+/// Erases an added local value that the program has not asked to erase.
+inline void release_local(Document& document, const std::string& address) {
+  erase_only(document, address);
+  DocumentAccess::source(document).released_locals += address + ' ';
+}
+
+/// Returns whether `release_local` has already removed what the program now erases or moves.
+inline bool is_released(const Document& document, std::string_view address) {
+  return grammar::has_word(DocumentAccess::source(document).released_locals, address) &&
+         !document.find(address);
+}
+
 /// Erases the added local values that are unused, and are orphaned or among `released`.
 /// @param erased the resources that have just been erased
 inline void erase_added_locals(Document& document, const AddressTexts& erased,
@@ -79,7 +91,7 @@ inline void erase_added_locals(Document& document, const AddressTexts& erased,
   DataSourceLocals added(document);
   added.note_orphans(erased);
   released.merge(added.orphans());
-  for (const std::string& local : added.unused(released)) erase_only(document, local);
+  for (const std::string& local : added.unused(released)) release_local(document, local);
 }
 
 /// Replaces a block, which may have been the last to use an orphaned local value.
@@ -217,6 +229,7 @@ TFPP_INLINE std::size_t edit_each(EditedModules& modules, BlockCondition is_want
 }
 
 TFPP_INLINE void erase_at(Document& document, std::string_view address) {
+  if (is_released(document, address)) return;
   const BlockRef block = block_of(document, DocumentEditor(document).entry_at(address));
   const BlockAddress erased = BlockAddress::parse(address);
   const AddressTexts released =
@@ -284,6 +297,7 @@ TFPP_INLINE bool replace_namesake(Document& document, const BodyStore& block) {
 }  // namespace detail
 
 TFPP_INLINE void move_block(Document& from, std::string_view address, Document& to) {
+  if (detail::is_released(from, address) && to.find(address)) return;
   const BlockView block = from.at(address);
   if (&from == &to) return;
   // Undoing one half of the move would lose the block, or leave it in both documents.
@@ -302,9 +316,11 @@ TFPP_INLINE void move_block(Document& from, std::string_view address, Document& 
   }
   detail::erase_only(from, address);
   for (const std::string& local : added.unused(locals)) {
+    const detail::BodyStore orphan = detail::with_more_notes(
+        detail::single_local(from, local), detail::orphaned_local_note, std::vector{local});
     // The program may have copied the local value already.
-    if (!to.find(local)) to.add(detail::single_local(from, local));
-    detail::erase_only(from, local);
+    if (!to.find(local)) to.add(detail::typed_block<Locals>(orphan));
+    detail::release_local(from, local);
   }
 }
 
