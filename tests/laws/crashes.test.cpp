@@ -146,7 +146,7 @@ BOOST_AUTO_TEST_SUITE(law_of_returning)
 BOOST_AUTO_TEST_CASE(every_call_returns_or_throws_error, *tfpp_test::random_test()) {
   const std::uint32_t seed = tfpp_test::test_seed();
   // Reading the samples here saves each child from doing so.
-  BOOST_REQUIRE(!tfpp_test::sample_modules().empty());
+  BOOST_REQUIRE(!tfpp_test::sample_schemas().providers().empty());
   const std::size_t count =
       tfpp_test::sampled(2000) * tfpp_test::test_rounds() / tfpp_test::sanitized;
   std::set<std::string> never_returned;
@@ -177,10 +177,8 @@ BOOST_AUTO_TEST_CASE(the_judge_notices_signals_hangs_and_foreign_exceptions) {
 
 BOOST_AUTO_TEST_CASE(the_samples_are_valid_and_fit_their_schemas) {
   for (const auto& [name, module] : tfpp_test::sample_modules()) {
-    tfpp_test::SampleSchemas derived;
-    derived.add(module);
-    const Schemas schemas = derived.schemas();
-    const Diagnostics found = check(built_document(module), {.schemas = &schemas});
+    const Diagnostics found =
+        check(built_document(module), {.schemas = &tfpp_test::sample_schemas()});
     BOOST_TEST(found.empty(), name << ": " << found);
   }
 }

@@ -138,7 +138,8 @@ inline Value values_from_file(S& s) {
   const char* const names[] = {"values.json", "values.yaml"};
   const std::string path = s.file(s.random.pick(names));
   s.scratch->write({{path, boost::json::serialize(to_boost_json(s.values))}});
-  return s.one_in(2) ? load_value(path).as<Value>() : load_layers({path, path}).as<Value>();
+  const LoadedValue file = s.one_in(2) ? load_value(path) : load_layers({path, path});
+  return file.as<Value>({.ignore_unknown_keys = s.one_in(2)});
 }
 
 // clang-format off
@@ -234,6 +235,10 @@ inline constexpr Operation table[] = {
            references(s.document, s.address(), s.address()));
    }},
   {"diff", [](S& s) { print(diff(s.earlier, s.document, s.compare_options())); }},
+  {"diff of schemas", [](S& s) {
+     print(diff(s.schemas, sample_schemas(), {.used_by = &s.document}),
+           diff(sample_schemas(), s.schemas, {.used_by = &s.document}));
+   }},
   {"equal", [](S& s) {
      print(s.earlier == s.document, equal(s.earlier, s.document, s.compare_options()));
    }},

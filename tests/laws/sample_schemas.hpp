@@ -126,4 +126,14 @@ class SampleSchemas {
   Json providers_{};
 };
 
+/// Returns the schemas for all of `sample_modules`.
+inline const tfpp::Schemas& sample_schemas() {
+  static const tfpp::Schemas all = [] {
+    SampleSchemas derived;
+    for (const auto& [name, module] : sample_modules()) derived.add(module);
+    return derived.schemas();
+  }();
+  return all;
+}
+
 }  // namespace tfpp_test

@@ -64,7 +64,8 @@ class StringTemplatePrinter {
     std::string sequence{};
   };
 
-  /// A constant has its text even if it fails where it stands, as a string for `for_each` does.
+  /// Returns the text of a constant. Unlike `string_of`, this also works for a constant that is
+  /// marked as an error, such as the string in `for_each = "80"`.
   static std::optional<std::string> literal_of(const Term& term) {
     if (term.form != TermForm::constant) return std::nullopt;
     return string_of(constant_term(term.value));
