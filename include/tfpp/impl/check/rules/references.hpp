@@ -59,17 +59,26 @@ class ReferenceCheck : public RuleCheck {
     const bool is_depends_on = expression.argument_role() == grammar::Role::dependencies;
     const bool is_requirement = expression.reading() == grammar::Reading::provider_requirement &&
                                 module_.has(grammar::provider_requirement_expressions_since);
-    if (!is_live(expression.reading()) && !is_depends_on && !is_requirement) return;
+    // If the target is Terraform, `AddressCheck` and `ImportCheck` have stricter rules.
+    const bool is_import_address = expression.block().row() == grammar::import_block &&
+                                   expression.is_argument_of_top("to") &&
+                                   (!module_.target() || module_.is_for_opentofu());
+    if (!is_live(expression.reading()) && !is_depends_on && !is_requirement && !is_import_address)
+      return;
     const bool is_destroying = is_run_on_destroy(expression);
     TypeArguments types(expression.tree);
-    for_each_reference(expression.tree, expression.position.local_names,
-                       [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
-                         const Steps steps(node);
-                         if (EncryptionCheck::is_key_provider(expression, steps[0])) return;
-                         if (is_destroying && !may_be_read_on_destroy(steps))
-                           return report_destroy(expression, steps);
-                         if (!types.contain(node)) check_reference(expression, steps);
-                       });
+    for_each_reference(
+        expression.tree, expression.position.local_names,
+        [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
+          // Only the references in the indexes of an address are evaluated.
+          if (is_import_address && node.begin_offset() == expression.tree.root().begin_offset())
+            return;
+          const Steps steps(node);
+          if (EncryptionCheck::is_key_provider(expression, steps[0])) return;
+          if (is_destroying && !may_be_read_on_destroy(steps))
+            return report_destroy(expression, steps);
+          if (!types.contain(node)) check_reference(expression, steps);
+        });
   }
 
   /// Applies the checks that Terraform runs even on an overridden expression.
