@@ -11,6 +11,32 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
+/// Returns whether two values with the same `content_key` also have their lists in the same places.
+inline bool have_same_shape(ValueRef a, ValueRef b) noexcept {
+  if (a.is_list() != b.is_list() || a.parts().size() != b.parts().size()) return false;
+  auto other = b.elements().begin();
+  for (const ValueRef element : a.elements()) {
+    if (!have_same_shape(element, *other)) return false;
+    ++other;
+  }
+  for (const auto [key, member] : a.members()) {
+    for (const MemberRef candidate : b.members()) {
+      if (unmarked_text(candidate.key) == unmarked_text(key) &&
+          !have_same_shape(member, candidate.value))
+        return false;
+    }
+  }
+  return true;
+}
+
+inline bool have_same_settings(Items a, Items b) {
+  for (const ArgumentRef argument : a.arguments()) {
+    const ValueRef other = b.value(argument.name());
+    if (other && !have_same_shape(argument.value(), other)) return false;
+  }
+  return content_key(a) == content_key(b);
+}
+
 /// Returns whether `item` is a `provider_meta` block that equals one in `document`.
 inline bool repeats_provider_meta(const Document& document, ItemRef item) {
   const BlockRef added = item.as_block();
@@ -19,7 +45,7 @@ inline bool repeats_provider_meta(const Document& document, ItemRef item) {
   if (entry == BlockTree::none) return false;
   for (const BlockRef present : block_of(document, entry).items().blocks()) {
     if (present.row() == added.row() && present.label(0) == added.label(0))
-      return content_key(present.items()) == content_key(added.items());
+      return have_same_settings(present.items(), added.items());
   }
   return false;
 }
