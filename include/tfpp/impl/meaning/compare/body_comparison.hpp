@@ -177,8 +177,10 @@ class BodyComparison : public ValueComparison<Listener> {
 
   bool arguments(const BodyPart& a, const BodyPart& b, const grammar::BlockType& row) {
     const std::size_t mark = this->listener().enter(a.name);
+    if constexpr (Listener::listens) this->listener().set_in_data(a.is_data || b.is_data);
     const bool same =
         this->values(a.at.as_value(), b.at.as_value(), a.reading, a.is_ordered_in(row));
+    if constexpr (Listener::listens) this->listener().set_in_data(false);
     this->listener().leave(mark);
     return same;
   }

@@ -43,6 +43,10 @@ class ChangeListener {
   /// Sets the address of the changes that follow.
   void begin(std::string_view address);
 
+  /// Says whether the following changes are inside a value in which `"//"` is an ordinary key.
+  void set_in_data(bool is_in_data) noexcept { is_in_data_ = is_in_data; }
+  [[nodiscard]] bool is_in_data() const noexcept { return is_in_data_; }
+
   std::size_t enter(std::string_view name);
   std::size_t enter_key(ValueRef key);
   std::size_t enter_index(std::size_t index);
@@ -87,6 +91,7 @@ class ChangeListener {
 
   std::string address_{};
   NodeRef sibling_{};
+  bool is_in_data_ = false;
   std::string path_{};
   /// The first name in `path_`, and the length of its spelling there.
   std::string first_name_{};

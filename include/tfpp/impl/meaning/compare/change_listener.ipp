@@ -69,7 +69,7 @@ TFPP_INLINE void ChangeListener::begin(std::string_view address) {
 
 TFPP_INLINE std::size_t ChangeListener::enter(std::string_view name) {
   const std::size_t mark = path_.size();
-  if (name == comment_property) {
+  if (name == comment_property && !is_in_data_) {
     if (mark != 0) path_ += '.';
     path_ += name;
   } else {

@@ -80,12 +80,21 @@ class ReportWriter final : public ChangeListener {
     }
     ReportedValue old_value = value_of(before, old_nodes_);
     ReportedValue new_value = value_of(after, new_nodes_);
+    if (is_in_data()) {
+      mark_as_data(old_value);
+      mark_as_data(new_value);
+    }
     if (is_in_rename_ && change.kind == ChangeKind::changed && old_value.hash == new_value.hash)
       return;
     SecretCopies::hide(old_value, new_value);
     const std::size_t from = sibling() ? sections_.below(change.address).size() : 0;
     sections_.add_value(change, old_value, new_value, reads_sets(any.reading));
     name_sibling(change, from);
+  }
+
+  static void mark_as_data(ReportedValue& value) noexcept {
+    value.is_data = true;
+    for (ReportedValue& part : value.parts) mark_as_data(part);
   }
 
   static bool is_block(const Fragment* fragment) noexcept {

@@ -208,7 +208,7 @@ class ValueChanges {
   }
 
   static Place member_of(const Place& place, const ReportedValue& member) {
-    if (member.key != R"("//")") return step_into(place, member.step);
+    if (member.is_data || member.key != R"("//")") return step_into(place, member.step);
     return {place.indentation, joined({"comment", place.path.empty() ? "" : " on ", place.path}),
             place.is_inside};
   }
