@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/impl/document/model/unlisted_blocks.hpp>
-#include <tfpp/impl/language/grammar/object_settings.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/meaning/compare/alike_siblings.hpp>
 #include <tfpp/impl/meaning/compare/body_parts.hpp>
@@ -134,9 +133,7 @@ class BodyComparison : public ValueComparison<Listener> {
   /// Returns whether native syntax has `argument` where a program has given a backend `block`.
   static bool is_written_form_of(const Parts& argument, const Parts& block) noexcept {
     return argument.is_value() && argument.first->is_data && !block.empty() &&
-           is_object_setting(argument.first->reading, argument.first->name) &&
-           block.first->kind == Kind::block &&
-           block.first->at.as_block().origin() != Origin::loaded;
+           block.first->is_written_as_argument;
   }
 
   /// Returns whether `argument` differs from `blocks` only in being an argument.

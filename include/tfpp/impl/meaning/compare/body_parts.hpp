@@ -31,6 +31,8 @@ struct BodyPart {
   NodeRef at{};
   /// Whether native syntax or a schema says that the value does not represent blocks.
   bool is_data = false;
+  /// Whether native syntax has an argument for this block of a backend.
+  bool is_written_as_argument = false;
 
   [[nodiscard]] bool generates() const noexcept { return kind >= Kind::generator; }
   /// Returns whether `row` says that the order of this list matters although it is read as a set.
@@ -48,7 +50,7 @@ class BodyParts {
   /// Adds items that belong to a body of the given row.
   void add_item(ItemRef item, const grammar::BlockType& row);
   void add_items(Items items, const grammar::BlockType& row);
-  void add_block(BlockRef block) { add_items(block.items(), block.row()); }
+  void add_block(BlockRef block);
 
   /// Adds the members of a value that represents a body of the given row.
   void add_value(ValueRef value, const grammar::BlockType& row);

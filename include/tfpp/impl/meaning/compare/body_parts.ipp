@@ -6,6 +6,7 @@
 #include <tfpp/impl/document/model/argument_comments.hpp>
 #include <tfpp/impl/document/model/body_store.hpp>
 #include <tfpp/impl/document/model/placement.hpp>
+#include <tfpp/impl/document/write/backend_arguments.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/meaning/compare/body_parts.hpp>
 
@@ -41,6 +42,15 @@ TFPP_INLINE void BodyParts::add_item(ItemRef item, const grammar::BlockType& row
 
 TFPP_INLINE void BodyParts::add_items(Items items, const grammar::BlockType& row) {
   for (const ItemRef item : items) add_item(item, row);
+}
+
+TFPP_INLINE void BodyParts::add_block(BlockRef block) {
+  const bool is_backend = block.row().rest == grammar::Reading::backend_argument;
+  for (const ItemRef item : block.items()) {
+    add_item(item, block.row());
+    if (is_backend && is_argument_of_backend(block, item.as_block()))
+      parts_.back().is_written_as_argument = true;
+  }
 }
 
 TFPP_INLINE void BodyParts::add_value(ValueRef value, const grammar::BlockType& row) {
