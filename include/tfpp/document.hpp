@@ -52,6 +52,11 @@ struct Source {
   /// The local values that an edit has erased or moved by itself, each followed by a space. The
   /// program may still ask for the same; see data_source_locals.hpp.
   std::string released_locals{};
+  /// Returns a copy of the document in which `schemas` have corrected the program's edits; see
+  /// `NativeSpelling`. Null without schemas.
+  Document (*corrected)(const Document&) = nullptr;
+  /// Whether loading leaves the key in `{ 443 = "https" }` an expression, as a stored digest needs.
+  bool keeps_number_keys = false;
 };
 
 struct DocumentAccess;

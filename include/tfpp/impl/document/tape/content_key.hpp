@@ -28,9 +28,23 @@ inline std::string_view marked_name(ValueRef key) noexcept {
   return text::is_identifier(name) || name == comment_property ? name : std::string_view();
 }
 
-/// Returns the text of a key, without the mark that it may have in JSON.
+/// Returns the string that a key stands for, if that key is the expression `${"a"}` or a whole
+/// number such as `${80}`. Otherwise returns nothing.
+inline std::string_view constant_key(ValueRef key) noexcept {
+  if (const std::string_view name = marked_name(key); !name.empty() || !key.is_expression())
+    return name;
+  std::string_view digits = key.text();
+  if (key.is_template()) {
+    if (!digits.starts_with("${") || !digits.ends_with('}')) return {};
+    digits = digits.substr(2, digits.size() - 3);
+  }
+  const bool is_whole = digits.find_first_not_of("0123456789") == std::string_view::npos;
+  return is_whole && (digits.size() == 1 || !digits.starts_with('0')) ? digits : std::string_view();
+}
+
+/// Returns the text of a key, or its `constant_key` if it has one.
 inline std::string_view unmarked_text(ValueRef key) noexcept {
-  const std::string_view name = marked_name(key);
+  const std::string_view name = constant_key(key);
   return name.empty() ? key.text() : name;
 }
 

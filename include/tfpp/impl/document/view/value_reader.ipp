@@ -186,7 +186,7 @@ TFPP_INLINE ValueReader ValueReader::operator[](std::size_t index) const noexcep
 TFPP_INLINE ValueReader ValueReader::operator[](std::string_view name) const noexcept {
   if (!node_) return {{}, place_};
   for (const auto [key, value] : node_.members()) {
-    if (key.is_text() ? key.text() == name : !name.empty() && detail::marked_name(key) == name)
+    if (key.is_text() ? key.text() == name : !name.empty() && detail::constant_key(key) == name)
       return {value, place_};
   }
   return {{}, place_};

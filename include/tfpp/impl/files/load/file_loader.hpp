@@ -30,9 +30,13 @@ class FileLoader {
  public:
   FileLoader(Source source, FileKind kind, bool is_override)
       : source_(std::move(source)),
-        context_{file_row(kind).row, source_.target,
-                 is_override,        is_native() ? nullptr : schemas_of(source_),
-                 source_.syntax,     lasting_name(source_.name)},
+        context_{file_row(kind).row,
+                 source_.target,
+                 is_override,
+                 is_native() ? nullptr : schemas_of(source_),
+                 source_.syntax,
+                 lasting_name(source_.name),
+                 source_.keeps_number_keys},
         document_(DocumentAccess::make(kind)) {}
 
   /// Returns as much of the document as could be read, and adds any problems to `diagnostics`.

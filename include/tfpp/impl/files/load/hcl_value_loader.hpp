@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/expr/compare.hpp>
 #include <tfpp/impl/base/compiler.hpp>
+#include <tfpp/impl/base/string_arena.hpp>
 #include <tfpp/impl/document/write/hcl_strings.hpp>
 #include <tfpp/impl/files/load/hcl_constants.hpp>
 #include <tfpp/impl/files/load/hcl_places.hpp>
@@ -14,6 +16,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -156,20 +159,36 @@ class HclValueLoader {
   /// an expression.
   bool repeats_key(const SyntaxNode& object) {
     keys_.clear();
-    for (SyntaxNode::Iterator child = object.begin(); child != object.end(); ++ ++child)
-      keys_.push_back((*child).kind() <= SyntaxKind::text
-                          ? (*child).text()
-                          : argument_->extent(*child).inner.in(text_));
+    StringArena numbers;
+    for (SyntaxNode::Iterator child = object.begin(); child != object.end(); ++ ++child) {
+      const SyntaxNode key = *child;
+      if (const std::string name = number_key(key); !name.empty()) {
+        keys_.push_back(numbers.keep(name));
+      } else {
+        keys_.push_back(key.kind() <= SyntaxKind::text ? key.text()
+                                                       : argument_->extent(key).inner.in(text_));
+      }
+    }
     sort(keys_, [](std::string_view a, std::string_view b) {
       return a.size() != b.size() ? a.size() < b.size() : a < b;
     });
     return std::adjacent_find(keys_.begin(), keys_.end()) != keys_.end();
   }
 
+  /// Returns the string that Terraform makes of a number as a key, or nothing for any other key.
+  [[nodiscard]] std::string number_key(const SyntaxNode& key) const {
+    if (key.kind() != SyntaxKind::number || state_.context().keeps_number_keys) return {};
+    return number_as_string(json_number(key.text()));
+  }
+
   /// Appends a string, number, bool or null. Returns false for anything else.
   bool append_literal(const SyntaxNode& node, bool is_key) {
     const SyntaxKind kind = node.kind();
-    if (is_key && kind != SyntaxKind::text) return false;
+    if (is_key && kind != SyntaxKind::text) {
+      const std::string name = number_key(node);
+      if (!name.empty()) nodes_.string(name);
+      return !name.empty();
+    }
     if (kind == SyntaxKind::text) {
       nodes_.string(node.text());
     } else if (kind == SyntaxKind::number) {

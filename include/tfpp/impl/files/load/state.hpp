@@ -28,6 +28,8 @@ struct LoadContext {
   Syntax syntax = Syntax::json;
   /// The `lasting_name` of the file, or null.
   const char* file_name = nullptr;
+  /// See `Source::keeps_number_keys`.
+  bool keeps_number_keys = false;
 
   /// Returns whether the target has a feature. Without a target, every feature is available.
   [[nodiscard]] bool has(grammar::Since since) const noexcept {

@@ -18,6 +18,7 @@
 #include <cstring>
 #include <string>
 #include <string_view>
+#include <utility>
 
 /// Decides which spellings of a value Terraform treats as the same.
 namespace tfpp {
@@ -44,7 +45,8 @@ struct KeyedMember {
 /// when Terraform treats them as the same. The bytes never appear in any output.
 ///
 /// This is a template so that it is compiled only where something is compared.
-template <class Tree = SyntaxTree>
+/// @tparam ConvertsNumberKeys whether the key `80` has the form of the key `"80"`
+template <class Tree = SyntaxTree, bool ConvertsNumberKeys = true>
 class CanonicalForm {
  public:
   using Reading = grammar::Reading;
@@ -322,6 +324,12 @@ class CanonicalForm {
     });
   }
 
+  /// Returns the string that Terraform makes of a number as a key, or nothing for any other key.
+  static std::string number_key(const SyntaxNode& key) {
+    if (!ConvertsNumberKeys || key.kind() != SyntaxKind::number) return {};
+    return number_as_string(key.text());
+  }
+
   static void append_object_tree(std::string& out, const SyntaxNode& object) {
     struct Member {
       std::string_view name;
@@ -332,6 +340,7 @@ class CanonicalForm {
     for (SyntaxNode::Iterator child = object.begin(); child != object.end(); ++child) {
       std::string form(1, '\xff');
       append_tree(form, *child);
+      if (std::string number = number_key(*child); !number.empty()) form = std::move(number);
       const std::string_view name =
           (*child).kind() == SyntaxKind::text ? (*child).text() : strings.keep(form);
       members.push_back({name, ++child});
@@ -378,6 +387,12 @@ class CanonicalForm {
       append_parsed(form, text, Lexer::Start::expression);
     } else {
       append_expression(form, key);
+    }
+    if (!native && form[1] == '+') {
+      const ParsedSyntax parsed =
+          key.is_text() || key.is_template() ? parse_template(text) : parse_expression(text);
+      if (const std::string name = number_key(parsed.tree().root()); !name.empty())
+        return strings.keep(name);
     }
     constexpr std::size_t text_start = 2 + sizeof(std::uint32_t);
     const std::string_view kept = strings.keep(form);

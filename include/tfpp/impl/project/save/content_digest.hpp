@@ -9,6 +9,7 @@
 
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -20,17 +21,29 @@ class ContentDigest {
   /// Returns an empty string if the file could not be loaded in full.
   static std::string of(const Loaded& file) {
     if (!DocumentAccess::loss(*file).empty()) return {};
-    ContentDigest digest;
-    digest.add(file ? "valid" : "invalid");
-    BodyParts top(/*with_comments=*/true);
-    top.add_items(file->header().items(), grammar::unplaced_body);
-    top.add_items(file->tape().items(), grammar::unplaced_body);
-    digest.add_body(top);
+    ContentDigest digest(*file, static_cast<bool>(file));
+    if (digest.may_have_number_key_ && DocumentAccess::source(*file).syntax == Syntax::native) {
+      Source source = DocumentAccess::source(*file);
+      source.keeps_number_keys = true;
+      const Loaded again = load_source(std::move(source), file->kind(), /*is_override=*/true);
+      digest = ContentDigest(*again, static_cast<bool>(file));
+    }
     return fingerprint(digest.form_);
   }
 
  private:
-  void add(std::string_view text) { CanonicalForm<>::append_sized(form_, text); }
+  /// In the digests that manifests hold, the key `80` differs from the key `"80"`.
+  using Form = CanonicalForm<SyntaxTree, /*ConvertsNumberKeys=*/false>;
+
+  ContentDigest(const Document& file, bool is_valid) {
+    add(is_valid ? "valid" : "invalid");
+    BodyParts top(/*with_comments=*/true);
+    top.add_items(file.header().items(), grammar::unplaced_body);
+    top.add_items(file.tape().items(), grammar::unplaced_body);
+    add_body(top);
+  }
+
+  void add(std::string_view text) { Form::append_sized(form_, text); }
 
   static bool comes_before(const BodyPart& a, const BodyPart& b) {
     if (a.name != b.name) return a.name < b.name;
@@ -46,7 +59,7 @@ class ContentDigest {
     if (!body.comments().empty()) {
       for (const CommentLines::Line& line : lines_by_item(body)) {
         add(joined({"#", line.path, ":", without_outer_space(line.text)}));
-        if (line.value) CanonicalForm<>::append(form_, line.value, grammar::Reading::literal_data);
+        if (line.value) Form::append(form_, line.value, grammar::Reading::literal_data);
       }
     }
     PlainArray<BodyPart> parts = body.parts();
@@ -60,7 +73,7 @@ class ContentDigest {
         inner.add_block(block);
         add_body(inner);
       } else {
-        CanonicalForm<>::append(form_, part.at.as_value(), part.reading, /*is_ordered=*/true);
+        Form::append(form_, part.at.as_value(), part.reading, /*is_ordered=*/true);
         add_comments_in(part.at.as_value(), part.reading);
       }
     }
@@ -69,6 +82,8 @@ class ContentDigest {
 
   /// The comments inside an expression or a type are a part of its text.
   void add_comments_in(ValueRef value, grammar::Reading reading) {
+    for (const MemberRef member : value.members())
+      may_have_number_key_ |= member.key.text().find_first_of("0123456789") == 0;
     if (value.is_compound())
       for (const ValueRef part : value.parts()) add_comments_in(part, reading);
     const bool is_source =
@@ -85,6 +100,7 @@ class ContentDigest {
   }
 
   std::string form_{};
+  bool may_have_number_key_ = false;
 };
 
 }  // namespace detail
