@@ -51,10 +51,13 @@ class ModuleFilesCheck {
     Diagnostics unwritable;
     for (const ModuleFile& file : files_) {
       try {
-        texts.push_back({file.name, file.document->kind(),
-                         text_in_syntax(*file.document,
-                                        {.layout = Layout::as_loaded, .target = options_.target},
-                                        file_syntax(file.name))});
+        texts.push_back(
+            {file.name, file.document->kind(),
+             text_in_syntax(*file.document,
+                            {.layout = Layout::as_loaded,
+                             .target = options_.target,
+                             .override_file = DocumentAccess::source(*file.document).is_loaded},
+                            file_syntax(file.name))});
       } catch (const Error& error) {
         const std::string& text = DocumentAccess::source(*file.document).text;
         if (text.empty()) {

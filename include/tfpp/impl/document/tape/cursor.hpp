@@ -268,6 +268,9 @@ class ArgumentRef : public ItemRef {
   [[nodiscard]] bool has_block_syntax() const noexcept {
     return has(ArgumentFlag::may_be_blocks) && has(ArgumentFlag::is_known);
   }
+  /// Returns whether a schema or the built-in table says that this is an attribute that looks like
+  /// nested blocks. Each object in its value must then have all members.
+  [[nodiscard]] bool looks_like_blocks() const noexcept { return has(ArgumentFlag::is_known); }
   /// Returns whether a schema or native syntax says that this is an argument.
   [[nodiscard]] bool is_known() const noexcept {
     return has(ArgumentFlag::is_known | ArgumentFlag::never_blocks);
@@ -357,6 +360,10 @@ class BlockRef : public ItemRef {
     return detail::is_known(read_head(at_).where) ? Origin::built : Origin::derived;
   }
   [[nodiscard]] bool is_built() const noexcept { return origin() == Origin::built; }
+  /// Returns whether the writer rejects the block if it is incomplete.
+  [[nodiscard]] bool must_be_finished() const noexcept {
+    return origin() != Origin::derived && !has(BlockFlag::is_exempt);
+  }
   /// Returns the call that made a built block. Use it only for messages: one function gives the
   /// same location to all its blocks.
   [[nodiscard]] std::source_location where() const noexcept {

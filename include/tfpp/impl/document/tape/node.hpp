@@ -79,7 +79,8 @@ struct ArgumentFlag {
   static constexpr std::uint8_t may_be_blocks = 4;
   /// The name is followed by the `std::source_location` of the call that set the argument.
   static constexpr std::uint8_t has_location = 16;
-  /// A schema defines the name as an argument, even if Terraform also accepts blocks for it.
+  /// A schema or the built-in table defines the name as an argument for which Terraform also
+  /// accepts blocks.
   static constexpr std::uint8_t is_known = 32;
   /// A schema or native syntax says that the value is data, so it does not represent nested blocks.
   static constexpr std::uint8_t never_blocks = 64;
@@ -89,6 +90,8 @@ struct BlockFlag {
   static constexpr std::uint8_t is_loaded = 1;
   /// Notes follow the labels.
   static constexpr std::uint8_t has_notes = 4;
+  /// The block was loaded from an override file, or was incomplete when it was loaded.
+  static constexpr std::uint8_t is_exempt = 8;
   /// The block replaced another, and lacks some of its items.
   static constexpr std::uint8_t discards = 16;
   /// A schema defines the type as a nested block.

@@ -131,6 +131,9 @@ class TapeBuilder {
     add_flag(tape_.bytes_at(at), BlockFlag::is_known);
   }
 
+  /// See `BlockFlag::is_exempt`.
+  void mark_exempt(std::size_t at) noexcept { add_flag(tape_.bytes_at(at), BlockFlag::is_exempt); }
+
   void set_in_array(std::size_t at, bool is_in_array) noexcept {
     (is_in_array ? add_flag : remove_flag)(tape_.bytes_at(at), BlockFlag::in_array);
   }

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/document.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/model/argument_index.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/placement.hpp>
+#include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/document/write/variable_default.hpp>
 #include <tfpp/impl/language/diagnostic/remedies.hpp>
 
@@ -42,12 +44,11 @@ namespace detail {
        text});
 }
 
-/// Throws if a required argument or nested block is missing. Loaded blocks are skipped, because
-/// `load` has already reported their errors.
+/// Throws if a required argument or nested block is missing.
 /// @param outer The parent of `block`, or null.
 /// @param around The parent of `outer`, or null.
 inline void check_complete(BlockRef block, BlockRef outer, BlockRef around) {
-  if (!block.is_built()) return;
+  if (!block.must_be_finished()) return;
   // Terraform merges a provisioner's connection block into that of its resource.
   if (around && block.row() == grammar::connection_block &&
       outer.type() == grammar::provisioner_block.name &&
@@ -73,7 +74,7 @@ inline void check_complete(BlockRef block, BlockRef outer, BlockRef around) {
 
 /// Throws if the default of a variable cannot be converted to the variable's type.
 inline void check_default(BlockRef block) {
-  if (!block.is_built()) return;
+  if (!block.must_be_finished()) return;
   const ValueRef type = block.items().value("type");
   const ValueRef value = block.items().value("default");
   if (!type || !value) return;
@@ -84,10 +85,42 @@ inline void check_default(BlockRef block) {
         type_text});
 }
 
-/// Throws if Terraform would reject a built block as incomplete or inconsistent.
+/// Throws if Terraform would reject a block as incomplete or inconsistent.
 inline void check_finished(BlockRef block, BlockRef outer, BlockRef around) {
   if (block.row().has_required_items) check_complete(block, outer, around);
   if (block.row() == grammar::variable_block) check_default(block);
+}
+
+/// Calls `visit(block, outer, around)` for each block of `document` that `check_finished` examines.
+template <class Visit>
+void for_each_checked_block(const Document& document, const Visit& visit) {
+  const auto walk = [&](const auto& self, BlockRef block, BlockRef outer, BlockRef around) -> void {
+    if (block.row().has_required_items || block.row() == grammar::variable_block)
+      visit(block, outer, around);
+    for (const BlockRef nested : block.items().blocks()) self(self, nested, block, outer);
+  };
+  for (const BlockTree::Entry& entry : document.tree().entries())
+    walk(walk, block_of(document, entry), {}, {});
+}
+
+/// Lets the writer accept the blocks that a file has as they are. `load` or `check` reports their
+/// errors, and a program may want to save such a file after another edit.
+inline void exempt_unfinished_blocks(Document& loaded, bool is_override) {
+  Tape& tape = DocumentAccess::tape(loaded);
+  for_each_checked_block(loaded, [&](BlockRef block, BlockRef outer, BlockRef around) {
+    try {
+      if (!is_override) return check_finished(block, outer, around);
+    } catch (const Error&) {  // NOLINT(bugprone-empty-catch): the block is exempted below
+    }
+    TapeBuilder(tape).mark_exempt(tape.offset_of(block));
+  });
+}
+
+/// Does `check_finished` for the loaded blocks, where a rewriter copies their text instead.
+inline void check_loaded_blocks(const Document& document) {
+  for_each_checked_block(document, [](BlockRef block, BlockRef outer, BlockRef around) {
+    if (!block.is_built()) check_finished(block, outer, around);
+  });
 }
 
 }  // namespace detail

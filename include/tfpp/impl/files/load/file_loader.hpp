@@ -3,6 +3,7 @@
 
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/impl/base/utf8.hpp>
+#include <tfpp/impl/document/write/block_check.hpp>
 #include <tfpp/impl/files/json/handler.hpp>
 #include <tfpp/impl/files/json/repair.hpp>
 #include <tfpp/impl/files/load/finding_locator.hpp>
@@ -82,6 +83,7 @@ class FileLoader {
     if (error_ || !findings_.empty()) report(diagnostics);
     DocumentAccess::source(document_).loss = has_dropped_text_ ? loss_text(diagnostics) : "";
     if (needs_reading_) JsonReading::apply(document_);
+    exempt_unfinished_blocks(document_, context_.is_override);
     return std::move(document_);
   }
 

@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/load_record.hpp>
+#include <tfpp/impl/document/write/block_check.hpp>
 #include <tfpp/impl/document/write/stray_marks.hpp>
 #include <tfpp/impl/files/json/source_text.hpp>
 #include <tfpp/impl/files/load/summaries.hpp>
@@ -11,6 +12,7 @@
 #include <tfpp/impl/files/rewrite/original_blank_lines.hpp>
 #include <tfpp/impl/language/hcl/respelling.hpp>
 #include <tfpp/rewrite.hpp>
+#include <tfpp/save.hpp>
 
 #include <string>
 #include <string_view>
@@ -79,6 +81,8 @@ TFPP_INLINE Formatted format_hcl(std::string_view text, const std::string& name)
 TFPP_INLINE std::string rewrite(std::string_view text, const Document& document,
                                 const LoadOptions& options) {
   detail::check_unmarked(document);
+  if (!options.override_file.value_or(detail::is_override_name(options.name)))
+    detail::check_loaded_blocks(document);
   const detail::Source source{.name = options.name,
                               .text = std::string(text),
                               .target = options.target,
@@ -94,6 +98,7 @@ TFPP_INLINE void detail::RewriteHeader::write(Output& out, const Document& docum
   const Source& source = DocumentAccess::source(document);
   if (!source.is_loaded) return write_with_original_blank_lines(out, document, options);
   if (LoadRecord::if_unchanged(document) != nullptr) return out.append(source.text);
+  if (!options.override_file) check_loaded_blocks(document);
   rewrite_source(source, document, options, /*is_loaded=*/true, out);
 }
 

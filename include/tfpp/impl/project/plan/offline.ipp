@@ -31,7 +31,9 @@ namespace detail {
 TFPP_INLINE LoadedDirectory as_module(const Document& document, const std::optional<Target>& target,
                                       std::string directory) {
   const Source& source = DocumentAccess::source(document);
-  const WriteOptions write{.target = target ? target : source.target};
+  // The plan reports what is missing in a loaded block, with its line.
+  const WriteOptions write{.target = target ? target : source.target,
+                           .override_file = source.is_loaded};
   const std::string name = joined({"main", file_suffix(document.kind(), source.syntax)});
   return load_module(std::move(directory),
                      {{name, document.kind(), text_in_syntax(document, write, source.syntax)}},
