@@ -287,6 +287,8 @@ class FluentBody : public detail::BodyStore {
   /// nothing if there is neither. The name may be any key of a loaded file, such as "@scope".
   ///
   ///     .set("a", 1).set("b", 2).erase("a")  // "b": 2
+  ///
+  /// @throws Error if `name` is a path to something, such as `tags.Name`; use `set_in` for that.
   Derived& erase(const detail::SoughtName& name) TFPP_LIFETIMEBOUND {
     BodyStore::erase_items(name.view());
     return self();

@@ -121,7 +121,7 @@ BOOST_AUTO_TEST_CASE(a_path_names_an_item_whose_setter_takes_a_plain_value) {
 BOOST_AUTO_TEST_CASE(a_wrong_path_or_text_changes_nothing) {
   Resource block = with_readers().block("disk", {{"size", 1}});
   const std::string before = json(block);
-  for (const char* path : {"readers[2]", "reader", "disk", "disk.sise", ""})
+  for (const char* path : {"readers[2]", "reader", "disk[1]", "disk.sise", ""})
     BOOST_CHECK_THROW(block.comment_after(path, "x"), Error);
   BOOST_CHECK_THROW(block.comment_above("\xff", "readers"), Error);
   BOOST_CHECK_THROW(block.comment_here("\xff"), Error);

@@ -27,16 +27,20 @@ std::optional<std::string> set_inside(BodyStore& body, std::string_view path,
 ///
 /// The path may lead through nested blocks, and may be any that `for_each_value` reports. A block
 /// needs no index if it is the only one of its type, whether it was built or loaded. If the path
-/// ends with the index of a block, an object replaces that block and an empty optional removes it.
+/// ends at a block, an object replaces that block and an empty optional removes it.
+///
+/// Only a schema says whether a missing name is a block, so the call creates an object for it. To
+/// get a block in native syntax, load or write the document with schemas.
 ///
 ///     r.set_in("tags.Name", "web");      // "tags": {"Name": "web"}
 ///     r.set_in("tags[\"a.b\"]", 1);      // "tags": {"Name": "web", "a.b": 1}
 ///     r.set_in("rule[0].ports", List{80});
 ///     settings.set_in("backend.s3.key", "prod");
 ///
-/// @throws Error if the path is malformed, or leads through an expression, a missing block or a
-///   missing list element. Also if a digit after a dot could be an index, as in `rules.0.id`, or
-///   if the path `tags.a.b` would add the member `a` next to an existing key `a.b`.
+/// @throws Error if the path is malformed, leads through an expression or a missing list element,
+///   or names several blocks without an index. Also if a digit after a dot could be an index, as in
+///   `rules.0.id`, or if the path `tags.a.b` would add the member `a` next to an existing key
+///   `a.b`.
 template <class Derived>
 template <detail::Included>
 Derived& FluentBody<Derived>::set_in(std::string_view path, const ValueView& value) {

@@ -122,7 +122,9 @@ class BlockView : public detail::bases::BlockViewBase {
   /// Returns the nested blocks of one type in order.
   ///
   /// In a body defined by a provider or backend, an argument of that name also counts if its value
-  /// is an object or a list of objects. Each object is then viewed as a block.
+  /// is an object or a list of objects. Each object is then viewed as a block. An argument from
+  /// native syntax, or one that a schema defines, counts only if it is an attribute that looks like
+  /// nested blocks, such as `ingress`.
   ///
   ///     for (const BlockView& disk : web.blocks("ebs_block_device")) std::cout << disk.get("iops");
   [[nodiscard]] std::vector<BlockView> blocks(std::string_view type) const;
@@ -187,11 +189,13 @@ class BlockView : public detail::bases::BlockViewBase {
   /// Like `for_each_key`, but passes the text of each key.
   template <class F>
   void for_each_member(const F& f) const {
-    for_each_key([&](detail::ValueRef key, detail::ValueRef value) { f(key.text(), value); });
+    for_each_key([&](detail::ValueRef key, detail::ValueRef value) { f(name_of_key(key), value); });
   }
 
-  void append_bodies(std::vector<BlockView>& out, std::string_view name,
-                     detail::ValueRef value) const;
+  /// Returns the name in a key, which JSON may spell as a template; see `detail::node_to_mark`.
+  static std::string_view name_of_key(detail::ValueRef key) noexcept;
+  /// Returns the copy of `name` that the body holds, which lives as long as the view.
+  [[nodiscard]] std::string_view stored_name(std::string_view name) const;
 
   /// Views `value` as a nested block. Throws `Error` if it cannot be one.
   [[nodiscard]] BlockView as_body(detail::ValueRef value, std::string_view name) const;

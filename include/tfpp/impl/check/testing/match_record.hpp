@@ -60,6 +60,7 @@ class MatchRecord {
   [[nodiscard]] MatchRecord attempt() const {
     MatchRecord out(*reading_, path_);
     out.allows_more = allows_more;
+    out.is_exact = is_exact;
     out.is_forbidden = is_forbidden;
     out.keeps_parts = keeps_parts;
     return out;
@@ -165,6 +166,8 @@ class MatchRecord {
 
   /// Whether objects may have extra members.
   bool allows_more = false;  // NOLINT(misc-non-private-member-variables-in-classes)
+  /// Whether `exactly` forbids them, so that they are no oversight.
+  bool is_exact = false;  // NOLINT(misc-non-private-member-variables-in-classes)
   /// Whether a match here counts against the guard, as in `none`.
   bool is_forbidden = false;  // NOLINT(misc-non-private-member-variables-in-classes)
   /// Whether a message will show what has matched.

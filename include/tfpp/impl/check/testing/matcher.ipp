@@ -17,8 +17,11 @@ namespace detail {
 inline bool differs_as_list_and_element(const testing::Matcher& matcher, const TestedValue& place,
                                         const MatchRecord& record) {
   if (place.form() != Found::list) return matcher.rule()->differs_from_list_of(place, record);
+  // Braces for a nested block may be meant for only some of its members.
+  MatchRecord lenient = record.attempt();
+  lenient.allows_more = record.allows_more || (place.is_provider_block() && !record.is_exact);
   const auto differs = [&](const TestedValue& one) {
-    return attempted(matcher, one, record).differs();
+    return attempted(matcher, one, lenient).differs();
   };
   return place.doubt().empty() && std::ranges::all_of(place.elements(), differs);
 }

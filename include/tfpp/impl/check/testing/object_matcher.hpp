@@ -140,6 +140,8 @@ class ObjectRule final : public MatcherRule {
         // The braces may be meant for any one of several blocks, and for only some members.
         if (place.is_repeatable())
           return record.doubt(Wording::nothing(), found, "use contains and superset");
+        if (place.is_provider_block() && !record.is_exact)
+          return record.doubt(Wording::nothing(), found, "use superset");
         record.fail(Wording::nothing(), found.wording());
       });
     }
@@ -160,6 +162,7 @@ class ScopeRule final : public MatcherRule {
   void match(const TestedValue& place, MatchRecord& record) const override {
     MatchRecord inner = record.attempt();
     inner.allows_more = allows_more_;
+    inner.is_exact = !allows_more_;
     matcher_.match(place, inner);
     // This description also says whether there may be more members.
     if (place.form() == Found::unset && wanted() == Wanted::object && inner.differs())

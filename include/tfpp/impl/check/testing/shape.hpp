@@ -4,6 +4,7 @@
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/check/testing/outcomes.hpp>
+#include <tfpp/impl/document/model/path_step.hpp>
 #include <tfpp/impl/document/view/path.hpp>
 #include <tfpp/schema/item.hpp>
 
@@ -67,20 +68,18 @@ struct Shape {
   [[nodiscard]] Shape member(std::string_view name) const {
     Shape out{{}, {}, nullptr, is_in_plan, allows_more, false, path, problem, fitting};
     append_step(out.path, name);
-    if (problem || (row != nullptr && grammar::find_argument(*row, name) != nullptr)) return out;
-    if (const grammar::BlockType* block =
-            row == nullptr ? nullptr : grammar::find_block(*row, name)) {
-      if (block->labels.empty()) out.row = block;
-      return out;
-    }
+    if (problem) return out;
+    const StepMeaning step = row == nullptr ? StepMeaning() : resolve_step(*row, name);
+    if (step.own_argument == nullptr && step.own_block != nullptr && step.own_block->labels.empty())
+      out.row = step.own_block;
+    if (!step.is_unlisted()) return out;
     const SchemaType body = body_of(type);
     if (path == grammar::provisioner_block.name && !is_in_plan && lacks_hyphen(std::string(name))) {
       out.problem.cause = joined({"there is no provisioner ", name, "; write it with a hyphen"});
     } else if (path == grammar::provisioner_block.name && !is_in_plan) {
       out.row = &grammar::provisioner_block_of(name);
     } else if (is_in_plan && row == nullptr && path.empty() && !body[name] &&
-               (grammar::find_argument(grammar::resource_block, name) != nullptr ||
-                grammar::find_block(grammar::resource_block, name) != nullptr)) {
+               !resolve_step(grammar::resource_block, name).is_unlisted()) {
       out.problem.cause = joined({"no plan has ", name, "; test the document"});
     } else if (body.kind() == Kind::map) {
       out.type = body.element();

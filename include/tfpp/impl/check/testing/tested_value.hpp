@@ -144,6 +144,8 @@ class TestedValue {
   [[nodiscard]] bool has_known_order() const;
   /// Returns true for a list of blocks that may have several, even if it has only one.
   [[nodiscard]] bool is_repeatable() const noexcept;
+  /// Returns true if the path ends with a name that is known to be a provider's nested block.
+  [[nodiscard]] bool is_provider_block() const noexcept;
 
   /// Returns true if messages must not show the value, nor its keys.
   [[nodiscard]] bool is_sensitive() const noexcept { return is_sensitive_; }
@@ -202,6 +204,7 @@ class TestedValue {
 
   /// Returns the object node, unwrapping a one-element list that may be a block. Can be null.
   [[nodiscard]] ValueRef object() const noexcept;
+  [[nodiscard]] bool is_computed(ValueRef key) const;
   [[nodiscard]] TestedValue in_object(std::string_view name) const;
   [[nodiscard]] TestedValue in_body(const BlockView& body, std::string_view name) const;
   [[nodiscard]] TestedValue with_label(std::string_view label) const;
@@ -228,6 +231,8 @@ class TestedValue {
 
   bool is_ordered_ = false;
   bool may_be_blocks_ = false;
+  /// Whether the value is a list that the built-in table knows to stand for nested blocks.
+  bool is_list_of_blocks_ = false;
   bool is_element_ = false;
   bool follows_generator_ = false;
   bool counts_as_unset_ = false;

@@ -10,7 +10,8 @@
 #include <tfpp/impl/check/testing/shape.hpp>
 #include <tfpp/impl/check/testing/tested_secrets.hpp>
 #include <tfpp/impl/check/testing/tested_value.hpp>
-#include <tfpp/impl/document/model/unlisted_blocks.hpp>
+#include <tfpp/impl/document/model/path_step.hpp>
+#include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/impl/language/grammar/default_switches.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
@@ -289,6 +290,11 @@ TFPP_INLINE bool TestedValue::is_repeatable() const noexcept {
   return !is_element_ && is_argument_ && (!value_ || value_.is_list());
 }
 
+TFPP_INLINE bool TestedValue::is_provider_block() const noexcept {
+  if (item_) return item_.is_block() || item_.is_attribute_as_blocks();
+  return is_argument_ && !is_element_ && (is_list_of_blocks_ || !blocks_.empty());
+}
+
 // The parts of a place.
 
 TFPP_INLINE TestedValue TestedValue::at(const PathStep& step) const {
@@ -376,26 +382,26 @@ TFPP_INLINE TestedValue TestedValue::with_label(std::string_view label) const {
   return out;
 }
 
+TFPP_INLINE bool TestedValue::is_computed(ValueRef key) const {
+  return constant_key(key).empty() && ValueReader(key, {.reading = reading_}).is_expr();
+}
+
 TFPP_INLINE TestedValue TestedValue::in_object(std::string_view name) const {
   const bool is_body = may_be_blocks_ && !is_in_plan();
   TestedValue out = named_part(name);
   ValueRef found;
-  ValueRef generator;
   bool has_computed_key = false;
   for (const auto [key, value] : object().members()) {
-    if (ValueReader(key, {.reading = reading_}).is_expr()) {
+    if (is_computed(key)) {
       has_computed_key = true;
       // Of two equal keys in native syntax, the last wins. In a JSON file, they are an error.
       if (found && !key.is_template() &&
           (module_ == nullptr ||
            DocumentAccess::source(*module_->document).syntax == Syntax::native))
         return unknown("a member that a later computed key may replace");
-    } else if (key.text() == name && !(is_body && name == comment_property)) {
+    } else if (unmarked_text(key) == name && !(is_body && key.text() == comment_property)) {
       if (found) return unknown(joined({"several members named ", name}));
       found = value;
-    } else if (is_body && key.text() == grammar::dynamic_block.name && value.is_compound()) {
-      for (const ValueRef generators : value.elements_or_self())
-        if (!generator && generators.is_object()) generator = generators.member(name);
     }
   }
   if (found) {
@@ -410,30 +416,28 @@ TFPP_INLINE TestedValue TestedValue::in_object(std::string_view name) const {
                        (found || marks_->lacks_schema) &&
                        name.ends_with(grammar::write_only_suffix);
   if (out.is_write_only_) out.doubt_ = "it is write-only, so no plan has it; test the document";
-  if (generator) out.open(generator);
+  if (!is_body) return out;
+  const StepMeaning step = resolve_step(grammar::provider_nested_block, name, {}, object());
+  if (step.generator) out.open(step.generator);
   return out;
 }
 
 TFPP_INLINE TestedValue TestedValue::in_body(const BlockView& body, std::string_view name) const {
-  const grammar::Argument* const listed = grammar::find_argument(body.row(), name);
-  const bool is_free = listed == nullptr && grammar::find_block(body.row(), name) == nullptr;
+  const StepMeaning step = resolve_step(body.row(), name, body.items());
+  const bool is_free = step.is_unlisted();
   TestedValue out = is_free ? named_part(name) : part({});
   out.is_argument_ = is_free && body.row().content == grammar::Content::provider_schema;
   std::vector<BlockView> nested;
-  std::vector<BlockView> generators;
-  for (const BlockView& block : body.blocks()) {
-    if (block.type() == name) nested.push_back(block);
-    if (block.row() == grammar::dynamic_block && block.label(0) == name)
-      generators.push_back(block);
-  }
+  for (const NodeRef block : step.blocks)
+    if (block.as_block()) nested.emplace_back(block.as_block(), body.owner());
   const ValueReader value = body.get(name);
   if (value && !nested.empty())
     return unknown(joined({"both an argument and blocks named ", name}));
   if (value) {
-    out.is_ordered_ = listed != nullptr && listed->ordered;
-    if (!out.item_)
-      out.may_be_blocks_ =
-          listed == nullptr && !value.place().is_data && allows_unlisted_blocks(body.row());
+    out.is_ordered_ = step.own_argument != nullptr && step.own_argument->ordered;
+    if (!out.item_) out.may_be_blocks_ = step.may_hold_blocks;
+    const ArgumentRef argument = body.items().argument(name);
+    out.is_list_of_blocks_ = argument && argument.looks_like_blocks();
     out.is_sensitive_ =
         (name == "default" || name == "value") && !value.is_expr() && is_declared_sensitive(body);
     out.hold_member(value.node(), value.place().reading);
@@ -445,7 +449,7 @@ TFPP_INLINE TestedValue TestedValue::in_body(const BlockView& body, std::string_
     out.leave_unset(name, *this);
     out.note_default(body.row(), name);
   }
-  if (!generators.empty()) out.open(generators.front().node());
+  if (step.generator) out.open(step.generator);
   return out;
 }
 
@@ -464,10 +468,9 @@ TFPP_INLINE std::vector<TestedValue::Member> TestedValue::members() const {
     return out;
   }
   for (const auto [key, value] : object().members()) {
-    const std::string_view name = key.text();
-    if (may_be_blocks_ && name == comment_property) continue;
-    const bool is_computed = ValueReader(key, {.reading = reading_}).is_expr();
-    out.push_back({name, named_part(name), is_computed ? key : ValueRef()});
+    if (may_be_blocks_ && key.text() == comment_property) continue;
+    const std::string_view name = unmarked_text(key);
+    out.push_back({name, named_part(name), is_computed(key) ? key : ValueRef()});
     out.back().place.hold_member(value, member_reading(reading_, name));
     out.back().place.screen_member(name, *this);
   }
@@ -560,6 +563,14 @@ TFPP_INLINE bool TestedValue::has_sensitive_part() const {
   return next != marks_->sensitive.end() && value_.contains(*next);
 }
 
+/// Returns the body of a block as an object, even if a schema has the block written in a list.
+inline std::string compact_body(BlockRef block) {
+  Tape copy;
+  copy.append(block);
+  TapeBuilder(copy).set_in_array(0, false);
+  return CompactText::of({.kind = Fragment::Kind::block, .at = copy.cursor<BlockRef>()});
+}
+
 TFPP_INLINE std::string TestedValue::text() const {
   if (!value_ && blocks_.empty()) return form_ == Found::unknown ? doubt_ : "nothing";
   if (is_in_plan() && is_expression()) return "an unknown value";
@@ -577,9 +588,7 @@ TFPP_INLINE std::string TestedValue::text() const {
   std::string out;
   for (const BlockView& block : blocks_) {
     out += out.empty() ? "" : ", ";
-    out += is_declared_sensitive(block)
-               ? std::string(sensitive_text)
-               : CompactText::of({.kind = Fragment::Kind::block, .at = block.node()});
+    out += is_declared_sensitive(block) ? std::string(sensitive_text) : compact_body(block.node());
     if (out.size() > 200) break;
   }
   return shortened(blocks_.size() == 1 ? out : joined({"[", out, "]"}));

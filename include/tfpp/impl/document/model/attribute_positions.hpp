@@ -14,11 +14,17 @@ namespace detail {
 
 /// Finds the blocks of a document in the table of attributes that look like blocks.
 
+/// Returns the position of a block with two labels, of which `label` is the first.
+inline AttributeBlocks attributes_of(const grammar::BlockType& row, std::string_view type,
+                                     std::string_view label) {
+  if (row == grammar::resource_block) return AttributeBlocks(label);
+  return AttributeBlocks(joined({type, ".", label}));
+}
+
 /// Returns the position of a resource or data source. It is empty for any other block, or none.
 inline AttributeBlocks attributes_of(BlockRef block) {
   if (!block || block.label_count() != 2) return {};
-  if (block.row() == grammar::resource_block) return AttributeBlocks(block.label(0));
-  return AttributeBlocks(joined({block.type(), ".", block.label(0)}));
+  return attributes_of(block.row(), block.type(), block.label(0));
 }
 
 /// Returns the type of a block, or that of the blocks which it generates.

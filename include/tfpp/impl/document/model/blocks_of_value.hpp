@@ -4,6 +4,7 @@
 #include <tfpp/impl/document/model/block_likeness.hpp>
 #include <tfpp/impl/document/model/comment_slots.hpp>
 #include <tfpp/impl/document/model/unlisted_blocks.hpp>
+#include <tfpp/impl/document/tape/content_key.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/language/syntax/address/step_scanner.hpp>
 
@@ -89,9 +90,9 @@ class BlocksOfValue {
       append_items(row, part, steps + 1);
     }
     for (const auto [key, value] : body.members()) {
-      const std::string_view name = key.text();
+      const std::string_view name = unmarked_text(key);
       const grammar::BlockType* const nested = grammar::find_block(row, name);
-      if (name == comment_property) {
+      if (key.text() == comment_property) {
         append_json_comment(out_, value);
         position_ += 1 + positions_in(value);
       } else if (nested != nullptr && likeness_of(value) != BlockLikeness::impossible) {

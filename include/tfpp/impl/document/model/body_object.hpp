@@ -4,6 +4,7 @@
 #include <tfpp/impl/document/model/comment_lines.hpp>
 #include <tfpp/impl/document/model/generated_order.hpp>
 #include <tfpp/impl/document/model/placement.hpp>
+#include <tfpp/impl/document/tape/content_key.hpp>
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 
 #include <cstddef>
@@ -82,8 +83,9 @@ struct BodyObject {
       if (!is_comment_on(item, Attachment::next_argument)) rest = items.after(item);
     }
     for (const MemberRef member : model ? model.members() : NodeRange<MemberRef>()) {
-      if (items.find(member.key.text()) || member.key.text() == "//") continue;
-      sink.key(member.key.text(), false);
+      const std::string_view name = unmarked_text(member.key);
+      if (items.find(name) || name == "//") continue;
+      sink.key(name, false);
       sink.null();
     }
     emit_standalone(sink, since_argument, CommentPlace::closing);

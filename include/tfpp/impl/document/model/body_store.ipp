@@ -5,6 +5,7 @@
 #include <tfpp/impl/document/model/body_blocks.hpp>
 #include <tfpp/impl/document/model/body_store.hpp>
 #include <tfpp/impl/document/model/data_for_blocks.hpp>
+#include <tfpp/impl/document/model/item_paths.hpp>
 #include <tfpp/impl/document/tape/loaded_file.hpp>
 
 #include <cstddef>
@@ -143,6 +144,7 @@ TFPP_INLINE void BodyStore::erase(const Name& name) {
 TFPP_INLINE void BodyStore::erase_items(std::string_view name, bool with_argument) {
   // The name may be a part of what is erased.
   const std::string type(name);
+  change_or_undo(storage_, {}, [&] { reject_path(row(), items(), type); });
   if (with_argument) erase(type);
   if (!storage_.generates_blocks() && !storage_.first_block(type)) return;
   Tape kept;

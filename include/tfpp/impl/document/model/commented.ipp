@@ -7,7 +7,6 @@
 #include <tfpp/impl/document/model/body_store.hpp>
 #include <tfpp/impl/document/model/comment_functions.hpp>
 #include <tfpp/impl/document/model/item_paths.hpp>
-#include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/model/commented.hpp>
 
@@ -63,7 +62,7 @@ inline bool comment_on_argument(BodyStorage& body, std::string_view path, Commen
   StepScanner steps(path);
   const ArgumentRef argument = body.argument(text::KeyText::from_text(steps.next().text));
   if (!argument) return false;
-  SlotFinder finder(argument, allows_unlisted_blocks(body.row()) && is_open_to_blocks(argument));
+  SlotFinder finder(body.row(), body.items(), argument);
   const CommentSlot slot = finder.find(steps, place);
   if (!slot.item) return false;
   Tape added;

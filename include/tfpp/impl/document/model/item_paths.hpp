@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/document/model/comment_slots.hpp>
+#include <tfpp/impl/document/model/path_step.hpp>
 #include <tfpp/impl/language/syntax/address/step_scanner.hpp>
 
 #include <cstddef>
@@ -13,11 +14,6 @@
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-/// Returns whether nothing but its shape says what `argument` is, because it is from JSON or data.
-inline bool is_open_to_blocks(ArgumentRef argument) noexcept {
-  return !argument.is_decided() || argument.is_from_data();
-}
 
 /// Returns whether `value` has one of the two shapes that JSON gives to a single block.
 inline bool has_shape_of_one_block(ValueRef value) noexcept {
@@ -34,7 +30,8 @@ struct NamedBlocks {
   BlockRef first{};
 };
 
-/// Reads the steps that lead to one of the blocks among `items`, if there are such steps.
+/// Reads the steps that lead to one of the blocks among `items`, if there are such steps. A path
+/// that ends with the type of the blocks needs no labels.
 inline NamedBlocks take_block(Items items, StepScanner& steps) {
   NamedBlocks named;
   std::size_t count = 0;
@@ -42,9 +39,9 @@ inline NamedBlocks take_block(Items items, StepScanner& steps) {
   for (const BlockRef block : items.blocks()) {
     StepScanner ahead = steps;
     bool is_named = ahead.take_name(block.type());
-    for (const ValueRef label : block.labels())
+    for (const ValueRef label : ahead.at_end() ? NodeRange<ValueRef>() : block.labels())
       is_named = is_named && ahead.take_name(label.text());
-    if (!is_named || ahead.at_end()) continue;
+    if (!is_named) continue;
     if (count == 0) named.first = block;
     inside = ahead;
     if (std::size_t index = 0; ahead.take_index(index) && index == count) {
@@ -61,9 +58,10 @@ inline NamedBlocks take_block(Items items, StepScanner& steps) {
 /// Finds the slot above or after an item, by the rest of a path that has named its argument.
 class SlotFinder {
  public:
-  /// @param may_be_blocks whether the argument's objects may stand for nested blocks
-  SlotFinder(ArgumentRef argument, bool may_be_blocks)
-      : argument_(argument), may_be_blocks_(may_be_blocks) {
+  /// @param argument one of `items`, which are in a body of `row`
+  SlotFinder(const grammar::BlockType& row, Items items, ArgumentRef argument)
+      : argument_(argument),
+        may_be_blocks_(resolve_step(row, argument.name(), items).has_optional_index) {
     append_to_path(path_, argument.name());
   }
 
@@ -122,6 +120,26 @@ class SlotFinder {
   std::string path_{};
   std::size_t position_ = 0;
 };
+
+/// Returns whether `steps` lead to a nested block, an argument or a part of one.
+inline bool leads_to_item(const grammar::BlockType& row, Items items, StepScanner steps) {
+  const NamedBlocks named = take_block(items, steps);
+  if (const BlockRef nested = named.selected)
+    return steps.at_end() || leads_to_item(nested.row(), nested.items(), steps);
+  if (named.first) return true;
+  const ArgumentRef argument = items.argument(steps.next().text);
+  return argument && SlotFinder(row, items, argument).find(steps, CommentPlace::above).item;
+}
+
+/// Throws if `name`, which a call takes for the name of an item, is a path to one instead.
+inline void reject_path(const grammar::BlockType& row, Items items, std::string_view name) {
+  if (name.find_first_of(".[") == std::string_view::npos || items.find(name) ||
+      !leads_to_item(row, items, StepScanner(name)))
+    return;
+  fail({"\"", name,
+        "\" is a path, but this call takes the name of an argument or a nested block; to change "
+        "or remove what is at a path, call set_in(path, value) or set_in(path, std::nullopt)"});
+}
 
 }  // namespace detail
 }  // namespace v1

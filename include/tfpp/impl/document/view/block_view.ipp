@@ -5,11 +5,11 @@
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/json_comments.hpp>
+#include <tfpp/impl/document/model/path_step.hpp>
 #include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/document/tape/item_encoder.hpp>
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
-#include <tfpp/impl/language/grammar/object_settings.hpp>
 #include <tfpp/view/block_view.hpp>
 
 #include <cstddef>
@@ -103,40 +103,28 @@ inline std::string text_of_property(const CommentLines& property) {
                   : text.substr(1);
 }
 
-/// Returns whether `value` is an object, or a non-empty list that contains only objects.
-inline bool is_body_value(ValueRef value) noexcept {
-  for (const ValueRef part : value.elements_or_self())
-    if (!part.is_object()) return false;
-  return value.is_object() || !value.empty();
-}
-
 }  // namespace detail
 
-TFPP_INLINE void BlockView::append_bodies(std::vector<BlockView>& out, std::string_view name,
-                                          detail::ValueRef value) const {
-  if (!detail::allows_unlisted_blocks(row()) || grammar::find_argument(row(), name) != nullptr)
-    return;
-  for (const detail::ValueRef body : value.elements_or_self())
-    if (!detail::is_body_value(body)) return;
-  for (const detail::ValueRef body : value.elements_or_self())
-    out.push_back(BlockView(body, name, *this));
-}
-
 TFPP_INLINE std::vector<BlockView> BlockView::blocks(std::string_view type) const {
-  using namespace detail;
   std::vector<BlockView> out;
-  for_each_member([&](std::string_view name, ValueRef value) {
-    if (name == type) append_bodies(out, name, value);
-  });
-  for (ItemRef item = items_.find(type); item; item = items_.after(item).find(type)) {
-    if (const BlockRef nested = item.as_block()) {
-      out.emplace_back(nested, owner_);
-    } else if (const ArgumentRef argument = item.as_argument();
-               !argument.is_never_blocks() || is_object_setting(argument.reading(), type)) {
-      append_bodies(out, argument.name(), argument.value());
-    }
+  const detail::StepMeaning step = detail::resolve_step(row(), type, items_, node_.as_value());
+  for (const detail::NodeRef nested : step.blocks) {
+    out.push_back(nested.as_block() ? BlockView(nested.as_block(), owner_)
+                                    : BlockView(nested.as_value(), stored_name(type), *this));
   }
   return out;
+}
+
+TFPP_INLINE std::string_view BlockView::name_of_key(detail::ValueRef key) noexcept {
+  return detail::unmarked_text(key);
+}
+
+TFPP_INLINE std::string_view BlockView::stored_name(std::string_view name) const {
+  if (const detail::ItemRef item = items_.find(name)) return item.name();
+  for_each_member([&](std::string_view own, detail::ValueRef /*value*/) {
+    if (own == name) name = own;
+  });
+  return name;
 }
 
 TFPP_INLINE std::vector<std::string> BlockView::comments() const {

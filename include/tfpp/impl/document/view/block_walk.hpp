@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/document/model/generated_content.hpp>
+#include <tfpp/impl/document/model/path_step.hpp>
 #include <tfpp/impl/document/view/value_path.hpp>
 #include <tfpp/view/walk.hpp>
 
@@ -59,6 +60,7 @@ class BlockWalk {
     if (std::is_same_v<Path, NoPath> && is_expression && !may_refer_to_anything(argument.value()))
       return;
     path_.append_name(argument.name());
+    argument_ = block.items().from(argument).before(block.items().after(argument).front());
     const bool iterates = is_expression && sees_iterator(block, argument);
     if (iterates) names_.push_back(iterator_of(block));
     walk_value(argument.value(), place_of(block, argument, block_.owner()));
@@ -78,19 +80,19 @@ class BlockWalk {
       path_.append_name(key.text());
       visit(key, place, true);
       const std::size_t names = names_.size();
-      if (key.text() == grammar::dynamic_block.name && may_be_block(place)) add_iterators(member);
+      if (key.text() == grammar::dynamic_block.name && may_generate_blocks(place))
+        add_iterators(member);
       walk_value(member, place);
       names_.resize(names);
       path_.cut(length);
     }
   }
 
-  /// Returns whether a provider might read this argument as a nested block.
-  static bool may_be_block(const ValuePlace& place) noexcept {
-    if (!place.block || place.is_data) return false;
+  /// Returns whether a `dynamic` member in the current argument might be a block.
+  [[nodiscard]] bool may_generate_blocks(const ValuePlace& place) const {
     const grammar::BlockType& row = place.block.row();
     return row.content == grammar::Content::provider_schema &&
-           grammar::find_argument(row, place.name) == nullptr;
+           resolve_step(row, place.name, argument_).may_hold_blocks;
   }
   /// Adds the iterators that a `dynamic` member would define if it were a block. Only the provider
   /// knows whether it is one, so this overestimates the names in scope.
@@ -118,6 +120,8 @@ class BlockWalk {
   const BlockView& block_;
   Visitor& visitor_;
   Path path_{};
+  /// The current argument, as the only item.
+  Items argument_{};
   std::vector<std::string_view> names_{};
   std::vector<BlockView> nested_{};
 };

@@ -34,6 +34,13 @@ inline ObjectMember find_member(const ValueReader& object, std::string_view name
   return {};
 }
 
+/// Returns whether `value` is an object whose first key is marked, or a list that starts with one.
+inline bool is_marked(ValueRef value) noexcept {
+  const NodeRange<ValueRef> objects = value.elements_or_self();
+  if (objects.empty() || objects.front().members().empty()) return false;
+  return !marked_name(objects.front().members().front().key).empty();
+}
+
 /// Returns whether a value is `${{}}`, the marked form of an empty object.
 inline bool is_marked_empty(const ValueReader& value) {
   if (!value.is_expr()) return false;
@@ -43,7 +50,7 @@ inline bool is_marked_empty(const ValueReader& value) {
 
 /// Adds or removes the mark of the member `name`, which must exist. This edits the tape, because
 /// `Object::set` simplifies a key.
-inline void set_mark(Object& object, std::string_view name, bool is_marked) {
+inline void set_mark(Object& object, std::string_view name, bool has_mark) {
   const ValueRef changed = find_member(ValueReader(object.node(), {}), name).key.node();
   Tape tape;
   TapeBuilder builder(tape);
@@ -51,7 +58,7 @@ inline void set_mark(Object& object, std::string_view name, bool is_marked) {
   for (const auto [key, value] : object.node().members()) {
     if (key != changed) {
       tape.append(key);
-    } else if (is_marked) {
+    } else if (has_mark) {
       PieceEncoder(tape, EncodeMode::any)
           .expression(ExprView{joined({"${\"", name, "\"}"}), Precedence::primary, true});
     } else {
@@ -64,10 +71,10 @@ inline void set_mark(Object& object, std::string_view name, bool is_marked) {
 
 /// Like `Object::set`, but finds a marked key too, and keeps its mark.
 inline void set_named(Object& object, std::string_view name, const ValueView& value) {
-  const bool is_marked = find_member(ValueReader(object.node(), {}), name).key.is_expr();
-  if (is_marked) set_mark(object, name, false);
+  const bool has_mark = find_member(ValueReader(object.node(), {}), name).key.is_expr();
+  if (has_mark) set_mark(object, name, false);
   object.set(name, value);
-  if (is_marked && !value.is_absent()) set_mark(object, name, true);
+  if (has_mark && !value.is_absent()) set_mark(object, name, true);
 }
 
 /// Sets the member that has the same key as `member`.

@@ -9,6 +9,8 @@
 #include <tfpp/impl/document/model/data_for_blocks.hpp>
 #include <tfpp/impl/document/model/item_paths.hpp>
 #include <tfpp/impl/document/view/path.hpp>
+#include <tfpp/impl/document/write/data_blocks.hpp>
+#include <tfpp/impl/meaning/edit/argument_path.hpp>
 #include <tfpp/impl/meaning/edit/member_setter.hpp>
 
 #include <cstddef>
@@ -39,9 +41,7 @@ class PathSetter {
       if (!inner.take_name(argument.name())) continue;
       std::vector<PathStep> steps{{std::string(argument.name())}};
       if (!match({argument.value(), place_of(body.node(), argument)}, inner, steps)) continue;
-      if (steps.size() == 1) return steps.front().name;
-      set_in_argument(body, argument, steps);
-      return std::nullopt;
+      return set_through(body, argument, steps, at);
     }
     StepScanner inside = rest;
     if (const BlockRef nested = block_at(body, inside)) {
@@ -54,32 +54,67 @@ class PathSetter {
             "\" does not begin with the name of an argument; write a path such as tags.Name"});
     }
     const std::string name = steps.front().name;
+    const StepMeaning meaning = resolve_step(body.row(), name, body.items());
+    const bool is_blocks = meaning.generator || !meaning.blocks.empty();
+    if (steps.size() == 1 && is_blocks && value_.is_absent())
+      fail_without_index(path_, name, meaning);
     if (steps.size() == 1) return name;
     reject_nested(body, name, joined({"set ", path_}));
-    const ArgumentRef argument = body.items().argument(name);
-    if (argument && is_open_to_blocks(argument) && !body.blocks(name).empty())
-      steps = with_stored_indices(argument.value(), steps);
-    set_in_argument(body, argument, steps);
-    return std::nullopt;
+    return set_through(body, body.items().argument(name), steps, at);
   }
 
  private:
+  /// Like `set`, for steps that start with the name of an argument.
+  /// @param argument null if it is not set
+  std::optional<std::string> set_through(BodyStore& body, ArgumentRef argument,
+                                         const std::vector<PathStep>& steps,
+                                         const AttributeBlocks& at) const {
+    if (!argument) {
+      set_in_argument(body, argument, steps);
+      return std::nullopt;
+    }
+    const ArgumentPath stored(path_, body, argument, steps, at, value_);
+    const std::string& name = steps.front().name;
+    if (stored.steps().size() == 1 && !stored.value()) return name;
+    const bool had_block_syntax = argument.has_block_syntax();
+    // If the new value has objects, the built-in table decides whether they must become blocks.
+    const bool stays_attribute =
+        argument.looks_like_blocks() &&
+        (!at[name].is_attribute() || value_.is_absent() || !may_hold_objects(Value(value_).node()));
+    if (stored.value()) {
+      PathSetter(path_, *stored.value()).set_in_argument(body, argument, stored.steps());
+    } else {
+      set_in_argument(body, argument, stored.steps());
+    }
+    if (stays_attribute) mark_attribute(body, name, had_block_syntax);
+    return std::nullopt;
+  }
+
+  static void mark_attribute(BodyStore& body, std::string_view name, bool has_block_syntax) {
+    Tape items;
+    items.append(body.items());
+    const std::size_t at = items.offset_of(items.items().argument(name));
+    TapeBuilder(items).mark_known(at, /*accepts_blocks=*/true);
+    if (has_block_syntax) TapeBuilder(items).mark_may_be_blocks(at);
+    body.replace_items(items.items());
+  }
+
   /// Reads the steps that lead to a nested block, if there are such steps.
   BlockRef block_at(const BodyStore& body, StepScanner& rest) const {
+    const bool is_only_name =
+        text::is_identifier(rest.rest()) ||
+        (rest.rest().starts_with('.') && text::is_identifier(rest.rest().substr(1)));
     const NamedBlocks named = take_block(body.items(), rest);
     if (named.has_index && (!rest.at_end() || is_whole_block())) return named.selected;
-    const BlockRef found = named.first;
-    if (!found) return {};
+    if (!named.first || (is_only_name && !is_whole_block())) return {};
+    const std::string_view type = named.first.type();
+    const StepMeaning meaning = resolve_step(body.row(), type, body.items());
     if (!named.has_index) {
-      if (body.items().argument(found.type())) return {};
-      for (const ItemRef item : body.items())
-        if (is_generator_of(item, found.type())) return {};
-      if (named.selected && text::identifier_length(rest.rest()) != 0) return named.selected;
+      if (meaning.value || meaning.generator) return {};
+      const bool is_inside = text::identifier_length(rest.rest()) != 0;
+      if (named.selected && (rest.at_end() ? is_whole_block() : is_inside)) return named.selected;
     }
-    fail({"cannot set ", path_, ": ", found.type(),
-          " is a nested block; follow it with an index below ",
-          std::to_string(body.blocks(found.type()).size()),
-          " in brackets and an argument, or use edit_blocks(\"", found.type(), "\", ...)"});
+    fail_without_index(path_, type, meaning);
   }
 
   /// Returns whether the new value can replace or remove a block.
@@ -156,28 +191,6 @@ class PathSetter {
       ++position;
     }
     return false;
-  }
-
-  /// Returns `steps` with `[0]` where a single block in `value` is a list, and without where not.
-  [[nodiscard]] std::vector<PathStep> with_stored_indices(
-      ValueRef value, const std::vector<PathStep>& steps) const {
-    std::vector<PathStep> out{steps.front()};
-    for (std::size_t i = 1; i < steps.size(); ++i) {
-      const PathStep& step = steps[i];
-      const bool is_one_block = value && !steps[i - 1].is_index && has_shape_of_one_block(value) &&
-                                likeness_of(value) != BlockLikeness::impossible;
-      if (is_one_block && value.is_object() && step.is_index && step.index == 0 &&
-          !usually_names_map(steps[i - 1].name) && (i + 1 != steps.size() || is_whole_block()))
-        continue;
-      if (is_one_block && value.is_list() && !step.is_index && !step.may_be_index) {
-        out.push_back({.is_index = true});
-        value = value.elements().front();
-      }
-      out.push_back(step);
-      const ValueReader reader(value, {});
-      value = (step.is_index ? reader[step.index] : reader[step.name]).node();
-    }
-    return out;
   }
 
   /// Returns whether the steps lead through an object that is a nested block with a comment.
@@ -275,7 +288,6 @@ class PathSetter {
 
 TFPP_INLINE std::optional<std::string> set_inside(BodyStore& body, std::string_view path,
                                                   const ValueView& value) {
-  if (text::is_identifier(path)) return std::string(path);
   // The path may be a part of the body.
   const std::string own(path);
   return PathSetter(own, value).set(body, StepScanner(own), attributes_of(body.node()));

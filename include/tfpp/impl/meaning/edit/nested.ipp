@@ -12,6 +12,7 @@
 #include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
+#include <tfpp/impl/meaning/edit/marked_keys.hpp>
 #include <tfpp/view/walk.hpp>
 
 #include <cstddef>
@@ -165,12 +166,31 @@ class BodyReplacer {
     return Meaning::unknown;
   }
 
+  /// Returns whether `argument` is a list in which each object must keep all its members. A marked
+  /// list was an argument in native syntax, so it can stand for blocks only as such an attribute.
+  static bool has_complete_objects(ArgumentRef argument) noexcept {
+    return argument.looks_like_blocks() ||
+           (argument.value().is_list() && is_marked(argument.value()));
+  }
+
+  /// The lists of objects inside such an attribute are such attributes too.
+  static void mark_inner_attributes(BodyStore& body) {
+    Tape items;
+    items.append(body.items());
+    for (const ArgumentRef member : items.items().arguments()) {
+      if (member.value().is_list() && is_body_value(member.value()))
+        TapeBuilder(items).mark_known(items.offset_of(member), /*accepts_blocks=*/true);
+    }
+    body.replace_items(items.items());
+  }
+
   /// A value does not record what is a block. Returns false where the writer would need to know.
   static bool fits_in_value(Items items, const AttributeBlocks& at) {
     for (const BlockRef nested : items.blocks())
       if (!at.block(nested.type()).empty()) return false;
     for (const ArgumentRef argument : items.arguments()) {
       if (at[argument.name()].is_implied() && !argument.is_from_data() &&
+          !argument.looks_like_blocks() &&
           likeness_of(argument.value()) != BlockLikeness::impossible)
         return false;
     }
@@ -181,8 +201,11 @@ class BodyReplacer {
                      const std::vector<BlockView>& views) {
     const ArgumentRef argument = commented.item.as_argument();
     const AttributeBlocks at = attributes_of(parent.node())[argument.name()];
-    const SplitComments comments = split_comments(commented, at.is_attribute());
-    const std::vector<Body> bodies = bodies_of(argument, views, comments.inner, parent.row());
+    const SplitComments comments =
+        split_comments(commented, at.is_attribute() || has_complete_objects(argument));
+    std::vector<Body> bodies = bodies_of(argument, views, comments.inner, parent.row());
+    if (has_complete_objects(argument))
+      for (Body& body : bodies) mark_inner_attributes(store_of(body));
     std::vector<const Body*> replacements;
     bool has_changed = false;
     bool needs_blocks = false;
@@ -196,7 +219,9 @@ class BodyReplacer {
     }
     if (!has_changed) return tape_.append(commented.items);
     if (!needs_blocks) {
-      const Meaning meaning = at.is_attribute() ? Meaning::data : meaning_of(argument, comments);
+      const bool is_data =
+          at.is_attribute() || argument.looks_like_blocks() || is_marked(argument.value());
+      const Meaning meaning = is_data ? Meaning::data : meaning_of(argument, comments);
       return copy_value(argument, comments.outer, replacements, meaning);
     }
     BodyStore blocks(parent.row());
@@ -213,6 +238,8 @@ class BodyReplacer {
   void copy_value(ArgumentRef argument, const ValueComments& kept,
                   const std::vector<const Body*>& replacements, Meaning meaning) {
     const std::size_t start = builder_.argument_like(argument);
+    // The new value has no mark.
+    if (is_marked(argument.value())) builder_.mark_known(start, /*accepts_blocks=*/true);
     const std::size_t root = tape_.size();
     ValueComments comments;
     const bool is_list = argument.value().is_list();
@@ -221,7 +248,8 @@ class BodyReplacer {
     auto replacement = replacements.begin();
     for (const ValueRef object : argument.value().elements_or_self()) {
       if (const BodyStore* const body = *replacement++) {
-        const Value value(BodyValue{{body->items(), code, meaning}, is_list});
+        const ValueRef model = has_complete_objects(argument) ? object : ValueRef();
+        const Value value(BodyValue{{body->items(), code, meaning, model}, is_list});
         comments.append_part(comments_in(comments_of(value)), tape_.size() - root, 0);
         tape_.append(value.node());
       } else {
@@ -281,11 +309,10 @@ TFPP_INLINE void reject_nested(const BodyStore& block, std::string_view type,
                                std::string_view action) {
   const ArgumentRef argument = block.items().argument(type);
   if (argument && !block.items().after(argument).argument(type)) return;
-  for (const ItemRef item : block.items()) {
-    if (!is_block_of(item, type) && !is_generator_of(item, type)) continue;
-    fail({"cannot ", action, ": ", type, " is a nested block; change it with edit_blocks(\"", type,
-          "\", [](Body& body) { ... })"});
-  }
+  if (!block.items().block(type) && !resolve_step(block.row(), type, block.items()).generator)
+    return;
+  fail({"cannot ", action, ": ", type, " is a nested block; change it with edit_blocks(\"", type,
+        "\", [](Body& body) { ... })"});
 }
 
 TFPP_INLINE void erase_nested(BodyStore& block, std::string_view type) {
@@ -295,6 +322,7 @@ TFPP_INLINE void erase_nested(BodyStore& block, std::string_view type) {
 }
 
 TFPP_INLINE void edit_nested(BodyStore& block, std::string_view type, BodyEdit edit) {
+  reject_path(block.row(), block.items(), type);
   block.change_or_restore([&] { edit_copies(block, std::string(type), edit); });
 }
 
