@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/files/load/attribute_lists.hpp>
 #include <tfpp/impl/files/load/file_selection.hpp>
 #include <tfpp/impl/files/load/loss.hpp>
 #include <tfpp/impl/files/load/module_assembler.hpp>
@@ -97,7 +98,9 @@ class DirectoryLoader {
     for (LoadedFile& file : files_) {
       if (file.document.kind() == FileKind::query) schemas_->add_blocks(file.document);
       set_schemas(DocumentAccess::source(file.document), schemas_);
+      AttributeLists::mark(file.document, schemas_.get());
     }
+    AttributeLists::mark(module, schemas_.get());
     return result(std::move(path), std::move(module));
   }
 

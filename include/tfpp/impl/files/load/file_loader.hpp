@@ -6,6 +6,7 @@
 #include <tfpp/impl/document/write/block_check.hpp>
 #include <tfpp/impl/files/json/handler.hpp>
 #include <tfpp/impl/files/json/repair.hpp>
+#include <tfpp/impl/files/load/attribute_lists.hpp>
 #include <tfpp/impl/files/load/finding_locator.hpp>
 #include <tfpp/impl/files/load/hcl_loader.hpp>
 #include <tfpp/impl/files/load/json_loader.hpp>
@@ -94,6 +95,7 @@ class FileLoader {
     parser.read_file(source_.text);
     findings_ = loader.finish(parser.problems());
     has_dropped_text_ = loader.has_dropped_text() || !parser.problems().empty();
+    AttributeLists::mark(document_, schemas_of(source_));
     return parser.problems().empty();
   }
 

@@ -86,7 +86,10 @@ inline Loaded load_without_schemas(std::string text, const LoadOptions& options,
 /// Loads JSON again, after it has been given schemas that describe some of its blocks.
 inline Loaded with_blocks_of_schemas(Loaded first, const LoadOptions& options) {
   Source& source = DocumentAccess::source(*first);
-  if (source.syntax == Syntax::native) return first;
+  if (source.syntax == Syntax::native) {
+    AttributeLists::mark(*first, schemas_of(source));
+    return first;
+  }
   return load_json_source(std::move(source), first->kind(), is_override_file(options));
 }
 
