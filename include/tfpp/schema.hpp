@@ -100,6 +100,8 @@ inline constexpr std::string_view packed_schemas_suffix = ".tfpp-schemas";
 ///
 ///       .block("ingress", {{"to_port", 80}})  // "ingress": [{"to_port": 80, "self": null, ...}]
 ///
+///   Next to a `dynamic` block of the same type, the block stays a block.
+///
 /// Anything that does not fit its schema is left unchanged; `check` reports it. The `schemas`
 /// options of the writer and of comparisons call this function. Takes O(n log n) time.
 /// @see https://developer.hashicorp.com/terraform/language/attr-as-blocks#in-json-syntax
@@ -108,12 +110,14 @@ inline constexpr std::string_view packed_schemas_suffix = ".tfpp-schemas";
 namespace detail {
 
 bool attach_schemas(Document& document, const Schemas& schemas);
+Document correct_edits(const Document& document, const Schemas& schemas);
 
 /// See base/included.hpp.
 struct SchemaHeader {
   // The type is spelled out, because projects overload this function.
   static constexpr Document (*conform)(const Document&, const Schemas&) = &tfpp::conform;
   static constexpr auto attach = &attach_schemas;
+  static constexpr auto correct = &correct_edits;
 };
 
 }  // namespace detail

@@ -65,6 +65,7 @@ struct WriteOptions;
 namespace detail {
 class Output;
 struct LayoutAccess;
+struct NativeSpelling;
 
 /// Writes a document in one syntax or layout.
 using DocumentWriter = void (*)(Output&, const Document&, const WriteOptions&);
@@ -146,7 +147,10 @@ class SchemasOption {
   constexpr SchemasOption() noexcept = default;
   template <detail::Included Header = detail::SchemaHeader>
   constexpr SchemasOption(const Schemas* schemas) noexcept
-      : schemas_(schemas), conform_(Header::conform), attach_(Header::attach) {}
+      : schemas_(schemas),
+        conform_(Header::conform),
+        attach_(Header::attach),
+        correct_(Header::correct) {}
 
   /// Returns the schemas, or null.
   [[nodiscard]] constexpr const Schemas* get() const noexcept { return schemas_; }
@@ -163,9 +167,12 @@ class SchemasOption {
   }
 
  private:
+  friend struct detail::NativeSpelling;
+
   const Schemas* schemas_ = nullptr;
   Document (*conform_)(const Document&, const Schemas&) = nullptr;
   bool (*attach_)(Document&, const Schemas&) = nullptr;
+  Document (*correct_)(const Document&, const Schemas&) = nullptr;
 };
 
 /// A `bool` in `SaveOptions`. Only programs that set it compile the code for source maps. Requires
@@ -197,7 +204,8 @@ struct WriteOptions {
   /// Allows blocks to omit required arguments and nested blocks, as they may in an override file.
   /// Implied by `SaveOptions::override_file`.
   bool override_file = false;
-  /// Provider schemas that decide how arguments and nested blocks are spelled; see `conform`.
+  /// Provider schemas that decide how arguments and nested blocks are spelled; see `conform`. If
+  /// a document from native syntax is written in that syntax, they affect only the program's edits.
   SchemasOption schemas{};
   Form form = Form::concise;
   /// In native syntax, breaks the objects, tuples and `for` expressions of an expression or a type

@@ -3,6 +3,7 @@
 #include "compat/data/configuration.hpp"
 #include "compat/data/fleet.hpp"
 #include "compat/data/gateway.hpp"
+#include "compat/data/listeners.hpp"
 #include "compat/data/project.hpp"
 #include "compat/data/queues.hpp"
 #include "compat/data/shop.hpp"
@@ -448,6 +449,26 @@ BOOST_AUTO_TEST_CASE(a_project_whose_module_source_has_a_backslash_saves_without
   options.refuse_losses = true;
   BOOST_TEST(stored_data::queues().is_current(folder.path(), options));
   BOOST_TEST(addresses_at_risk(stored_data::queues().save(folder.path(), options)) == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_rule_that_was_saved_with_the_iterator_once_does_not_hide_a_move) {
+  using namespace stored_data;
+  const StoredProject folder("0.10/listeners");
+  BOOST_TEST(addresses_at_risk(listeners("second").save(folder.path(), listener_options(2))) == "");
+  const Document expected =
+      Document().add(Moved("aws_security_group.first", "aws_security_group.second"),
+                     Moved("aws_security_group.first_native", "aws_security_group.second_native"));
+  BOOST_TEST(folder.differences(expected, "app/moved.tf.json") == "");
+}
+
+BOOST_AUTO_TEST_CASE(the_stored_digest_of_a_file_with_numbers_as_keys_still_holds) {
+  const StoredProject folder("0.10/listeners");
+  folder.write({{"app/ports.tf", std::string(stored_data::listener_ports) + "\n\n"}});
+  const Project other = Project().add(Root("app").add(Variable("zone")));
+  BOOST_TEST(other.save(folder.path(), {.dry_run = true}).edited.empty());
+  folder.write({{"app/ports.tf", "locals {\n  ports = { 80 = \"http\" }\n}\n"}});
+  BOOST_TEST(other.save(folder.path(), {.dry_run = true}).edited == Texts{"app/ports.tf"},
+             boost::test_tools::per_element());
 }
 
 BOOST_AUTO_TEST_SUITE_END()

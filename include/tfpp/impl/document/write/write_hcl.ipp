@@ -3,6 +3,7 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/write/hcl_writer.hpp>
+#include <tfpp/impl/document/write/native_spelling.hpp>
 #include <tfpp/impl/document/write/stray_marks.hpp>
 #include <tfpp/write_hcl.hpp>
 
@@ -14,9 +15,7 @@ namespace detail {
 
 TFPP_INLINE void write_hcl(Output& out, const Document& document, const WriteOptions& options) {
   check_unmarked(document);
-  // Native syntax has already said what is a block.
-  const bool is_native = DocumentAccess::source(document).syntax == Syntax::native;
-  (is_native ? SchemasOption() : options.schemas).with(document, [&](const Document& written) {
+  NativeSpelling::with(document, options.schemas, [&](const Document& written) {
     if (!write_as_loaded(out, written, options, Syntax::native))
       HclWriter(options).write_document(written, out);
   });

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/model/attribute_positions.hpp>
 #include <tfpp/impl/document/model/blocks_of_value.hpp>
 #include <tfpp/impl/document/model/body_object.hpp>
 #include <tfpp/impl/document/model/comment_functions.hpp>
 #include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
+#include <tfpp/impl/document/write/data_blocks.hpp>
 #include <tfpp/impl/files/schema/legacy_bodies.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
@@ -34,6 +36,30 @@ class Conformer {
   /// Appends the converted copy of a top-level block.
   void append(BlockRef block) { append_block({}, property_of(block), element_of(block)); }
 
+  /// Appends a copy of a block that converts only what native syntax would reject, and only if the
+  /// program has set it. Every other item keeps its form.
+  void append_corrected(BlockRef block, SchemaItem parent = {}) {
+    const SchemaItem schema =
+        schemas_.of(parent, block.row(), block.type(), block.label(0), block.label(1));
+    if (!parent) resource_ = schema;
+    const AttributeBlocks outer = enter(block.row(), block.type(), block.label(0), block.label(1));
+    const std::size_t at = builder_.open_like(block);
+    const Properties properties = properties_of(element_of(block));
+    Siblings siblings = siblings_among(block.row(), schema, properties);
+    for (const Property& property : properties) {
+      const SchemaItem item = provider_item(block.row(), schema, property.name);
+      if (item && is_rejected(block, property, item)) {
+        append_property(block.row(), schema, property, siblings);
+      } else if (const BlockRef nested = property.item.as_block()) {
+        append_corrected(nested, schema);
+      } else {
+        tape_.append(property.commented);
+      }
+    }
+    builder_.close_block(at);
+    position_ = outer;
+  }
+
  private:
   /// An item of a block, or a member of an object that represents a block.
   struct Property {
@@ -50,6 +76,14 @@ class Conformer {
     Items commented{};
   };
   using Properties = std::vector<Property>;
+
+  /// What the conversion of one property needs to know about the others in its body.
+  struct Siblings {
+    /// By type, the blocks that the schema defines as attributes.
+    std::map<std::string_view, Tape> attributes;
+    /// See `types_with_dynamic`.
+    std::set<std::string_view> generated;
+  };
 
   // Reading either form.
 
@@ -102,6 +136,7 @@ class Conformer {
       labels[i] = texts[i] = written_label(body, i);
     const SchemaItem schema = schemas_.of(parent, *body.row, property.name, labels[0], labels[1]);
     if (!parent) resource_ = schema;
+    const AttributeBlocks outer = enter(*body.row, property.name, labels[0], labels[1]);
     const text::KeyText type =
         property.word ? property.word.as_key() : text::KeyText::from_text(property.name);
     const std::size_t at =
@@ -120,30 +155,65 @@ class Conformer {
       builder_.set_in_array(at, schema.max_items() != 1 && schema.nesting() != NestingMode::map);
     }
     builder_.close_block(at);
+    position_ = outer;
+  }
+
+  /// Moves `position_` into a block, and returns the earlier position.
+  AttributeBlocks enter(const grammar::BlockType& row, std::string_view type,
+                        std::string_view first_label, std::string_view second_label) {
+    const AttributeBlocks outer = position_;
+    if (!second_label.empty()) {
+      position_ = attributes_of(row, type, first_label);
+    } else if (row != grammar::dynamic_content_block) {
+      position_ = outer.block(row == grammar::dynamic_block ? first_label : type);
+    }
+    return outer;
+  }
+
+  bool is_rejected(BlockRef block, const Property& property, SchemaItem item) {
+    if (const ArgumentRef argument = property.item.as_argument()) {
+      if (argument.is_never_blocks() || !may_hold_objects(argument.value())) return false;
+      // The writer itself turns incomplete objects into blocks where the built-in table has a row.
+      return item.is_block() ||
+             (item.is_attribute_as_blocks() && !position_[property.name].is_attribute());
+    }
+    const BlockRef first = block.items().block(property.name);
+    return first && first.origin() != Origin::loaded && !item.is_block() &&
+           !(item.is_attribute_as_blocks() && legacy_.contains(resource_)) &&
+           !position_[property.name].is_attribute();
+  }
+
+  static Siblings siblings_among(const grammar::BlockType& row, SchemaItem schema,
+                                 const Properties& properties) {
+    return {blocks_for_attributes(row, schema, properties), types_with_dynamic(properties)};
   }
 
   void append_items(const grammar::BlockType& row, SchemaItem schema,
                     const Properties& properties) {
-    auto attributes = blocks_for_attributes(row, schema, properties);
-    const std::set<std::string_view> generated = types_with_dynamic(properties);
-    for (const Property& property : properties) {
-      const SchemaItem item = provider_item(row, schema, property.name);
-      if (property.tag == Tag::comment) {
-        append_comment(property);
-      } else if (property.tag == Tag::argument) {
-        if (property.item)
-          read_comments(property.value, comments_of({property.commented, property.item}));
-        if (generated.contains(property.name) && item.is_attribute_as_blocks() &&
-            join_generators(row, schema, property))
-          continue;
-        if (!append_as_blocks(row, schema, property)) append_argument(row, item, property);
-      } else if (const auto found = attributes.find(property.name); found == attributes.end()) {
-        append_block(schema, property, element_of(property.item.as_block()));
-      } else if (generated.contains(property.name) && item.is_attribute_as_blocks()) {
-        append_as_dynamic(schema, property);
-      } else if (!found->second.empty()) {
-        append_as_argument(row, item, property, std::exchange(found->second, Tape()));
-      }
+    Siblings siblings = siblings_among(row, schema, properties);
+    for (const Property& property : properties) append_property(row, schema, property, siblings);
+  }
+
+  void append_property(const grammar::BlockType& row, SchemaItem schema, const Property& property,
+                       Siblings& siblings) {
+    if (property.tag == Tag::comment) return append_comment(property);
+    const SchemaItem item = provider_item(row, schema, property.name);
+    const bool is_generated =
+        siblings.generated.contains(property.name) && item.is_attribute_as_blocks();
+    if (property.tag == Tag::argument) {
+      if (property.item)
+        read_comments(property.value, comments_of({property.commented, property.item}));
+      if (is_generated && join_generators(row, schema, property)) return;
+      if (!append_as_blocks(row, schema, property)) append_argument(row, item, property);
+      return;
+    }
+    const auto found = siblings.attributes.find(property.name);
+    if (found == siblings.attributes.end()) {
+      append_block(schema, property, element_of(property.item.as_block()));
+    } else if (is_generated) {
+      append_next_to_generators(schema, property);
+    } else if (!found->second.empty()) {
+      append_as_argument(row, item, property, std::exchange(found->second, Tape()));
     }
   }
 
@@ -159,9 +229,11 @@ class Conformer {
     return out;
   }
 
-  /// JSON cannot combine the value of an attribute with `dynamic` blocks, so the block becomes a
-  /// `dynamic` block with one element.
-  void append_as_dynamic(SchemaItem parent, const Property& block) {
+  /// JSON cannot combine the value of an attribute with `dynamic` blocks, so it needs a `dynamic`
+  /// block with one element. The writer makes that where the built-in table has the attribute.
+  void append_next_to_generators(SchemaItem parent, const Property& block) {
+    if (position_[block.name].is_attribute())
+      return append_block(parent, block, element_of(block.item.as_block()));
     Body content;
     store_of(content).add_items(BodyStore::copy_of(block.item.as_block()));
     Dynamic dynamic(block.name, block.where);
@@ -181,7 +253,7 @@ class Conformer {
         .append(row, {argument.commented, argument.item});
     for (const ItemRef item : blocks.items()) {
       if (item.as_block()) {
-        append_as_dynamic(parent, property_of(item));
+        append_next_to_generators(parent, property_of(item));
       } else {
         tape_.append(item);
       }
@@ -340,6 +412,8 @@ class Conformer {
   TapeBuilder builder_;
   /// The schema of the outermost block that has one.
   SchemaItem resource_{};
+  /// The position of the current block in the table of attributes that look like blocks.
+  AttributeBlocks position_{};
   LegacyBodies legacy_{};
   bool is_from_blocks_ = false;
   /// The value of the argument that is being converted, and its comments.

@@ -10,6 +10,7 @@
 #include <tfpp/impl/language/syntax/printer.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
 #include <tfpp/impl/project/refactor/root_version.hpp>
+#include <tfpp/impl/project/refactor/single_generators.hpp>
 #include <tfpp/impl/project/refactor/symbols.hpp>
 
 #include <algorithm>
@@ -194,7 +195,10 @@ class BlockContents : private RootFolders, protected InstanceTree {
     const bool may_be_blocks =
         !is_recorded() && block.row().content == grammar::Content::provider_schema &&
         grammar::find_built_in_resource(block.row(), block.label(0)) == nullptr;
-    return text_of_value(body_value(block, scope), may_be_blocks);
+    const EvaluatedValue body = body_value(block, scope);
+    const bool may_generate_once =
+        may_be_blocks && block.node() && block.node().may_hold_text("once");
+    return text_of_value(may_generate_once ? with_plain_blocks(body) : body, may_be_blocks);
   }
 
   /// Leaves out the meta-arguments, which do not describe the object.

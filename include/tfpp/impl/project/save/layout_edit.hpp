@@ -3,6 +3,7 @@
 
 #include <tfpp/compare.hpp>
 #include <tfpp/impl/base/file_text.hpp>
+#include <tfpp/impl/document/write/native_spelling.hpp>
 #include <tfpp/impl/language/hcl/text.hpp>
 #include <tfpp/impl/project/save/moved_file.hpp>
 #include <tfpp/load.hpp>
@@ -37,8 +38,6 @@ class LayoutEdit {
                                           const FileText& fresh) const try {
     const std::string old =
         has_conflict(file.str()) ? side_of_conflict(file.str(), '<') : file.str();
-    const bool is_native = file_syntax(path_) == Syntax::native &&
-                           DocumentAccess::source(document).syntax == Syntax::native;
     const auto edit = [&](const Document& it) -> std::optional<Result> {
       const FileText edited(rewrite_saved(path_, old, it, options_));
       Loaded result = loaded(edited.str());
@@ -46,7 +45,8 @@ class LayoutEdit {
       if (!are_equal(*result, it) && !are_alike(*result, it)) return {};
       return Result{edited, std::move(result)};
     };
-    return (is_native ? SchemasOption() : options_.schemas).with(document, edit);
+    if (file_syntax(path_) == Syntax::json) return options_.schemas.with(document, edit);
+    return NativeSpelling::with(document, options_.schemas, edit);
   } catch (const Error&) {
     return {};
   }
