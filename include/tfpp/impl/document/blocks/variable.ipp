@@ -11,7 +11,7 @@ inline namespace v1 {
 
 TFPP_INLINE Variable& Variable::default_(const LiteralView& value) TFPP_LIFETIMEBOUND {
   if (!value.is_absent()) return set("default", Literal(value), detail::no_location);
-  erase("default");
+  BodyStore::erase("default");
   return *this;
 }
 

@@ -5,6 +5,7 @@
 #include <tfpp/impl/files/load/file_selection.hpp>
 #include <tfpp/impl/files/load/loss.hpp>
 #include <tfpp/impl/files/load/module_assembler.hpp>
+#include <tfpp/impl/files/schema/bound_schemas.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/load/loaded_directory.hpp>

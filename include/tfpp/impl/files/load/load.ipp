@@ -7,6 +7,7 @@
 #include <tfpp/impl/files/load/file_loader.hpp>
 #include <tfpp/impl/files/load/parse_value.hpp>
 #include <tfpp/impl/files/load/reload.hpp>
+#include <tfpp/impl/files/schema/bound_schemas.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/load.hpp>
 

@@ -137,27 +137,8 @@ class ModuleSchemas final : public SensitiveArguments {
   std::map<std::string, std::string> chosen_{};
 };
 
-/// Returns a copy of `document` after `Conformer::append_corrected`.
-Document corrected(const Document& document, const ModuleSchemas& schemas);
-
 /// Returns the schemas with which a text is loaded, or null.
 const ModuleSchemas* schemas_of(const Source& source) noexcept;
-
-/// Records the schemas with which a text is loaded.
-inline void set_schemas(Source& source, const std::shared_ptr<const ModuleSchemas>& schemas) {
-  source.schemas = Opaque::of(std::shared_ptr<const SensitiveArguments>(schemas));
-  source.corrected = [](const Document& document) {
-    return corrected(document, *schemas_of(DocumentAccess::source(document)));
-  };
-}
-
-/// Binds schemas to a loaded document, and returns whether they describe any of its blocks.
-inline bool bind_schemas(Document& document, const Schemas* schemas) {
-  Source& source = DocumentAccess::source(document);
-  const auto bound = std::make_shared<const ModuleSchemas>(document, schemas, source.target);
-  set_schemas(source, bound);
-  return bound->describes(document);
-}
 
 /// Returns the schemas that the user supplied when a document was loaded or conformed, or null.
 const Schemas* supplied_schemas(const Document& document) noexcept;

@@ -2,14 +2,11 @@
 #pragma once
 
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/impl/files/schema/conformer.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/files/schema/provider_source.hpp>
 #include <tfpp/impl/files/schema/sensitive_search.hpp>
 #include <tfpp/impl/language/syntax/version_matching.hpp>
-#include <tfpp/impl/meaning/edit/document_editor.hpp>
 
-#include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
@@ -152,15 +149,6 @@ TFPP_INLINE std::string_view ModuleSchemas::local_name(const grammar::BlockType&
   const auto found = chosen_.empty() ? chosen_.end() : chosen_.find(key(row, type, name));
   return found == chosen_.end() ? grammar::implied_local_name(type)
                                 : std::string_view(found->second);
-}
-
-TFPP_INLINE Document corrected(const Document& document, const ModuleSchemas& schemas) {
-  Document out = document;
-  DocumentEditor(out).rebuild([&](BlockRef block, std::uint32_t /*entry*/, Tape& tape) {
-    Conformer(schemas, tape).append_corrected(block);
-    return DocumentEditor::Fate::rewritten;
-  });
-  return out;
 }
 
 TFPP_INLINE const ModuleSchemas* schemas_of(const Source& source) noexcept {

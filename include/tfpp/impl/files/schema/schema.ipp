@@ -7,6 +7,7 @@
 #include <tfpp/impl/files/json/handler.hpp>
 #include <tfpp/impl/files/json/saved_output.hpp>
 #include <tfpp/impl/files/json/source_text.hpp>
+#include <tfpp/impl/files/schema/bound_schemas.hpp>
 #include <tfpp/impl/files/schema/conformer.hpp>
 #include <tfpp/impl/files/schema/packed.hpp>
 #include <tfpp/impl/files/schema/reader.hpp>
