@@ -7,6 +7,7 @@
 #include <tfpp/view/walk.hpp>
 
 #include <cstddef>
+#include <optional>
 #include <string_view>
 #include <type_traits>
 #include <vector>
@@ -61,6 +62,7 @@ class BlockWalk {
       return;
     path_.append_name(argument.name());
     argument_ = block.items().from(argument).before(block.items().after(argument).front());
+    may_generate_blocks_.reset();
     const bool iterates = is_expression && sees_iterator(block, argument);
     if (iterates) names_.push_back(iterator_of(block));
     walk_value(argument.value(), place_of(block, argument, block_.owner()));
@@ -89,10 +91,13 @@ class BlockWalk {
   }
 
   /// Returns whether a `dynamic` member in the current argument might be a block.
-  [[nodiscard]] bool may_generate_blocks(const ValuePlace& place) const {
+  [[nodiscard]] bool may_generate_blocks(const ValuePlace& place) {
     const grammar::BlockType& row = place.block.row();
-    return row.content == grammar::Content::provider_schema &&
-           resolve_step(row, place.name, argument_).may_hold_blocks;
+    if (!may_generate_blocks_) {
+      may_generate_blocks_ = row.content == grammar::Content::provider_schema &&
+                             resolve_step(row, place.name, argument_).may_hold_blocks;
+    }
+    return *may_generate_blocks_;
   }
   /// Adds the iterators that a `dynamic` member would define if it were a block. Only the provider
   /// knows whether it is one, so this overestimates the names in scope.
@@ -122,6 +127,7 @@ class BlockWalk {
   Path path_{};
   /// The current argument, as the only item.
   Items argument_{};
+  std::optional<bool> may_generate_blocks_{};
   std::vector<std::string_view> names_{};
   std::vector<BlockView> nested_{};
 };

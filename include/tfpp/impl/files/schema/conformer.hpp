@@ -46,9 +46,12 @@ class Conformer {
     const std::size_t at = builder_.open_like(block);
     const Properties properties = properties_of(element_of(block));
     Siblings siblings = siblings_among(block.row(), schema, properties);
+    std::map<std::string_view, BlockRef> first_blocks;
     for (const Property& property : properties) {
       const SchemaItem item = provider_item(block.row(), schema, property.name);
-      if (item && is_rejected(block, property, item)) {
+      BlockRef& first = first_blocks[property.name];
+      if (!first && property.item) first = property.item.as_block();
+      if (item && needs_correction(property, item, first)) {
         append_property(block.row(), schema, property, siblings);
       } else if (const BlockRef nested = property.item.as_block()) {
         append_corrected(nested, schema);
@@ -170,14 +173,15 @@ class Conformer {
     return outer;
   }
 
-  bool is_rejected(BlockRef block, const Property& property, SchemaItem item) {
+  /// Returns whether the program has given `property` a form that native syntax does not allow.
+  /// @param first the first nested block of that name
+  bool needs_correction(const Property& property, SchemaItem item, BlockRef first) {
     if (const ArgumentRef argument = property.item.as_argument()) {
       if (argument.is_never_blocks() || !may_hold_objects(argument.value())) return false;
       // The writer itself turns incomplete objects into blocks where the built-in table has a row.
       return item.is_block() ||
              (item.is_attribute_as_blocks() && !position_[property.name].is_attribute());
     }
-    const BlockRef first = block.items().block(property.name);
     return first && first.origin() != Origin::loaded && !item.is_block() &&
            !(item.is_attribute_as_blocks() && legacy_.contains(resource_)) &&
            !position_[property.name].is_attribute();
