@@ -288,7 +288,8 @@ class FluentBody : public detail::BodyStore {
   ///
   ///     .set("a", 1).set("b", 2).erase("a")  // "b": 2
   ///
-  /// @throws Error if `name` is a path to something, such as `tags.Name`; use `set_in` for that.
+  /// @throws Error if `name` is a path to an existing item, such as `tags.Name`; use `set_in` for
+  /// that.
   Derived& erase(const detail::SoughtName& name) TFPP_LIFETIMEBOUND {
     BodyStore::erase_items(name.view());
     return self();
@@ -398,6 +399,7 @@ class FluentBody : public detail::BodyStore {
   using BodyStore::find_value;
   using BodyStore::is_block;
   using BodyStore::items;
+  using BodyStore::may_have_blocks;
   using BodyStore::node;
   using BodyStore::referred_label;
   using BodyStore::replace_items;

@@ -52,7 +52,7 @@ BOOST_AUTO_TEST_CASE(removing_one_of_several_blocks_needs_an_index) {
                        .block("ingress", {{"from_port", 22}})
                        .block("ingress", {{"from_port", 80}});
   BOOST_TEST(rejects([&] { return group.set_in("ingress", std::nullopt); },
-                     {"ingress[0]", "erase_blocks(\"ingress\")"}));
+                     {"ingress[0]", "erase_blocks(\"ingress\")", "List{}"}));
   BOOST_TEST(group.set("ingress", std::nullopt).blocks("ingress").size() == 2U);
 }
 
@@ -97,6 +97,7 @@ BOOST_AUTO_TEST_CASE(schemas_correct_the_edits_of_a_native_file_and_nothing_else
     WriteOptions options{.layout = Layout::as_loaded};
     if (!at_loading) options.schemas = schemas();
     BOOST_TEST(says(to_hcl(doc, options), {untouched, "metadata_options {", "timeouts {"}));
+    if (at_loading) BOOST_TEST(rewrite(text, doc, {.name = "main.tf"}) == to_hcl(doc, options));
   }
 }
 
@@ -218,6 +219,34 @@ BOOST_AUTO_TEST_CASE(the_index_of_an_import_is_checked_for_any_target) {
   const Document doc = Document().add(Import("terraform_data.m[a]").id("x"),
                                       Resource("terraform_data", "m").for_each(Object{{"a", 1}}));
   BOOST_TEST(plan_offline(doc).diagnostics.has_errors());
+}
+
+BOOST_AUTO_TEST_CASE(removing_a_list_of_rules_leaves_the_deployed_rules_alone) {
+  const Document listed =
+      from_hcl("resource \"aws_security_group\" \"web\" {\n  ingress = [{ from_port = 22 }]\n}\n",
+               schemas());
+  for (Document form : {listed, conform(listed, *schemas())}) {
+    form.edit<Resource>("aws_security_group.web",
+                        [](Resource& r) { r.set_in("ingress", std::nullopt); });
+    BOOST_TEST(!form.at("aws_security_group.web").get("ingress"));
+  }
+}
+
+BOOST_AUTO_TEST_CASE(replacing_a_block_needs_its_label) {
+  Terraform settings = Terraform().backend("s3", {{"key", "a"}});
+  BOOST_TEST(rejects(
+      [&] {
+        return settings.set_in("backend", {{"local", {{"path", "x"}}}});
+      },
+      {"backend.s3"}));
+  BOOST_TEST(settings.set_in("backend", std::nullopt).blocks().empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_loaded_connection_that_no_provisioner_uses_needs_no_host) {
+  Document doc = from_hcl(
+      "resource \"a_b\" \"c\" {\n  connection {\n    host = \"h\"\n    port = 22\n  }\n}\n");
+  doc.edit<Resource>("a_b.c", [](Resource& r) { r.set_in("connection.host", std::nullopt); });
+  BOOST_TEST(says(to_hcl(doc), {"port = 22"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

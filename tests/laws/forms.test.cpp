@@ -343,6 +343,10 @@ void check_edit(const Place& place, const Edit& edit, Random& random) {
   }
   for (const Form& form : place.forms) {
     BOOST_TEST_INFO_SCOPE(edit.name << " on " << form.name);
+    // A list in a file is an argument, and removing that must not delete the deployed rules.
+    if (form.name.starts_with("lists") && place.path.position.is_attribute() &&
+        edit.name == "set_in(nullopt)")
+      continue;
     Document edited = form.document;
     try {
       edited.edit<Block>(place.address, edit.call);

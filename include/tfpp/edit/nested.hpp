@@ -30,7 +30,8 @@ void edit_nested(BodyStore& block, std::string_view type, BodyEdit edit);
 ///
 ///     doc.edit<Resource>("aws_instance.web", [](Resource& r) { r.erase_blocks("timeouts"); });
 ///
-/// @throws Error if `type` is a path to something, such as `ingress[0]`; use `set_in` for that.
+/// @throws Error if `type` is a path to an existing item, such as `ingress[0]`; use `set_in` for
+/// that.
 template <class Derived>
 template <detail::Included>
 Derived& FluentBody<Derived>::erase_blocks(std::string_view type) {

@@ -84,6 +84,11 @@ class BodyStore : public ExpressionOperators {
   /// Returns the value of the argument called `name`, or a null cursor.
   [[nodiscard]] ValueRef find_value(const Name& name) const;
 
+  /// Returns false if there is neither a nested block of this `type` nor any `dynamic` block.
+  [[nodiscard]] bool may_have_blocks(std::string_view type) const noexcept {
+    return storage_.generates_blocks() || storage_.first_block(type);
+  }
+
   /// Validates and sets an argument. An existing argument keeps its position, and an absent value
   /// removes it. The body is unchanged if this throws.
   void set(const Name& name, const ValueView& value, std::source_location where = no_location);

@@ -146,7 +146,7 @@ TFPP_INLINE void BodyStore::erase_items(std::string_view name, bool with_argumen
   const std::string type(name);
   change_or_undo(storage_, {}, [&] { reject_path(row(), items(), type); });
   if (with_argument) erase(type);
-  if (!storage_.generates_blocks() && !storage_.first_block(type)) return;
+  if (!may_have_blocks(type)) return;
   Tape kept;
   for (const ItemRef item : items())
     if (!is_block_of(item, type) && !is_generator_of(item, type)) kept.append(item);

@@ -262,6 +262,8 @@ class ArgumentRef : public ItemRef {
       std::memcpy(static_cast<void*>(&out), value_of_argument(at_) - sizeof out, sizeof out);
     return out;
   }
+  /// Returns whether the program or `conform` made the argument, even if its location is empty.
+  [[nodiscard]] bool has_location() const noexcept { return has(ArgumentFlag::has_location); }
   /// Returns whether a schema or native syntax says that the value represents no nested blocks.
   [[nodiscard]] bool is_never_blocks() const noexcept { return has(ArgumentFlag::never_blocks); }
   /// Returns whether a schema says that native syntax may spell the value as nested blocks.
@@ -362,7 +364,7 @@ class BlockRef : public ItemRef {
   [[nodiscard]] bool is_built() const noexcept { return origin() == Origin::built; }
   /// Returns whether the writer rejects the block if it is incomplete.
   [[nodiscard]] bool must_be_finished() const noexcept {
-    return origin() != Origin::derived && !has(BlockFlag::is_exempt);
+    return origin() != Origin::derived && !has(BlockFlag::may_be_unfinished);
   }
   /// Returns the call that made a built block. Use it only for messages: one function gives the
   /// same location to all its blocks.

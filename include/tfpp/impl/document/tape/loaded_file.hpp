@@ -36,7 +36,7 @@ inline void mark_loaded(Tape& tape, std::size_t at, const char* name) noexcept {
 inline void mark_loaded_like(Tape& tape, std::size_t at, BlockRef model) noexcept {
   if (model.origin() != Origin::loaded) return;
   mark_loaded(tape, at, loaded_file_of(model));
-  if (!model.must_be_finished()) add_flag(tape.bytes_at(at), BlockFlag::is_exempt);
+  if (!model.must_be_finished()) add_flag(tape.bytes_at(at), BlockFlag::may_be_unfinished);
 }
 
 }  // namespace detail

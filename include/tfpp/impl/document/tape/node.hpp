@@ -91,7 +91,7 @@ struct BlockFlag {
   /// Notes follow the labels.
   static constexpr std::uint8_t has_notes = 4;
   /// The block was loaded from an override file, or was incomplete when it was loaded.
-  static constexpr std::uint8_t is_exempt = 8;
+  static constexpr std::uint8_t may_be_unfinished = 8;
   /// The block replaced another, and lacks some of its items.
   static constexpr std::uint8_t discards = 16;
   /// A schema defines the type as a nested block.

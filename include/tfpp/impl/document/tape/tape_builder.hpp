@@ -131,8 +131,10 @@ class TapeBuilder {
     add_flag(tape_.bytes_at(at), BlockFlag::is_known);
   }
 
-  /// See `BlockFlag::is_exempt`.
-  void mark_exempt(std::size_t at) noexcept { add_flag(tape_.bytes_at(at), BlockFlag::is_exempt); }
+  /// See `BlockFlag::may_be_unfinished`.
+  void mark_exempt(std::size_t at) noexcept {
+    add_flag(tape_.bytes_at(at), BlockFlag::may_be_unfinished);
+  }
 
   void set_in_array(std::size_t at, bool is_in_array) noexcept {
     (is_in_array ? add_flag : remove_flag)(tape_.bytes_at(at), BlockFlag::in_array);

@@ -44,11 +44,24 @@ namespace detail {
        text});
 }
 
+/// Returns whether a provisioner of `resource` takes its host from the resource's `connection`.
+inline bool is_used_by_provisioner(BlockRef resource) noexcept {
+  for (const BlockRef nested : resource.items().blocks()) {
+    if (nested.type() != grammar::provisioner_block.name) continue;
+    const BlockRef own = nested.items().block(grammar::connection_block.name);
+    if (!own || !own.items().argument("host")) return true;
+  }
+  return false;
+}
+
 /// Throws if a required argument or nested block is missing.
 /// @param outer The parent of `block`, or null.
 /// @param around The parent of `outer`, or null.
 inline void check_complete(BlockRef block, BlockRef outer, BlockRef around) {
   if (!block.must_be_finished()) return;
+  if (!block.is_built() && block.row() == grammar::connection_block && outer && !around &&
+      !is_used_by_provisioner(outer))
+    return;
   // Terraform merges a provisioner's connection block into that of its resource.
   if (around && block.row() == grammar::connection_block &&
       outer.type() == grammar::provisioner_block.name &&
@@ -103,8 +116,9 @@ void for_each_checked_block(const Document& document, const Visit& visit) {
     walk(walk, block_of(document, entry), {}, {});
 }
 
-/// Lets the writer accept the blocks that a file has as they are. `load` or `check` reports their
-/// errors, and a program may want to save such a file after another edit.
+/// Marks the blocks that are incomplete in the file itself, so that the writer does not reject
+/// them. `load` or `check` reports their errors, and a program may want to save the file after
+/// another edit.
 inline void exempt_unfinished_blocks(Document& loaded, bool is_override) {
   Tape& tape = DocumentAccess::tape(loaded);
   for_each_checked_block(loaded, [&](BlockRef block, BlockRef outer, BlockRef around) {

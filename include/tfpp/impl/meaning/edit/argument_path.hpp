@@ -18,16 +18,22 @@ inline namespace v1 {
 namespace detail {
 
 /// Throws because `path` does not select one of the nested blocks that `type` names.
+/// @param at the position of those blocks
 [[noreturn]] inline void fail_without_index(std::string_view path, std::string_view type,
-                                            const StepMeaning& meaning) {
+                                            const StepMeaning& meaning, const AttributeBlocks& at) {
+  const BlockRef first = meaning.blocks.empty() ? BlockRef() : meaning.blocks[0].as_block();
   std::string advice;
-  if (!meaning.blocks.empty()) {
+  if (first && first.label_count() != 0) {
+    advice = joined({"select one with its label, as in ", type, ".", first.label(0), ", or "});
+  } else if (!meaning.blocks.empty()) {
     advice = joined({"select one with an index below ", std::to_string(meaning.blocks.size()),
                      ", as in ", type, "[0], or "});
   }
-  fail({"cannot set ", path, ": ", type, " is a nested block; ", advice,
-        "change all with edit_blocks(\"", type, "\", ...), or remove all with erase_blocks(\"",
-        type, "\")"});
+  advice += joined({"change all with edit_blocks(\"", type,
+                    "\", ...), or remove all with erase_blocks(\"", type, "\")"});
+  if (at.is_attribute_today())
+    advice += joined({" and then set(\"", type, "\", List{}), or the provider keeps them"});
+  fail({"cannot set ", path, ": ", type, " is a nested block; ", advice});
 }
 
 /// Adapts a call of `set_in` to an argument that stands for nested blocks, so that the call does
@@ -44,6 +50,8 @@ class ArgumentPath {
     position_ = at[argument.name()];
     meaning_ = resolve_step(body.row(), argument.name(), body.items());
     is_attribute_ = argument.looks_like_blocks() || position_.is_attribute_today();
+    was_built_as_blocks_ = argument.looks_like_blocks() &&
+                           (argument.has_location() || !body.node() || body.node().is_built());
     is_complete_ = argument.looks_like_blocks() || (is_attribute_ && is_marked(selected_));
     may_have_comments_ = is_open_to_blocks(argument) &&
                          body.row().content == grammar::Content::provider_schema &&
@@ -74,7 +82,7 @@ class ArgumentPath {
 
   void follow(const PathStep& step, bool is_last) {
     if (!steps_.back().is_index && meaning_.generator && meaning_.blocks.empty())
-      fail_without_index(path_, steps_.back().name, meaning_);
+      fail_without_index(path_, steps_.back().name, meaning_, position_);
     if (is_at_one_block() && selected_.is_object() && step.is_index && step.index == 0 &&
         !usually_names_map(steps_.back().name) && (!is_last || is_whole_block())) {
       has_skipped_index_ = is_last;
@@ -100,8 +108,10 @@ class ArgumentPath {
     if (!is_whole_block()) return;
     const bool ends_with_name = !steps_.back().is_index && !has_skipped_index_;
     if (given_.is_absent()) {
-      const bool has_several = meaning_.generator || (is_attribute_ && meaning_.blocks.size() > 1);
-      if (ends_with_name && has_several) fail_without_index(path_, steps_.back().name, meaning_);
+      const bool has_several =
+          meaning_.generator || (was_built_as_blocks_ && meaning_.blocks.size() > 1);
+      if (ends_with_name && has_several)
+        fail_without_index(path_, steps_.back().name, meaning_, position_);
       return adapt_removal();
     }
     if (ends_with_name && is_attribute_ && is_at_one_block() && selected_.is_list())
@@ -113,7 +123,7 @@ class ArgumentPath {
     if (!selected_) return;
     const bool is_member =
         steps_.size() > 2 && !steps_.back().is_index && steps_[steps_.size() - 2].is_index;
-    if (is_attribute_ && !steps_.back().is_index && meaning_.blocks.size() == 1 &&
+    if (was_built_as_blocks_ && !steps_.back().is_index && meaning_.blocks.size() == 1 &&
         !meaning_.generator) {
       // Without the empty list, the provider would keep the last rule.
       value_ = Value(List<>());
@@ -147,6 +157,9 @@ class ArgumentPath {
   StepMeaning meaning_{};
   AttributeBlocks position_{};
   bool is_attribute_ = false;
+  /// Whether `conform` or a typed class has made the list of nested blocks. Any other list is
+  /// removed like an ordinary argument, which leaves what is deployed alone.
+  bool was_built_as_blocks_ = false;
   /// Whether each object in the argument must keep all its members.
   bool is_complete_ = false;
   /// Whether a member `"//"` is the comment of a block.

@@ -44,7 +44,7 @@ class PathSetter {
       return set_through(body, argument, steps, at);
     }
     StepScanner inside = rest;
-    if (const BlockRef nested = block_at(body, inside)) {
+    if (const BlockRef nested = block_at(body, inside, at)) {
       set_in_block(body, nested, inside, attributes_of(nested, at));
       return std::nullopt;
     }
@@ -57,7 +57,7 @@ class PathSetter {
     const StepMeaning meaning = resolve_step(body.row(), name, body.items());
     const bool is_blocks = meaning.generator || !meaning.blocks.empty();
     if (steps.size() == 1 && is_blocks && value_.is_absent())
-      fail_without_index(path_, name, meaning);
+      fail_without_index(path_, name, meaning, at[name]);
     if (steps.size() == 1) return name;
     reject_nested(body, name, joined({"set ", path_}));
     return set_through(body, body.items().argument(name), steps, at);
@@ -100,7 +100,7 @@ class PathSetter {
   }
 
   /// Reads the steps that lead to a nested block, if there are such steps.
-  BlockRef block_at(const BodyStore& body, StepScanner& rest) const {
+  BlockRef block_at(const BodyStore& body, StepScanner& rest, const AttributeBlocks& at) const {
     const bool is_only_name =
         text::is_identifier(rest.rest()) ||
         (rest.rest().starts_with('.') && text::is_identifier(rest.rest().substr(1)));
@@ -112,9 +112,12 @@ class PathSetter {
     if (!named.has_index) {
       if (meaning.value || meaning.generator) return {};
       const bool is_inside = text::identifier_length(rest.rest()) != 0;
-      if (named.selected && (rest.at_end() ? is_whole_block() : is_inside)) return named.selected;
+      // An object for `backend` might be meant as the body, or as the label and the body.
+      const bool lacks_label = is_only_name && named.first.label_count() != 0;
+      const bool fits = lacks_label ? value_.is_absent() : is_whole_block();
+      if (named.selected && (rest.at_end() ? fits : is_inside)) return named.selected;
     }
-    fail_without_index(path_, type, meaning);
+    fail_without_index(path_, type, meaning, at[type]);
   }
 
   /// Returns whether the new value can replace or remove a block.
@@ -288,6 +291,11 @@ class PathSetter {
 
 TFPP_INLINE std::optional<std::string> set_inside(BodyStore& body, std::string_view path,
                                                   const ValueView& value) {
+  // An ordinary argument takes constant time.
+  if (text::is_identifier(path) && !body.may_have_blocks(path)) {
+    const ValueRef old = body.find_value(path);
+    if (!old || !old.is_list()) return std::string(path);
+  }
   // The path may be a part of the body.
   const std::string own(path);
   return PathSetter(own, value).set(body, StepScanner(own), attributes_of(body.node()));
