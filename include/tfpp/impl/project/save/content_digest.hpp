@@ -84,6 +84,8 @@ class ContentDigest {
   void add_comments_in(ValueRef value, grammar::Reading reading) {
     for (const MemberRef member : value.members())
       may_have_number_key_ |= member.key.text().find_first_of("0123456789") == 0;
+    // An object whose keys turn out equal is loaded as one expression.
+    may_have_number_key_ |= value.is_expression() && value.text().starts_with('{');
     if (value.is_compound())
       for (const ValueRef part : value.parts()) add_comments_in(part, reading);
     const bool is_source =
