@@ -54,7 +54,7 @@ struct Source {
   std::string released_locals{};
   /// Returns a copy of the document in which `schemas` have corrected the program's edits; see
   /// `NativeSpelling`. Null without schemas.
-  Document (*corrected)(const Document&) = nullptr;
+  Document (*correct_edits)(const Document&) = nullptr;
   /// Whether loading leaves the key in `{ 443 = "https" }` an expression, as a stored digest needs.
   bool keeps_number_keys = false;
 };

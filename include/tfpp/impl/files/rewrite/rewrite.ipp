@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/load_record.hpp>
 #include <tfpp/impl/document/write/block_check.hpp>
+#include <tfpp/impl/document/write/native_spelling.hpp>
 #include <tfpp/impl/document/write/stray_marks.hpp>
 #include <tfpp/impl/files/json/source_text.hpp>
 #include <tfpp/impl/files/load/summaries.hpp>
@@ -89,7 +90,14 @@ TFPP_INLINE std::string rewrite(std::string_view text, const Document& document,
                               .schemas = detail::DocumentAccess::source(document).schemas,
                               .syntax = options.syntax.value_or(file_syntax(options.name))};
   detail::StringOutput out(text.size() + text.size() / 8 + 256);
-  detail::rewrite_source(source, document, {.target = options.target}, /*is_loaded=*/false, out);
+  const auto write = [&](const Document& written) {
+    detail::rewrite_source(source, written, {.target = options.target}, /*is_loaded=*/false, out);
+  };
+  if (source.syntax == Syntax::native) {
+    detail::NativeSpelling::with(document, {}, write);
+  } else {
+    write(document);
+  }
   return out.take();
 }
 

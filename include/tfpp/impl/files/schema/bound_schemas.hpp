@@ -25,7 +25,7 @@ inline Document corrected(const Document& document, const ModuleSchemas& schemas
 /// Records the schemas with which a text is loaded.
 inline void set_schemas(Source& source, const std::shared_ptr<const ModuleSchemas>& schemas) {
   source.schemas = Opaque::of(std::shared_ptr<const SensitiveArguments>(schemas));
-  source.corrected = [](const Document& document) {
+  source.correct_edits = [](const Document& document) {
     return corrected(document, *schemas_of(DocumentAccess::source(document)));
   };
 }
