@@ -38,7 +38,7 @@ void write_json_chunks(ChunkWriter write, const Document& document, const WriteO
 /// @throws Error if a block lacks a required argument or nested block, if a variable's default does
 ///   not fit its type, if a value needs `WriteOptions::target` or is not valid for that target, or
 ///   if `Layout::as_loaded` is used and the original text is not valid JSON. A block that
-///   had one of the first two faults when it was loaded is written as it is.
+///   was already incomplete, or had such a default, when it was loaded is written as it is.
 [[nodiscard]] std::string to_json(const Document& document, const WriteOptions& options = {});
 
 /// Passes the JSON text of `document` to `write` in chunks, without building it in memory as a

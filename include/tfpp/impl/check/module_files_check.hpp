@@ -51,6 +51,7 @@ class ModuleFilesCheck {
     Diagnostics unwritable;
     for (const ModuleFile& file : files_) {
       try {
+        // `override_file` lets an incomplete block through, so that the rules report its line.
         texts.push_back(
             {file.name, file.document->kind(),
              text_in_syntax(*file.document,

@@ -166,7 +166,7 @@ class MatchRecord {
 
   /// Whether objects may have extra members.
   bool allows_more = false;  // NOLINT(misc-non-private-member-variables-in-classes)
-  /// Whether `exactly` forbids them, so that they are no oversight.
+  /// Whether the matcher is inside `exactly`, where an extra member is a certain mismatch.
   bool is_exact = false;  // NOLINT(misc-non-private-member-variables-in-classes)
   /// Whether a match here counts against the guard, as in `none`.
   bool is_forbidden = false;  // NOLINT(misc-non-private-member-variables-in-classes)

@@ -15,7 +15,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns the member `name` of `value`, or an unknown value if `value` is no object that has it.
+/// Returns the member `name` of `value`, or an unknown value if there is no such member.
 inline EvaluatedValue member_or_unknown(const EvaluatedValue& value, std::string_view name) {
   if (!value.has_content() || value.kind() != EvaluatedKind::object) return {};
   for (std::size_t i = 0; i < value.size(); ++i)
