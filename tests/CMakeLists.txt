@@ -119,6 +119,14 @@ if(WIN32)
   return()
 endif()
 
+# This program uses destroyed objects on purpose, which a sanitizer would report.
+if(NOT CMAKE_CXX_FLAGS MATCHES fsanitize)
+  add_executable(tfpp_finished_chains toolchains/finished_chains.cpp)
+  target_compile_definitions(tfpp_finished_chains PRIVATE BOOST_TEST_DYN_LINK)
+  target_link_libraries(tfpp_finished_chains PRIVATE tfpp::compiled Boost::unit_test_framework)
+  add_test(NAME finished_chains COMMAND tfpp_finished_chains)
+endif()
+
 tfpp_add_test(running RANDOM)
 tfpp_add_test(check_judged CONFORMANCE RANDOM)
 tfpp_add_test(expr_judged CONFORMANCE RANDOM)

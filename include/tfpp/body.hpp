@@ -119,8 +119,8 @@ class OwnedLabels {
 ///     const Resource web = Resource("aws_instance", "web").set("ami", "ami-1");  // OK
 ///     const auto& bad = Resource("aws_instance", "web").set("ami", "ami-1");     // Dangles
 ///
-/// Clang diagnoses the second line with -Wdangling. Errors thrown by a setter name the block, the
-/// argument, and the C++ line that created the block.
+/// Clang diagnoses the second line with -Wdangling, and using `bad` usually throws. Errors thrown
+/// by a setter name the block, the argument, and the C++ line that created the block.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json
 template <class Derived>

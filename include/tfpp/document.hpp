@@ -4,6 +4,7 @@
 #include <tfpp/base/path_text.hpp>
 #include <tfpp/body.hpp>
 #include <tfpp/file_kind.hpp>
+#include <tfpp/impl/base/alive.hpp>
 #include <tfpp/impl/base/included.hpp>
 #include <tfpp/impl/base/memo.hpp>
 #include <tfpp/impl/base/opaque.hpp>
@@ -158,7 +159,7 @@ class Document : public detail::Printable, private detail::Watched {
   [[nodiscard]] FileKind kind() const noexcept { return kind_; }
 
   /// Returns the number of top-level blocks.
-  [[nodiscard]] std::size_t size() const noexcept { return tree_.entries().size(); }
+  [[nodiscard]] std::size_t size() const noexcept { return tree().entries().size(); }
   /// Returns true if there are no top-level blocks. The document may still have comments.
   [[nodiscard]] bool empty() const noexcept { return size() == 0; }
 
@@ -246,11 +247,11 @@ class Document : public detail::Printable, private detail::Watched {
   }
 
   /// Internal. Returns the blocks and the comments between them.
-  [[nodiscard]] const detail::Tape& tape() const noexcept { return tape_; }
+  [[nodiscard]] const detail::Tape& tape() const { return checked().tape_; }
   /// Internal. Returns the index of the blocks.
-  [[nodiscard]] const detail::BlockTree& tree() const noexcept { return tree_; }
+  [[nodiscard]] const detail::BlockTree& tree() const { return checked().tree_; }
   /// Internal. Returns the file-level comments and values.
-  [[nodiscard]] const detail::Tape& header() const noexcept { return header_.tape(); }
+  [[nodiscard]] const detail::Tape& header() const { return header_.tape(); }
 
  protected:
   /// Creates an empty file of the given kind.
@@ -261,6 +262,16 @@ class Document : public detail::Printable, private detail::Watched {
 
  private:
   friend struct detail::DocumentAccess;
+
+  /// Returns `*this`, unless it has been destroyed; see `Alive`.
+  TFPP_ACCESSOR Document& checked() {
+    alive_.check();
+    return *this;
+  }
+  [[nodiscard]] TFPP_ACCESSOR const Document& checked() const {
+    alive_.check();
+    return *this;
+  }
 
   void add_block(const detail::BodyStore& block);
   /// Adds a `terraform` block whose `required_providers` go into an earlier one, or returns false.
@@ -276,6 +287,7 @@ class Document : public detail::Printable, private detail::Watched {
   [[noreturn]] void fail_collision(const detail::Collision& collision,
                                    detail::BlockRef later) const;
 
+  detail::Alive alive_{};
   detail::Tape tape_{};
   detail::BlockTree tree_{};
   detail::Declarations declarations_{};
@@ -301,31 +313,31 @@ inline BlockRef block_of(const Document& document, std::uint32_t entry) noexcept
 struct DocumentAccess {
   static Document make(FileKind kind) { return Document(kind); }
   /// Returns the tape with the blocks and the comments between them.
-  static Tape& tape(Document& document) noexcept { return document.tape_; }
-  static BlockTree& tree(Document& document) noexcept { return document.tree_; }
-  static Declarations& declarations(Document& document) noexcept { return document.declarations_; }
+  static Tape& tape(Document& document) { return document.checked().tape_; }
+  static BlockTree& tree(Document& document) { return document.checked().tree_; }
+  static Declarations& declarations(Document& document) { return document.checked().declarations_; }
   /// Returns the file-level comments and values.
-  static BodyStore& header(Document& document) noexcept { return document.header_; }
-  static Source& source(Document& document) noexcept { return document.source_; }
-  static const Source& source(const Document& document) noexcept { return document.source_; }
-  static const std::string& loss(const Document& document) noexcept {
-    return document.source_.loss;
+  static BodyStore& header(Document& document) { return document.checked().header_; }
+  static Source& source(Document& document) { return document.checked().source_; }
+  static const Source& source(const Document& document) { return document.checked().source_; }
+  static const std::string& loss(const Document& document) {
+    return document.checked().source_.loss;
   }
   /// Call this when `document` takes in the content of `other`.
   static void inherit_loss(Document& document, const Document& other) {
     if (loss(document).empty()) document.source_.loss = loss(other);
   }
-  static const Declarations& declarations(const Document& document) noexcept {
-    return document.declarations_;
+  static const Declarations& declarations(const Document& document) {
+    return document.checked().declarations_;
   }
-  static const BodyStore& header(const Document& document) noexcept { return document.header_; }
+  static const BodyStore& header(const Document& document) { return document.checked().header_; }
   /// Returns the number of tape bytes left over from replaced blocks.
-  static std::size_t& unused(Document& document) noexcept { return document.unused_; }
+  static std::size_t& unused(Document& document) { return document.checked().unused_; }
   /// Returns the room for the predicates' index.
-  static const Memo& memo(const Document& document) noexcept { return document.memo_; }
+  static const Memo& memo(const Document& document) { return document.checked().memo_; }
   /// Returns the list with the `Checkpoint` of each edit in progress.
-  static Watched& checkpoints(Document& document) noexcept { return document; }
-  static const Watched& checkpoints(const Document& document) noexcept { return document; }
+  static Watched& checkpoints(Document& document) { return document.checked(); }
+  static const Watched& checkpoints(const Document& document) { return document.checked(); }
   static Document& owner_of(Watched& checkpoints) noexcept {
     return static_cast<Document&>(checkpoints);
   }

@@ -4,6 +4,7 @@
 #include <tfpp/body.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/impl/base/alive.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
 
 #include <concepts>
@@ -67,15 +68,20 @@ class StreamWriter {
   ///   already written, or if `to_json` would reject the block.
   template <detail::AnyBlock B>
   StreamWriter& add(const B& added) TFPP_LIFETIMEBOUND {
+    alive_.check();
     stream_.add(added);
     return *this;
   }
 
   /// Closes all open brackets and flushes the buffer. The destructor does not do this for you.
   /// @throws Error if an earlier call failed, or if the last block cannot be written.
-  void finish() { stream_.finish(); }
+  void finish() {
+    alive_.check();
+    stream_.finish();
+  }
 
  private:
+  detail::Alive alive_{};
   Write write_;
   detail::BlockStreamHandle stream_;
 };

@@ -5,6 +5,7 @@
 #include <tfpp/expr/operators.hpp>
 #include <tfpp/expr/value_view.hpp>
 #include <tfpp/fwd.hpp>
+#include <tfpp/impl/base/alive.hpp>
 #include <tfpp/impl/base/opaque.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
 
@@ -93,7 +94,7 @@ class StoredValue : public Printable {
   static void emit_stored(ValueSink& sink, const void* id);
 
   /// Internal. Returns the tape node. A moved-from value reads as null and cannot be written.
-  [[nodiscard]] ValueRef node() const noexcept;
+  [[nodiscard]] ValueRef node() const;
 
  protected:
   StoredValue() = default;
@@ -105,6 +106,7 @@ class StoredValue : public Printable {
   void comment_at_end(std::string_view text);
 
   // NOLINTBEGIN(misc-non-private-member-variables-in-classes)
+  Alive alive_{};
   Tape tape_{};
   /// Is empty, or holds `ValueComments`.
   Opaque comments_{};

@@ -5,6 +5,7 @@
 // See https://developer.hashicorp.com/terraform/language/expressions/strings#string-templates
 
 #include <tfpp/fwd.hpp>
+#include <tfpp/impl/base/alive.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/expr/static_type.hpp>
 
@@ -53,8 +54,14 @@ class Template {  // Write ::Template for a type of your own.
   }
 
   /// Returns the template built so far.
-  [[nodiscard]] Expr expr() const& { return Expr::from_template(detail::text::ShortText(text_)); }
-  [[nodiscard]] Expr expr() && { return Expr::from_template(std::move(text_)); }
+  [[nodiscard]] Expr expr() const& {
+    alive_.check();
+    return Expr::from_template(detail::text::ShortText(text_));
+  }
+  [[nodiscard]] Expr expr() && {
+    alive_.check();
+    return Expr::from_template(std::move(text_));
+  }
 
  private:
   class Inserter final : public detail::IgnoringSink {
@@ -88,6 +95,7 @@ class Template {  // Write ::Template for a type of your own.
   /// escape it (`$${...}`), so they move into an interpolation of their own: `${"$"}${...}`.
   void prepare_for_marker(char marker);
 
+  detail::Alive alive_{};
   detail::text::ShortText text_{};
 };
 

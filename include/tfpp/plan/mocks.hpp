@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/impl/base/alive.hpp>
 #include <tfpp/load/json_value.hpp>
 
 #include <concepts>
@@ -220,16 +221,19 @@ class Mocks {
   /// Internal: adds a mock that computes.
   Mocks& add_mock(detail::Mock mock) TFPP_LIFETIMEBOUND;
   /// Internal: returns the mocks in the order in which they were added.
-  [[nodiscard]] const std::vector<detail::Mock>& all() const noexcept TFPP_LIFETIMEBOUND {
+  [[nodiscard]] const std::vector<detail::Mock>& all() const TFPP_LIFETIMEBOUND {
+    alive_.check();
     return all_;
   }
 
   /// Internal.
-  [[nodiscard]] const detail::TestSettings& settings() const noexcept TFPP_LIFETIMEBOUND {
+  [[nodiscard]] const detail::TestSettings& settings() const TFPP_LIFETIMEBOUND {
+    alive_.check();
     return settings_;
   }
 
  private:
+  detail::Alive alive_{};
   std::vector<detail::Mock> all_{};
   detail::TestSettings settings_{};
 };

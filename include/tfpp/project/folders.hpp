@@ -4,6 +4,7 @@
 #include <tfpp/blocks/module.hpp>
 #include <tfpp/blocks/output.hpp>
 #include <tfpp/blocks/terraform.hpp>
+#include <tfpp/impl/base/alive.hpp>
 #include <tfpp/impl/base/opaque.hpp>
 #include <tfpp/impl/document/model/holder.hpp>
 #include <tfpp/save.hpp>
@@ -34,7 +35,7 @@ class FolderBuilder {
   FolderBuilder(std::string_view path, const std::source_location& where);
 
   /// After a move, the content is empty.
-  [[nodiscard]] const FolderContent& content() const noexcept;
+  [[nodiscard]] const FolderContent& content() const;
   [[nodiscard]] FolderContent& content();
   [[nodiscard]] const std::string& path() const noexcept;
 
@@ -44,12 +45,13 @@ class FolderBuilder {
   void add_file(std::string_view name, std::string_view text);
   /// @param withheld The permissions that the directories above `source` deny.
   void copy(std::string_view name, const std::string& source, unsigned withheld);
-  /// Makes `block` a call of the module at that path.
-  void link(Module& block, const std::string& module, const std::source_location& from);
+  /// Makes `block` a call of `module`.
+  void link(Module& block, const FolderContent& module, const std::source_location& from);
 
  private:
   [[nodiscard]] std::string new_name(std::string_view name) const;
 
+  Alive alive_{};
   Opaque content_;
 };
 
@@ -169,7 +171,7 @@ class ProjectFolder : public FolderEdits<Derived> {
   }
 
   /// Internal. Returns everything that has been added to the folder.
-  [[nodiscard]] const detail::FolderContent& content() const noexcept { return builder_.content(); }
+  [[nodiscard]] const detail::FolderContent& content() const { return builder_.content(); }
   /// Internal. Edits the files of each module; see `detail::Holder`.
   void edit_modules(detail::ModuleEdit edit) { detail::edit_folders({&own_content()}, edit); }
   /// Internal. Describes all files; see `detail::Holder`.
@@ -238,7 +240,7 @@ Module ProjectFolder<Derived>::call(std::string_view name, const LocalModule& mo
 template <class Derived>
 void ProjectFolder<Derived>::link(Module& block, const LocalModule& module,
                                   const std::source_location& where) {
-  builder_.link(block, module.path(), where);
+  builder_.link(block, module.content(), where);
 }
 
 /// A root module: a folder in which Terraform runs, with a state of its own.

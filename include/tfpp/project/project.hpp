@@ -4,6 +4,7 @@
 #include <tfpp/check.hpp>
 #include <tfpp/check/known_findings.hpp>
 #include <tfpp/diff.hpp>
+#include <tfpp/impl/base/alive.hpp>
 #include <tfpp/impl/base/opaque.hpp>
 #include <tfpp/plan/offline.hpp>
 #include <tfpp/project/folders.hpp>
@@ -109,6 +110,7 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
 
   /// Returns the roots in the order in which they were added.
   [[nodiscard]] const std::vector<Root>& roots() const noexcept TFPP_LIFETIMEBOUND {
+    alive_.check();
     return roots_;
   }
   /// Returns the project's copy of the root at `path`.
@@ -119,6 +121,7 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
   [[nodiscard]] const Root& root(std::string_view path) const TFPP_LIFETIMEBOUND;
   /// Returns the local modules in the order in which they were added.
   [[nodiscard]] const std::vector<LocalModule>& modules() const noexcept TFPP_LIFETIMEBOUND {
+    alive_.check();
     return modules_;
   }
 
@@ -179,7 +182,7 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
   /// @}
 
   /// Internal. Returns the files that belong to no root.
-  [[nodiscard]] const detail::FolderContent& own_files() const noexcept { return own_.content(); }
+  [[nodiscard]] const detail::FolderContent& own_files() const { return own_.content(); }
   /// Internal. Edits the files of each module; see `detail::Holder`.
   void edit_modules(detail::ModuleEdit edit);
   /// Internal. Describes all files; see `detail::Holder`.
@@ -195,6 +198,7 @@ class Project : public FolderEdits<Project> {  // Write ::Project for a type of 
   void claim(const detail::FolderContent& folder);
   void locate(detail::FolderContent& folder) const;
 
+  detail::Alive alive_{};
   std::vector<Root> roots_;
   std::vector<LocalModule> modules_;
   LocalModule own_;

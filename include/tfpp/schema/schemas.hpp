@@ -3,6 +3,7 @@
 #pragma once
 
 #include <tfpp/base/path_text.hpp>
+#include <tfpp/impl/base/alive.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/shared.hpp>
 #include <tfpp/schema/item.hpp>
@@ -70,6 +71,7 @@ class Schemas {
  public:
   /// Returns the providers, sorted by source address.
   [[nodiscard]] const std::vector<ProviderSchema>& providers() const noexcept TFPP_LIFETIMEBOUND {
+    alive_.check();
     return providers_;
   }
 
@@ -123,6 +125,7 @@ class Schemas {
 
   static bool supersedes(const ProviderSchema& a, const ProviderSchema& b);
 
+  detail::Alive alive_{};
   std::vector<ProviderSchema> providers_{};
 };
 

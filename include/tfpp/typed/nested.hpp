@@ -50,7 +50,7 @@ inline constexpr bool is_dynamic_blocks<DynamicBlocks<F>> = true;
 bool provides(ItemRef item, std::string_view name) noexcept;
 
 /// Returns the first item of a body that provides `name`, or a null cursor.
-ItemRef find_provided(const BodyStore& body, std::string_view name) noexcept;
+ItemRef find_provided(const BodyStore& body, std::string_view name);
 
 /// Returns the value of an object's member, or a null cursor.
 ValueRef find_provided(const Object& object, std::string_view name) noexcept;

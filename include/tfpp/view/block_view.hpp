@@ -222,21 +222,24 @@ BlockView BodyStore::view() const noexcept {
 template <Included>
 ValueReader BodyStore::get(std::string_view name) const {
   tape().lend();
-  const ArgumentRef argument = storage_.argument(Name(name).key());
+  const ArgumentRef argument = storage().argument(Name(name).key());
   if (!argument) return {};
   return {argument.value(), {node(), argument.name(), argument.reading(), false, tape().share()}};
 }
 
 template <Included>
 std::vector<ArgumentView> BodyStore::arguments() const {
+  alive_.check();
   return view().arguments();
 }
 template <Included>
 std::vector<BlockView> BodyStore::blocks() const {
+  alive_.check();
   return view().blocks();
 }
 template <Included>
 std::vector<BlockView> BodyStore::blocks(std::string_view type) const {
+  alive_.check();
   return view().blocks(type);
 }
 

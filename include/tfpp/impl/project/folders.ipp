@@ -25,12 +25,16 @@ namespace detail {
 TFPP_INLINE FolderBuilder::FolderBuilder(std::string_view path, const std::source_location& where)
     : content_(Opaque::of(FolderContent{path == "." ? "." : checked_path(path), where})) {}
 
-TFPP_INLINE const FolderContent& FolderBuilder::content() const noexcept {
+TFPP_INLINE const FolderContent& FolderBuilder::content() const {
+  alive_.check();
   const auto* const own = content_.get<FolderContent>();
   return own == nullptr ? lasting_empty<FolderContent>() : *own;
 }
 
-TFPP_INLINE FolderContent& FolderBuilder::content() { return content_.ensure<FolderContent>(); }
+TFPP_INLINE FolderContent& FolderBuilder::content() {
+  alive_.check();
+  return content_.ensure<FolderContent>();
+}
 
 TFPP_INLINE const std::string& FolderBuilder::path() const noexcept { return content().path; }
 
@@ -53,10 +57,10 @@ TFPP_INLINE void FolderBuilder::add_file(std::string_view name, std::string_view
   content().files.emplace(new_name(name), FileContent{FileText(std::string(text))});
 }
 
-TFPP_INLINE void FolderBuilder::link(Module& block, const std::string& module,
+TFPP_INLINE void FolderBuilder::link(Module& block, const FolderContent& module,
                                      const std::source_location& from) {
-  block.source(relative_path(path(), module), from);
-  content().calls.push_back({module, from, std::string(block.label(0))});
+  block.source(relative_path(path(), module.path), from);
+  content().calls.push_back({module.path, from, std::string(block.label(0))});
   store_of(block) = with_note(store_of(block), call_note, content().calls.back().note());
 }
 
@@ -112,7 +116,7 @@ TFPP_INLINE Root& Root::test(std::string_view name, TestFile tests) TFPP_LIFETIM
 }
 
 TFPP_INLINE Expr Root::read(const Root& other, const std::source_location& where) {
-  own_content().reads.push_back({other.path(), where});
+  own_content().reads.push_back({other.content().path, where});
   return data(grammar::remote_state_type, detail::remote_state_name(other.path())).attr("outputs");
 }
 

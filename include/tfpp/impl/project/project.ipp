@@ -83,11 +83,13 @@ TFPP_INLINE Project& Project::move_scope(std::string_view from, std::string_view
 }
 
 TFPP_INLINE void Project::add_folder(const Root& root) {
+  alive_.check();
   claim(root.content());
   locate(roots_.emplace_back(root).own_content());
 }
 
 TFPP_INLINE void Project::add_folder(const LocalModule& module) {
+  alive_.check();
   claim(module.content());
   locate(modules_.emplace_back(module).own_content());
 }
@@ -194,6 +196,7 @@ TFPP_INLINE Difference diff_folders(const FolderContent& before, const FolderCon
 }  // namespace detail
 
 TFPP_INLINE const Root& Project::root(std::string_view path) const TFPP_LIFETIMEBOUND {
+  alive_.check();
   std::vector<std::string> paths;
   for (const Root& each : roots_) {
     if (each.path() == path) return each;
@@ -212,6 +215,7 @@ TFPP_INLINE Project conform(const Project& project, const Schemas& schemas) {
 }
 
 TFPP_INLINE void Project::edit_modules(detail::ModuleEdit edit) {
+  alive_.check();
   std::vector<detail::FolderContent*> folders;
   folders.reserve(roots_.size() + modules_.size());
   for (Root& root : roots_) folders.push_back(&root.own_content());
@@ -235,6 +239,7 @@ TFPP_INLINE void Project::edit_modules(detail::ModuleEdit edit) {
 }
 
 TFPP_INLINE void Project::present(detail::HeldFiles& files) const {
+  alive_.check();
   files.check = [this](const CheckOptions& options) { return check(*this, options); };
   files.is_project = true;
   detail::Assembly assembly = detail::assembly_of(*this);
@@ -246,6 +251,7 @@ TFPP_INLINE void Project::present(detail::HeldFiles& files) const {
 }
 
 TFPP_INLINE const detail::Memo& Project::stamp(detail::Stamp& state) const {
+  alive_.check();
   state.add(this, roots_.size());
   for (const Root& root : roots_) root.stamp(state);
   for (const LocalModule& module : modules_) module.stamp(state);
@@ -253,10 +259,12 @@ TFPP_INLINE const detail::Memo& Project::stamp(detail::Stamp& state) const {
 }
 
 TFPP_INLINE std::vector<std::string> Project::in_order() const {
+  alive_.check();
   return detail::root_order(roots_);
 }
 
 TFPP_INLINE std::map<std::string, Document, std::less<>> Project::documents() const {
+  alive_.check();
   return detail::assembly_of(*this).documents();
 }
 
@@ -264,9 +272,10 @@ TFPP_INLINE Diagnostics check(const Project& project, const CheckOptions& option
   // A custom rule may change the original.
   std::optional<Project> copy;
   const Project& checked = options.rules.empty() ? project : copy.emplace(project);
+  const detail::FolderContent& own_files = checked.own_files();
   return detail::check_project(
       detail::assembly_of(checked, options.target, options.TFPP_RENAMED(directory, folder)),
-      checked.own_files(), checked.roots(), checked.modules(), options);
+      own_files, checked.roots(), checked.modules(), options);
 }
 
 }  // namespace v1

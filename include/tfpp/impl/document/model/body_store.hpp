@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/fwd.hpp>
+#include <tfpp/impl/base/alive.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/base/included.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
@@ -47,7 +48,7 @@ class BodyStore : public ExpressionOperators {
   BodyStore& operator=(BodyStore other) noexcept;
   ~BodyStore();
 
-  void swap(BodyStore& other) noexcept { storage_.swap(other.storage_); }
+  void swap(BodyStore& other) noexcept { storage().swap(other.storage()); }
 
   BodyStore(const grammar::BlockType& row, const Name& type, Labels labels,
             const std::source_location& where);
@@ -65,14 +66,12 @@ class BodyStore : public ExpressionOperators {
   [[nodiscard]] BodyStore with_items(Items items) const;
 
   /// Returns this binary's copy of the row, because programs may compare its address.
-  [[nodiscard]] const grammar::BlockType& row() const noexcept {
-    return grammar::own_row(storage_.row());
-  }
-  [[nodiscard]] const Tape& tape() const noexcept { return storage_.tape(); }
-  [[nodiscard]] bool is_block() const noexcept { return storage_.items_offset() != 0; }
+  [[nodiscard]] const grammar::BlockType& row() const { return grammar::own_row(storage().row()); }
+  [[nodiscard]] const Tape& tape() const { return storage().tape(); }
+  [[nodiscard]] bool is_block() const { return storage().items_offset() != 0; }
   /// Returns the block, or a null cursor for a plain body.
-  [[nodiscard]] BlockRef node() const noexcept { return storage_.block(); }
-  [[nodiscard]] Items items() const noexcept { return storage_.items(); }
+  [[nodiscard]] BlockRef node() const { return storage().block(); }
+  [[nodiscard]] Items items() const { return storage().items(); }
   [[nodiscard]] std::string describe() const;
   /// Returns a label for use in a reference. Throws `Error` if the block was moved from.
   [[nodiscard]] std::string_view referred_label(int index) const;
@@ -85,8 +84,8 @@ class BodyStore : public ExpressionOperators {
   [[nodiscard]] ValueRef find_value(const Name& name) const;
 
   /// Returns false if there is neither a nested block of this `type` nor any `dynamic` block.
-  [[nodiscard]] bool may_have_blocks(std::string_view type) const noexcept {
-    return storage_.generates_blocks() || storage_.first_block(type);
+  [[nodiscard]] bool may_have_blocks(std::string_view type) const {
+    return storage().generates_blocks() || storage().first_block(type);
   }
 
   /// Validates and sets an argument. An existing argument keeps its position, and an absent value
@@ -160,7 +159,7 @@ class BodyStore : public ExpressionOperators {
   void add_items(const BodyStore& body);
 
   /// Appends already encoded arguments and comments without validating them.
-  void append_items(Items items) { storage_.append(items); }
+  void append_items(Items items) { storage().append(items); }
 
   /// Replaces all items with `others`, which are not validated.
   void replace_items(Items others);
@@ -194,6 +193,16 @@ class BodyStore : public ExpressionOperators {
   }
 
  private:
+  TFPP_ACCESSOR BodyStorage& storage() {
+    alive_.check();
+    return storage_;
+  }
+  [[nodiscard]] TFPP_ACCESSOR const BodyStorage& storage() const {
+    alive_.check();
+    return storage_;
+  }
+
+  Alive alive_{};
   BodyStorage storage_{};
 };
 

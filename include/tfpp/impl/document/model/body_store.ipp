@@ -23,7 +23,7 @@ TFPP_INLINE BodyStore::~BodyStore() = default;
 
 TFPP_INLINE BodyStore::BodyStore(BodyStore&& other) noexcept {
   swap(other);
-  if (is_block()) other.storage_.mark_moved_from();
+  if (is_block()) other.storage().mark_moved_from();
 }
 
 TFPP_INLINE BodyStore& BodyStore::operator=(BodyStore other) noexcept {
@@ -36,7 +36,7 @@ TFPP_INLINE BodyStore::BodyStore(const grammar::BlockType& row, const Name& type
     : storage_(row) {
   try {
     if (!labels.empty() || !row.labels.empty()) check_labels(row, type.view(), labels);
-    storage_.start_block(type.key(), labels, where);
+    storage().start_block(type.key(), labels, where);
   } catch (const Error& error) {
     fail_head(type.view(), labels, where, error);
   }
@@ -45,24 +45,24 @@ TFPP_INLINE BodyStore::BodyStore(const grammar::BlockType& row, const Name& type
 TFPP_INLINE BodyStore BodyStore::copy_of(const grammar::BlockType& row, BlockRef head,
                                          Items items) {
   BodyStore copy(row);
-  if (head) copy.storage_.start_block(head);
-  copy.storage_.append(items);
-  copy.storage_.note_depth(depth_of(items));
-  copy.storage_.require_validation();
+  if (head) copy.storage().start_block(head);
+  copy.storage().append(items);
+  copy.storage().note_depth(depth_of(items));
+  copy.storage().require_validation();
   return copy;
 }
 
 TFPP_INLINE BodyStore BodyStore::with_items(Items items) const {
   BodyStore copy = copy_of(row(), node(), items);
-  copy.storage_.note_comments(storage_.comment_code());
+  copy.storage().note_comments(storage().comment_code());
   return copy;
 }
 
 TFPP_INLINE void BodyStore::take_comments(const Name& name, const StoredValue& value) {
-  place_comments(storage_, name, value);
+  place_comments(storage(), name, value);
 }
 
-TFPP_INLINE std::string BodyStore::describe() const { return describe_body(storage_); }
+TFPP_INLINE std::string BodyStore::describe() const { return describe_body(storage()); }
 
 TFPP_INLINE std::string_view BodyStore::referred_label(int index) const {
   if (!is_block()) throw Error("cannot refer to a moved-from block");
@@ -79,17 +79,17 @@ TFPP_INLINE std::source_location BodyStore::where() const noexcept {
 }
 
 TFPP_INLINE ValueRef BodyStore::find_value(const Name& name) const {
-  const ArgumentRef argument = storage_.argument(name.key());
+  const ArgumentRef argument = storage().argument(name.key());
   return argument ? argument.value() : ValueRef();
 }
 
 TFPP_INLINE void BodyStore::set(const Name& name, const ValueView& value,
                                 std::source_location where) {
-  set_argument(storage_, name, value, where);
+  set_argument(storage(), name, value, where);
 }
 
 TFPP_INLINE void BodyStore::set_once(std::initializer_list<MemberView> arguments) {
-  set_arguments(storage_, arguments);
+  set_arguments(storage(), arguments);
 }
 
 /// Returns whether the argument or block `name` tells Terraform how to treat a block of this `row`.
@@ -109,7 +109,7 @@ inline bool is_meta_argument(const grammar::BlockType& row, std::string_view nam
 }
 
 TFPP_INLINE void BodyStore::set_data(const Name& name, ValueRef value) {
-  set_from_data(storage_, name, value, no_location);
+  set_from_data(storage(), name, value, no_location);
 }
 
 TFPP_INLINE void BodyStore::set_ordinary(const ValueView& members, std::source_location where) {
@@ -129,22 +129,22 @@ TFPP_INLINE void BodyStore::set_ordinary(const ValueView& members, std::source_l
                 : ""});
     }
   } catch (...) {
-    undo(storage_, tape().size(), {});
+    undo(storage(), tape().size(), {});
   }
   change_or_restore([&] {
     for (const auto [key, value] : object.node().members())
-      DataForBlocks(object).set_in(storage_, Name(key.text()), value, where);
+      DataForBlocks(object).set_in(storage(), Name(key.text()), value, where);
   });
 }
 
 TFPP_INLINE void BodyStore::erase(const Name& name) {
-  if (const ArgumentRef argument = storage_.argument(name.key())) storage_.erase(argument);
+  if (const ArgumentRef argument = storage().argument(name.key())) storage().erase(argument);
 }
 
 TFPP_INLINE void BodyStore::erase_items(std::string_view name, bool with_argument) {
   // The name may be a part of what is erased.
   const std::string type(name);
-  change_or_undo(storage_, {}, [&] { reject_path(row(), items(), type); });
+  change_or_undo(storage(), {}, [&] { reject_path(row(), items(), type); });
   if (with_argument) erase(type);
   if (!may_have_blocks(type)) return;
   Tape kept;
@@ -155,7 +155,7 @@ TFPP_INLINE void BodyStore::erase_items(std::string_view name, bool with_argumen
 
 TFPP_INLINE void BodyStore::add_to_list(const Name& name, std::initializer_list<ValueView> elements,
                                         void (*check)(std::string_view)) {
-  extend_list(storage_, name, elements, check);
+  extend_list(storage(), name, elements, check);
 }
 
 /// Inserts a comment, given as text or as a value, after the existing leading comments.
@@ -174,27 +174,27 @@ void insert_comment(BodyStorage& body, Content content) {
   });
 }
 
-TFPP_INLINE void BodyStore::comment(std::string_view text) { insert_comment(storage_, text); }
+TFPP_INLINE void BodyStore::comment(std::string_view text) { insert_comment(storage(), text); }
 
 TFPP_INLINE void BodyStore::comment_value(const LiteralView& value) {
-  insert_comment(storage_, raw(Literal(value)).node());
+  insert_comment(storage(), raw(Literal(value)).node());
 }
 
 TFPP_INLINE void BodyStore::add_block(const Name& type, Labels labels, const BodyStore& body,
                                       const std::source_location& where) {
   if (&body == this) return add_block(type, labels, BodyStore(body), where);
-  nest_body(storage_, type, labels, body.storage_, where);
+  nest_body(storage(), type, labels, body.storage(), where);
 }
 
 TFPP_INLINE void BodyStore::add_block(const Name& type, Labels labels,
                                       std::initializer_list<MemberView> arguments,
                                       const std::source_location& where) {
-  nest_arguments(storage_, type, labels, arguments, where);
+  nest_arguments(storage(), type, labels, arguments, where);
 }
 
 TFPP_INLINE void BodyStore::add_blocks(const Name& type, Labels labels, const StoredValue& value,
                                        const std::source_location& where) {
-  change_or_restore([&] { nest_objects(storage_, type, labels, value, value.node(), where); });
+  change_or_restore([&] { nest_objects(storage(), type, labels, value, value.node(), where); });
 }
 
 TFPP_INLINE void BodyStore::add_blocks(const Name& type, Labels labels,
@@ -212,21 +212,21 @@ TFPP_INLINE void BodyStore::add_blocks(const Name& type, Labels labels,
 
 TFPP_INLINE void BodyStore::add_block(const BodyStore& block) {
   if (&block == this) return add_block(BodyStore(block));
-  nest_block(storage_, block.storage_, extend_argument);
+  nest_block(storage(), block.storage(), extend_argument);
 }
 
 TFPP_INLINE void BodyStore::add_meta_block(const BodyStore& block) {
-  nest_block(storage_, block.storage_, nullptr);
+  nest_block(storage(), block.storage(), nullptr);
 }
 
 TFPP_INLINE void BodyStore::add_items(const BodyStore& body) {
-  append_body(storage_, body.storage_);
+  append_body(storage(), body.storage());
 }
 
 TFPP_INLINE void BodyStore::replace_items(Items others) {
-  storage_.assign(others);
-  storage_.note_depth(depth_of(others));
-  storage_.require_validation();
+  storage().assign(others);
+  storage().note_depth(depth_of(others));
+  storage().require_validation();
 }
 
 TFPP_INLINE void BodyStore::change_or_restore(FunctionRef<void()> change) {
@@ -248,25 +248,25 @@ TFPP_INLINE void BodyStore::change_or_restore(FunctionRef<void()> change) {
 
 TFPP_INLINE void BodyStore::edit_block(const Name& type, const std::source_location& where,
                                        FunctionRef<void(BodyStore&)> edit) {
-  change_or_undo(storage_, type.view(), [&] {
+  change_or_undo(storage(), type.view(), [&] {
     BodyStore body(nested_row(row(), type, {}));
-    const BlockRef existing = storage_.first_block(type.view());
+    const BlockRef existing = storage().first_block(type.view());
     if (!existing) {
       edit(body);
       return add_block(type, {}, body, where);
     }
     const std::size_t at = tape().offset_of(existing);
-    body.storage_.append(existing.items());
-    body.storage_.note_depth(storage_.depth());
-    body.storage_.note_comments(storage_.comment_code());
+    body.storage().append(existing.items());
+    body.storage().note_depth(storage().depth());
+    body.storage().note_comments(storage().comment_code());
     edit(body);
     const auto before = tape().cursor<BlockRef>(at);
     BodyStorage single(row());
-    nest_body(single, type, {}, body.storage_, before.where());
+    nest_body(single, type, {}, body.storage(), before.where());
     mark_loaded_like(single.open_tape(), 0, before);
-    storage_.splice(at, before.byte_size(), single.tape());
-    storage_.note_depth(single.depth());
-    storage_.note_comments(single.comment_code());
+    storage().splice(at, before.byte_size(), single.tape());
+    storage().note_depth(single.depth());
+    storage().note_comments(single.comment_code());
   });
 }
 

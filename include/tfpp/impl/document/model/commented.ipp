@@ -93,7 +93,7 @@ TFPP_INLINE void BodyStore::comment_on(std::string_view path, CommentPlace place
   if (const BlockRef nested = take_block(items(), steps).selected) {
     // It may be a part of this body.
     const std::string type(nested.type());
-    return change_or_undo(storage_, type, [&] {
+    return change_or_undo(storage(), type, [&] {
       BodyStore inner = copy_of(nested.row(), {}, nested.items());
       if (!steps.at_end()) {
         inner.comment_on(steps.rest(), place, text);
@@ -106,17 +106,17 @@ TFPP_INLINE void BodyStore::comment_on(std::string_view path, CommentPlace place
       TapeBuilder(changed).open_like(nested);
       changed.append(inner.items());
       TapeBuilder(changed).close_block(0);
-      storage_.splice(tape().offset_of(nested), nested.byte_size(), changed);
-      storage_.note_comments(&comment_code());
+      storage().splice(tape().offset_of(nested), nested.byte_size(), changed);
+      storage().note_comments(&comment_code());
     });
   }
-  change_or_undo(storage_, {}, [&] {
+  change_or_undo(storage(), {}, [&] {
     if (place == CommentPlace::after && (path == "{" || path == "}"))
-      return comment_on_brace(storage_, path == "{", text);
-    if (comment_on_argument(storage_, path, fitting_place(place, text), text)) return;
+      return comment_on_brace(storage(), path == "{", text);
+    if (comment_on_argument(storage(), path, fitting_place(place, text), text)) return;
     std::string_view advice =
         "there is no such item; set it first, and write comment_after(\"name\", text)";
-    if (storage_.first_block(first_name(path))) {
+    if (storage().first_block(first_name(path))) {
       advice = "to comment on a nested block, call comment on its Body, or give its index";
     } else if (place == CommentPlace::above) {
       advice = "there is no such item; set it first, and write comment_above(text, \"name\")";
@@ -126,24 +126,24 @@ TFPP_INLINE void BodyStore::comment_on(std::string_view path, CommentPlace place
 }
 
 TFPP_INLINE void BodyStore::comment_at_end(std::string_view text) {
-  change_or_undo(storage_, {}, [&] { insert_placed(storage_, {}, Attachment::none, text); });
+  change_or_undo(storage(), {}, [&] { insert_placed(storage(), {}, Attachment::none, text); });
 }
 
 TFPP_INLINE void BodyStore::add_block_to_list(const Name& type, const BodyStore& body) {
   if (&body == this) return add_block_to_list(type, BodyStore(body));
-  storage_.note_comments(&comment_code());
-  if (!storage_.argument(type.key()))
+  storage().note_comments(&comment_code());
+  if (!storage().argument(type.key()))
     return set(type, ExtendedBlocks{
                          {}, true, {}, {body.items(), &comment_code(), BodyObject::Meaning::data}});
-  change_or_undo(storage_, type.view(),
-                 [&] { extend_argument(storage_, type, {}, body.storage_, true); });
+  change_or_undo(storage(), type.view(),
+                 [&] { extend_argument(storage(), type, {}, body.storage(), true); });
 }
 
 TFPP_INLINE void BodyStore::add_block_to_list(const Name& type,
                                               std::initializer_list<MemberView> members) {
-  storage_.note_comments(&comment_code());
+  storage().note_comments(&comment_code());
   // Plain names need no check, so a first object needs no body of its own.
-  bool is_plain = members.size() != 0 && !storage_.argument(type.key());
+  bool is_plain = members.size() != 0 && !storage().argument(type.key());
   for (const MemberView& member : members) is_plain = is_plain && member.key.text().is_unlisted();
   if (is_plain) return set(type, Elements{{ValueView(members)}});
   BodyStore body;
@@ -152,7 +152,7 @@ TFPP_INLINE void BodyStore::add_block_to_list(const Name& type,
 }
 
 TFPP_INLINE BodyStore&& BodyStore::with_moving_comments() && noexcept {
-  storage_.note_comments(&comment_code());
+  storage().note_comments(&comment_code());
   return static_cast<BodyStore&&>(*this);
 }
 

@@ -58,6 +58,7 @@ TFPP_INLINE Document& Document::comment_value(const LiteralView& value) TFPP_LIF
 }
 
 TFPP_INLINE Document& Document::comment_here(std::string_view text) TFPP_LIFETIMEBOUND {
+  alive_.check();
   if (detail::holds_values(kind_)) {
     header_.comment_at_end(text);
     return *this;
@@ -69,6 +70,7 @@ TFPP_INLINE Document& Document::comment_here(std::string_view text) TFPP_LIFETIM
 }
 
 TFPP_INLINE void Document::add_block(const detail::BodyStore& block) {
+  alive_.check();
   using namespace detail;
   const grammar::BlockType& row = top_level_row(kind_, block);
   if (row == grammar::terraform_block && join_requirements(block)) [[unlikely]]
@@ -107,7 +109,7 @@ TFPP_NOINLINE TFPP_INLINE bool Document::join_requirements(const detail::BodySto
 }
 
 TFPP_INLINE void Document::add_part(const Document& other) {
-  if (&other == this) return add_part(Document(other));
+  if (&other.checked() == &checked()) return add_part(Document(other));
   check_addition(other);
   append(other, [this](const detail::BodyStore& block) {
     const std::optional<detail::BodyStore> rest =

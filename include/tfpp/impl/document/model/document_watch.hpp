@@ -26,7 +26,7 @@ class DocumentWatch : public Watch {
 
  protected:
   using BeforeMove = void (*)(DocumentWatch&, std::uint32_t entry);
-  DocumentWatch(Document& document, BeforeMove before_move) noexcept
+  DocumentWatch(Document& document, BeforeMove before_move)
       : Watch(DocumentAccess::checkpoints(document)), before_move_(before_move) {}
 
  private:

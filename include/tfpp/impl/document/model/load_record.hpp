@@ -33,7 +33,7 @@ class LoadRecord {
 
   /// Returns the record of a document that was loaded without errors and has not changed since.
   /// Otherwise returns null. Takes linear time.
-  [[nodiscard]] static const LoadRecord* if_unchanged(const Document& document) noexcept {
+  [[nodiscard]] static const LoadRecord* if_unchanged(const Document& document) {
     const Source& source = DocumentAccess::source(document);
     const auto* const record = source.record.get<LoadRecord>();
     if (record == nullptr || source.has_errors || !source.loss.empty()) return nullptr;

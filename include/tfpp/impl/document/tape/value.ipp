@@ -46,11 +46,13 @@ TFPP_INLINE void StoredValue::emit_stored(ValueSink& sink, const void* id) {
 
 TFPP_INLINE void emit_commented(ValueSink& sink, const void* value) {
   const StoredValue& stored = *static_cast<const StoredValue*>(value);
+  const ValueRef node = stored.node();
   if (const CommentCode* const code = code_of(comments_of(stored))) return code->send(sink, stored);
-  StoredValue::emit_stored(sink, stored.node().id());
+  StoredValue::emit_stored(sink, node.id());
 }
 
-TFPP_INLINE ValueRef StoredValue::node() const noexcept {
+TFPP_INLINE ValueRef StoredValue::node() const {
+  alive_.check();
   return ValueRef(NodeBytes{tape_.empty() ? reinterpret_cast<const char*>(moved_from_node)
                                           : tape_.bytes_at(0)});
 }
@@ -84,6 +86,7 @@ TFPP_INLINE Object::Object(std::initializer_list<MemberView> members) {
 TFPP_INLINE Object& Object::set(const BasicKey<true>& key,
                                 const ValueView& value) TFPP_LIFETIMEBOUND {
   using namespace detail;
+  alive_.check();
   if (tape_.empty()) *this = Object();  // it was moved from
   Tape single;
   PieceEncoder pieces(single, EncodeMode::any);
@@ -118,6 +121,7 @@ TFPP_INLINE Object& Object::set(const BasicKey<true>& key,
 namespace detail {
 
 TFPP_INLINE StoredList& StoredList::add(const ValueView& element) TFPP_LIFETIMEBOUND {
+  alive_.check();
   if (tape_.empty()) begin();  // it was moved from
   // The element may refer to this list, which must not move while it is read.
   Tape single;

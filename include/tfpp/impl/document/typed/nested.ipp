@@ -16,7 +16,7 @@ TFPP_INLINE bool provides(ItemRef item, std::string_view name) noexcept {
   return !item.as_comment() && item.name() == name;
 }
 
-TFPP_INLINE ItemRef find_provided(const BodyStore& body, std::string_view name) noexcept {
+TFPP_INLINE ItemRef find_provided(const BodyStore& body, std::string_view name) {
   for (const ItemRef item : body.items())
     if (provides(item, name)) return item;
   return {};

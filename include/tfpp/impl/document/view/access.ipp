@@ -39,7 +39,7 @@ TFPP_INLINE std::vector<BlockView> blocks_of(const Document& document,
 
 TFPP_INLINE std::vector<BlockView> all_blocks_of(const Document& document) {
   std::vector<BlockView> out;
-  out.reserve(document.size());
+  out.reserve(document.tree().entries().size());
   const TapeShare owner = document.tape().share();
   for (const BlockTree::Entry& entry : document.tree().entries())
     out.emplace_back(block_of(document, entry), owner);

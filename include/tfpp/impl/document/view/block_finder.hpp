@@ -21,8 +21,7 @@ namespace detail {
 /// unlabeled blocks of one type, or blocks whose order matters.
 class BlockFinder {
  public:
-  explicit BlockFinder(const Document& document) noexcept
-      : document_(document), tree_(document.tree()) {}
+  explicit BlockFinder(const Document& document) : document_(document), tree_(document.tree()) {}
 
   [[nodiscard]] std::uint32_t find(const BlockAddress& address) const;
 

@@ -141,7 +141,7 @@ class ModuleSchemas final : public SensitiveArguments {
 const ModuleSchemas* schemas_of(const Source& source) noexcept;
 
 /// Returns the schemas that the user supplied when a document was loaded or conformed, or null.
-const Schemas* supplied_schemas(const Document& document) noexcept;
+const Schemas* supplied_schemas(const Document& document);
 
 /// Returns the entry for the property `name` in a body with this row and schema, unless the
 /// language itself defines that name.

@@ -156,7 +156,7 @@ TFPP_INLINE const ModuleSchemas* schemas_of(const Source& source) noexcept {
   return static_cast<const ModuleSchemas*>(SensitiveArguments::of(source));
 }
 
-TFPP_INLINE const Schemas* supplied_schemas(const Document& document) noexcept {
+TFPP_INLINE const Schemas* supplied_schemas(const Document& document) {
   const ModuleSchemas* module = schemas_of(DocumentAccess::source(document));
   return module == nullptr ? nullptr : module->supplied();
 }

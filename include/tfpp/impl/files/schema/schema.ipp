@@ -117,6 +117,7 @@ TFPP_INLINE LoadedSchemas load_schemas(const PathText& path) {
 }
 
 TFPP_INLINE bool Schemas::save_packed(const PathText& path) const {
+  alive_.check();
   const std::string bytes = detail::pack(*this);
   detail::ReplacementFile file(path);
   file.write(bytes.data(), bytes.size());

@@ -19,18 +19,21 @@ inline namespace v1 {
 
 TFPP_INLINE const ProviderSchema* Schemas::find_provider(std::string_view source) const
     TFPP_LIFETIMEBOUND {
+  alive_.check();
   const std::string wanted = detail::ProviderSource::parse(source).short_text();
   const auto found = position_of(wanted);
   return found != providers_.end() && found->source() == wanted ? &*found : nullptr;
 }
 
 TFPP_INLINE SchemaItem Schemas::find(SchemaKind kind, std::string_view name) const noexcept {
+  alive_.check();
   for (const ProviderSchema& provider : providers_)
     if (const SchemaItem found = provider.find(kind, name)) return found;
   return {};
 }
 
 TFPP_INLINE Schemas& Schemas::add(const ProviderSchema& provider) TFPP_LIFETIMEBOUND {
+  alive_.check();
   const auto found = providers_.begin() + (position_of(provider.source()) - providers_.cbegin());
   if (found == providers_.end() || found->source() != provider.source()) {
     providers_.insert(found, provider);
@@ -41,12 +44,14 @@ TFPP_INLINE Schemas& Schemas::add(const ProviderSchema& provider) TFPP_LIFETIMEB
 }
 
 TFPP_INLINE Schemas& Schemas::add(const Schemas& other) TFPP_LIFETIMEBOUND {
+  other.alive_.check();
   for (const ProviderSchema& provider : other.providers_) add(provider);
   return *this;
 }
 
 TFPP_INLINE Schemas& Schemas::set_version(std::string_view source,
                                           std::string_view number) TFPP_LIFETIMEBOUND {
+  alive_.check();
   const ProviderSchema* found = find_provider(source);
   if (found == nullptr)
     detail::fail(

@@ -57,7 +57,7 @@ class Checkpoint : public DocumentWatch {
   explicit Checkpoint(Document& document) : DocumentWatch(document, note_move) { take(); }
 
   /// Returns the latest open checkpoint of `document`, or null.
-  static Checkpoint* innermost(const Document& document) noexcept {
+  static Checkpoint* innermost(const Document& document) {
     return static_cast<Checkpoint*>(DocumentAccess::checkpoints(document).innermost());
   }
 

@@ -107,7 +107,7 @@ class ScopeAddition {
     for (const std::string& address : names_)
       for (const std::shared_ptr<ScopeUse>& use : scope_.uses_[address])
         if (seen.insert(use.get()).second) plan_update(use, updates);
-    auto entry = static_cast<std::uint32_t>(scope_.document_.size());
+    auto entry = static_cast<std::uint32_t>(scope_.document_.tree().entries().size());
     Checkpoint::change_or_restore(scope_.document_, [&](const Watch&) {
       for (const Update& update : updates)
         editor_.replace(editor_.entry_of(update.use->serial), update.after);

@@ -100,6 +100,7 @@ TFPP_INLINE Mocks& Mocks::resource(std::string_view pattern, const Object& attri
 }
 
 TFPP_INLINE Mocks& Mocks::add_mock(detail::Mock mock) TFPP_LIFETIMEBOUND {
+  alive_.check();
   all_.emplace_back(std::move(mock)).values = Object();
   return *this;
 }
@@ -125,6 +126,7 @@ TFPP_INLINE Mocks& Mocks::function(std::string_view name, const List<>& argument
 }
 
 TFPP_INLINE Mocks& Mocks::optional() TFPP_LIFETIMEBOUND {
+  alive_.check();
   if (all_.empty())
     throw Error("there is no mock to make optional; call optional() after adding one");
   all_.back().is_optional = true;
@@ -132,6 +134,7 @@ TFPP_INLINE Mocks& Mocks::optional() TFPP_LIFETIMEBOUND {
 }
 
 TFPP_INLINE Mocks& Mocks::add(const BlockView& block) TFPP_LIFETIMEBOUND {
+  alive_.check();
   if (!detail::read_mocks(all_, settings_, block)) {
     detail::fail({"cannot use a \"", block.type(),
                   "\" block in an offline plan; add a mock or an override of a provider, a "
@@ -141,6 +144,7 @@ TFPP_INLINE Mocks& Mocks::add(const BlockView& block) TFPP_LIFETIMEBOUND {
 }
 
 TFPP_INLINE Mocks& Mocks::add(const Document& file) TFPP_LIFETIMEBOUND {
+  alive_.check();
   if (const detail::Source& source = detail::DocumentAccess::source(file); source.has_errors) {
     detail::fail(
         {"cannot take mocks from ",

@@ -15,6 +15,7 @@ inline namespace v1 {
 
 TFPP_INLINE testing::Verdict Project::is_current(const PathText& folder,
                                                  ProjectOptions options) const {
+  alive_.check();
   options.dry_run = true;
   const auto [report, refusal] = detail::save_project(*this, folder, options);
   if (!report.unaccepted.empty()) {

@@ -123,6 +123,7 @@ TFPP_INLINE SaveOutcome save_project(const Project& project, const std::string& 
 }  // namespace detail
 
 TFPP_INLINE SaveReport Project::save(const PathText& folder, const ProjectOptions& options) const {
+  alive_.check();
   return detail::save_project(*this, folder, options).report;
 }
 
