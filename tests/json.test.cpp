@@ -4,8 +4,10 @@
 #include <tfpp/access.hpp>
 #include <tfpp/compare.hpp>
 #include <tfpp/json.hpp>
+#include <tfpp/load.hpp>
 #include <tfpp/ostream.hpp>
 #include <tfpp/tfpp.hpp>
+#include <tfpp/write_hcl.hpp>
 
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
@@ -97,6 +99,62 @@ BOOST_AUTO_TEST_CASE(rejects_values_that_boost_json_cannot_represent) {
         "Boost.JSON must not contain expressions");
   BOOST_TEST(back(raw("plain")) == R"("plain")");
   fails(number("1e400"), "the number 1e400 does not fit a double, so Boost.JSON cannot store it");
+}
+
+BOOST_AUTO_TEST_CASE(value_from_gives_what_to_boost_json_gives) {
+  using boost::json::value_from;
+  const auto web = Resource("a_b", "c").set("l", List{80, 443}).set("s", "${x}").set("e", var("e"));
+  BOOST_TEST(value_from(web.get("l")) == json("[80, 443]"));
+  BOOST_TEST(value_from(web.get("s")) == json(R"("${x}")"));
+  BOOST_TEST(value_from(std::vector{web.get("l")}) == json("[[80, 443]]"));
+  BOOST_TEST(value_from(Value(1.5)) == 1.5);
+  BOOST_TEST(value_from(List{"a", 1}) == json(R"(["a", 1])"));
+  BOOST_TEST(value_from(Object{{"a", List<>()}}) == json(R"({"a": []})"));
+  BOOST_TEST(rejects([&] { return value_from(web.get("e")); }, {"var.e"}));
+  BOOST_TEST(rejects([&] { return to_boost_json(web); }, {"Document", "value_from"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_document_converts_to_its_tree_and_back) {
+  const Document doc =
+      Document()
+          .comment("Generated.")
+          .add(Variable("z").default_(0.1),
+               Locals({{"b", "${HOME} \"\n\xc3\xa9"}, {"a", var("z") * 2}}),
+               Resource("a_b", "c").comment("Why.").set("n", 1.5).set("m", UINT64_MAX),
+               Locals({{"c", 1}}), Variable("a"));
+  const boost::json::value tree = boost::json::value_from(doc);
+  BOOST_TEST(tree.as_object().begin()->key() == "//");
+  BOOST_TEST(tree.at("variable").at("z").at("default") == 0.1);
+  BOOST_TEST(to_json(boost::json::value_to<Document>(tree)) == to_json(doc));
+  BOOST_TEST(boost::json::value_from(VariableValues().set("a", 1)) == json(R"({"a": 1})"));
+}
+
+BOOST_AUTO_TEST_CASE(value_to_throws_the_errors_of_the_loader) {
+  BOOST_TEST(rejects(
+      [] { return boost::json::value_to<Document>(json(R"({"output": {"o": {}}})")); }, {"value"}));
+}
+
+BOOST_AUTO_TEST_CASE(a_repeated_key_is_not_dropped_from_the_tree) {
+  const Document doc = *load(R"({"locals": {"m": {"${var.a}": 1, "${var.a}": 2}}})");
+  BOOST_TEST(rejects([&] { return boost::json::value_from(doc); }, {"twice", "to_json"}));
+}
+
+/// These stand for a program's own functions, which are templates or take a base class.
+struct OwnList : List<> {};
+struct OwnFile : Document {};
+template <std::same_as<OwnList> T>
+void tag_invoke(boost::json::value_from_tag /*tag*/, boost::json::value& out, const T& /*list*/) {
+  out = "own list";
+}
+void tag_invoke(const boost::json::value_from_tag& /*tag*/, boost::json::value& out,
+                const OwnFile& /*file*/) {
+  out = "own file";
+}
+struct LaterFile : OwnFile {};
+
+BOOST_AUTO_TEST_CASE(a_programs_own_tag_invoke_is_chosen) {
+  BOOST_TEST(boost::json::value_from(OwnList()) == "own list");
+  BOOST_TEST(boost::json::value_from(LaterFile()) == "own file");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

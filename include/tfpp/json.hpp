@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-/// Converts between Boost.JSON values and tfpp values.
+/// Converts between Boost.JSON values and tfpp's values and documents.
 ///
 ///     #include <tfpp/json.hpp>
 ///     const boost::json::value tags = boost::json::parse(R"({"Name": "web", "n": 1})");
@@ -14,22 +14,23 @@
 #include <tfpp/error.hpp>
 #include <tfpp/expr/value_sink.hpp>
 #include <tfpp/expr/value_view.hpp>
-#include <tfpp/impl/base/text/nearest_double.hpp>
+#include <tfpp/fwd.hpp>
+#include <tfpp/impl/base/included.hpp>
+#include <tfpp/impl/document/expr/value_from.hpp>
+#include <tfpp/impl/files/json/tree_builder.hpp>
+#include <tfpp/impl/files/json/tree_text.hpp>
 #include <tfpp/value.hpp>
 
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
 #include <boost/json/string.hpp>
 #include <boost/json/value.hpp>
-#include <boost/json/value_stack.hpp>
+#include <boost/json/value_from.hpp>
+#include <boost/json/value_to.hpp>
 
-#include <charconv>
 #include <concepts>
-#include <cstddef>
-#include <cstdint>
+#include <string>
 #include <string_view>
-#include <system_error>
-#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -86,90 +87,6 @@ void emit_value(ValueSink& sink, const T& json) {
   }
 }
 
-namespace detail {
-
-/// Builds a `boost::json::value` from sink events.
-class BoostJsonBuilder final : public ValueSink {
- public:
-  void null() override {
-    add([&] { stack_.push_null(); });
-  }
-  void boolean(bool value) override {
-    add([&] { stack_.push_bool(value); });
-  }
-  void number(std::string_view digits) override {
-    add([&] {
-      if (std::int64_t integer = 0; read(digits, integer)) return stack_.push_int64(integer);
-      if (std::uint64_t large = 0; read(digits, large)) return stack_.push_uint64(large);
-      double real = 0;
-      if (!read(digits, real))
-        fail({"the number ", digits, " does not fit a double, so Boost.JSON cannot store it"});
-      stack_.push_double(real);
-    });
-  }
-  void text(std::string_view value, bool is_raw) override {
-    if (is_raw &&
-        (value.find("${") != std::string_view::npos || value.find("%{") != std::string_view::npos))
-      fail_expression(value);
-    add([&] { stack_.push_string({value.data(), value.size()}); });
-  }
-  void expression(ExprView value) override { fail_expression(value.text); }
-  void begin_list() override { sizes_.push_back(0); }
-  void end_list() override {
-    const std::size_t size = take_size();
-    add([&] { stack_.push_array(size); });
-  }
-  void begin_object() override { sizes_.push_back(0); }
-  using ValueSink::key;
-  void key(std::string_view name, bool is_raw) override {
-    if (is_raw &&
-        (name.find("${") != std::string_view::npos || name.find("%{") != std::string_view::npos))
-      fail_expression(name);
-    stack_.push_key({name.data(), name.size()});
-  }
-  void key(ExprView name) override { fail_expression(name.text); }
-  void end_object() override {
-    const std::size_t size = take_size();
-    add([&] { stack_.push_object(size); });
-  }
-
-  [[nodiscard]] boost::json::value take() { return stack_.release(); }
-
- private:
-  template <class Push>
-  void add(const Push& push) {
-    push();
-    if (!sizes_.empty()) ++sizes_.back();
-  }
-  std::size_t take_size() {
-    const std::size_t size = sizes_.back();
-    sizes_.pop_back();
-    return size;
-  }
-  template <class T>
-  static bool read(std::string_view digits, T& value) noexcept {
-    const char* end = digits.data() + digits.size();
-    const auto [stop, error] = std::from_chars(digits.data(), end, value);
-    return error == std::errc() && stop == end;
-  }
-  static bool read(std::string_view digits, double& value) {
-    const std::optional<double> nearest = detail::text::nearest_double(digits);
-    value = nearest.value_or(0);
-    return nearest.has_value();
-  }
-  [[noreturn]] static void fail_expression(std::string_view text) {
-    fail({"the expression `", text,
-          "` has no value before Terraform evaluates it; a value for "
-          "Boost.JSON must not contain expressions"});
-  }
-
-  boost::json::value_stack stack_{};
-  /// The number of values added so far to each open list or object.
-  std::vector<std::size_t> sizes_{};
-};
-
-}  // namespace detail
-
 /// Converts a tfpp value to a Boost.JSON value.
 ///
 ///     to_boost_json(Object{{"ports", List{80, 443}}})    // {"ports":[80,443]}
@@ -180,9 +97,67 @@ class BoostJsonBuilder final : public ValueSink {
 /// @throws Error if the value contains an expression, or a number too large for a `double`.
 [[nodiscard]] inline boost::json::value to_boost_json(const ValueView& value) {
   const Value stored(value);
+  // A block arrives as neither an `Expr` nor a stored value, and has become its reference.
+  if (stored.kind() == ValueKind::expression && value.as_expr() == nullptr &&
+      value.as_stored() == nullptr) {
+    detail::fail_expression_in_json(stored.text(),
+                                    "; to convert a block, add it to a Document, and pass that to "
+                                    "boost::json::value_from");
+  }
   detail::BoostJsonBuilder builder;
   ValueView(stored).send(builder);
   return builder.take();
+}
+
+namespace detail {
+
+/// See base/included.hpp.
+struct BoostJsonHeader {
+  static boost::json::value convert(const ValueView& value) { return to_boost_json(value); }
+};
+
+// These two need a conversion, for the reason that `AnyTag` gives.
+struct AnyDocument {
+  template <std::derived_from<Document> D>
+  AnyDocument(const D& given) noexcept : document(&given) {}  // NOLINT(google-explicit-constructor)
+
+  const Document* document;  // NOLINT(misc-non-private-member-variables-in-classes)
+};
+struct DocumentTag {
+  // NOLINTNEXTLINE(google-explicit-constructor)
+  DocumentTag(const boost::json::value_to_tag<Document>& /*tag*/) noexcept {}
+};
+
+template <class Json, Included Header = LoadHeader>
+Document load_tree(const Json& tree) {
+  std::string text;
+  append_tree(text, tree);
+  return Header::load_json(text);
+}
+
+}  // namespace detail
+
+/// Lets `boost::json::value_from` return the tree of a document's JSON, with its order and its
+/// comments. Numbers are converted as by `to_boost_json`. Requires <tfpp/write.hpp>.
+///
+///     boost::json::value_from(Document().add(Variable("env")))  // {"variable":{"env":{}}}
+///
+/// @throws Error if `to_json` would throw, or if a number is too large for a `double`.
+template <detail::JsonTarget Json, class D = Document>
+void tag_invoke(detail::AnyTag /*tag*/, Json& json, detail::AnyDocument source) {
+  // `D` postpones the lookup, so that this header does not need the writer.
+  json = detail::tree_of_text(to_json(static_cast<const D&>(*source.document)));
+}
+
+/// Lets `boost::json::value_to<Document>` load the tree of a `.tf.json` file. Its strings are
+/// string templates, as in such a file. Requires <tfpp/load.hpp>.
+///
+///     const auto doc = boost::json::value_to<Document>(boost::json::parse(R"({"locals": {"a": 1}})"));
+///
+/// @throws Error with the diagnostics, if `load` finds errors.
+template <std::same_as<boost::json::value> Json>
+Document tag_invoke(detail::DocumentTag /*tag*/, const Json& tree) {
+  return detail::load_tree(tree);
 }
 
 }  // namespace v1

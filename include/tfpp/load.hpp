@@ -142,6 +142,14 @@ Loaded load_json(std::string text, const LoadOptions& options, const SchemasOpti
 ///     load_file("missing.tf.json").diagnostics()[0].rule   // "unreadable-file"
 [[nodiscard]] Loaded load_file(const PathText& path, LoadOptions options = {});
 
+namespace detail {
+
+/// See base/included.hpp.
+struct LoadHeader {
+  static Document load_json(const std::string& text) { return load(text).value(); }
+};
+
+}  // namespace detail
 }  // namespace v1
 }  // namespace tfpp
 

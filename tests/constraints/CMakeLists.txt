@@ -23,6 +23,7 @@ add_test(NAME constraints/harness
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/harness.test.sh ${CMAKE_CXX_COMPILER})
 tfpp_add_constraints(
   blocks.fail.cpp
+  boost_json.fail.cpp
   compare.fail.cpp
   diagnostics.fail.cpp
   expressions.fail.cpp

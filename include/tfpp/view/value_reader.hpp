@@ -4,6 +4,7 @@
 #include <tfpp/expr/compare.hpp>
 #include <tfpp/grammar/type_keywords.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
+#include <tfpp/impl/document/expr/value_from.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/type.hpp>
 #include <tfpp/value.hpp>

@@ -18,8 +18,10 @@ namespace detail {
 
 struct AccessHeader;     ///< Completed by access.hpp.
 struct ViewHeader;       ///< Completed by view/block_view.hpp, which access.hpp includes.
+struct BoostJsonHeader;  ///< Completed by json.hpp.
 struct EditHeader;       ///< Completed by edit.hpp.
 struct HclHeader;        ///< Completed by write_hcl.hpp.
+struct LoadHeader;       ///< Completed by load.hpp.
 struct RewriteHeader;    ///< Completed by rewrite.hpp.
 struct SaveHeader;       ///< Completed by save.hpp.
 struct SchemaHeader;     ///< Completed by schema.hpp.
@@ -38,7 +40,9 @@ struct IncludeCheck : std::true_type {
 
   static_assert(!lacks<AccessHeader> && !lacks<ViewHeader>,
                 "include <tfpp/access.hpp> to read documents and blocks");
+  static_assert(!lacks<BoostJsonHeader>, "include <tfpp/json.hpp> to convert to Boost.JSON");
   static_assert(!lacks<EditHeader>, "include <tfpp/edit.hpp> to edit documents and blocks");
+  static_assert(!lacks<LoadHeader>, "include <tfpp/load.hpp> to load a document");
   static_assert(!lacks<RewriteHeader>, "include <tfpp/rewrite.hpp> to use Layout::as_loaded");
   static_assert(!lacks<SaveHeader>, "include <tfpp/save.hpp> to save a document");
   static_assert(!lacks<SchemaHeader>, "include <tfpp/schema.hpp> to use provider schemas");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/fwd.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/expr/value_shape.hpp>
 
@@ -151,10 +152,15 @@ void reject_value() {
   } else if constexpr (std::same_as<T, Expansion>) {
     static_assert(is_value<T>,
                   "expand(...) is not a value: it can only be the last argument of a call");
+  } else if constexpr (std::is_convertible_v<const T*, const Document*>) {
+    static_assert(is_value<T>,
+                  "a Document is not a value: to_json returns its text, and "
+                  "boost::json::value_from its tree");
   } else if constexpr (BlockLike<T>) {
     static_assert(is_value<T>,
                   "a body or a block without a reference is not a value: add it with .block(...); "
-                  "for an object, write {{\"key\", value}}");
+                  "for an object, write {{\"key\", value}}; for Boost.JSON, add the block to a "
+                  "Document, and pass that to boost::json::value_from");
   } else if constexpr (OnlyIterable<T>) {
     static_assert(is_value<T>,
                   "this type can be iterated, but is not a list: convert it to a string, or define "
@@ -163,6 +169,10 @@ void reject_value() {
     static_assert(is_value<T>,
                   "this view can be neither iterated as const nor copied: copy its elements into a "
                   "std::vector");
+  } else if constexpr (requires { requires std::is_const_v<typename T::first_type>; }) {
+    static_assert(is_value<T>,
+                  "the key of a map must be a string or an integer; for an enum, include "
+                  "<tfpp/structs.hpp> to write its name");
   } else if constexpr (TupleLike<T>) {
     static_assert(is_value<T>,
                   "a pair or tuple is not a value: for a list, write List{a, b}; for an object, "
@@ -171,7 +181,8 @@ void reject_value() {
     static_assert(is_value<T>,
                   "this type is not a value: define emit_value(tfpp::ValueSink& sink, const T& t) "
                   "in its namespace, write its members as {{\"name\", t.member}}, or include "
-                  "<tfpp/structs.hpp> if it is a plain struct");
+                  "<tfpp/structs.hpp> if it is a plain struct; if it has a tag_invoke for "
+                  "Boost.JSON, write set(\"x\", boost::json::value_from(t))");
   }
 }
 
