@@ -62,15 +62,17 @@ struct Source {
 
 struct DocumentAccess;
 
-/// Calls `add` with `part`, or with each element if it is a range.
-template <class Part, class Add>
+/// Calls `add` with `part`, or with what it holds if it is a range, an optional or a variant.
+template <bool InRange = false, class Part, class Add>
 void for_each_part(const Part& part, const Add& add) {
   if constexpr (AnyBlock<Part> || std::derived_from<Part, Document>) {
     add(part);
-  } else if constexpr (BlockRange<Part> || requires {
-                         requires Range<Part> && std::derived_from<ElementOf<Part>, Document>;
-                       }) {
-    for (const auto& element : part) add(element);
+  } else if constexpr (OptionalLike<Part> && !ResultLike<Part>) {
+    if (part.has_value()) for_each_part<InRange>(*part, add);
+  } else if constexpr (VariantLike<Part>) {
+    visit([&add](const auto& held) { for_each_part<InRange>(held, add); }, part);
+  } else if constexpr (!InRange && Range<Part> && !std::derived_from<Part, BodyStore>) {
+    for (const auto& element : part) for_each_part<true>(element, add);
   } else {
     static_assert(AnyBlock<Part>,
                   "expected a block, such as a Resource, or a range of blocks, or a Document; use "
@@ -118,9 +120,10 @@ class Document : public detail::Printable, private detail::Watched {
     return *this;
   }
 
-  /// Adds copies of `parts`: documents, blocks, and ranges of either. A document brings its
-  /// comments, except for a header that this one already has. A `provider_meta` block that equals
-  /// an existing one is not repeated either. The blocks keep their C++ lines and file names.
+  /// Adds copies of `parts`: documents, blocks, optionals and variants of them, and ranges of all
+  /// these. An empty optional adds nothing. A document brings its comments, except for a header
+  /// that this one already has. A `provider_meta` block that equals an existing one is not repeated
+  /// either. The blocks keep their C++ lines and file names.
   ///
   ///     doc.add(std::vector{Variable("a"), Variable("b")})  // {"variable": {"a": {}, "b": {}}}
   ///     doc.add(network(), Output("id").value(1))           // network() returns a Document
@@ -239,8 +242,8 @@ class Document : public detail::Printable, private detail::Watched {
   Document& add_or_replace(const B& block) TFPP_LIFETIMEBOUND;
   /// @}
 
-  /// Returns whether two documents are equivalent to Terraform. Requires <tfpp/compare.hpp>; see
-  /// `equal` there.
+  /// Returns whether two documents mean the same to Terraform and have the same comments. Requires
+  /// <tfpp/compare.hpp>; see `equal` there.
   template <std::derived_from<Document> A, std::derived_from<Document> B>
   friend bool operator==(const A& a, const B& b) {
     return detail::RequiredEquality<A>::type::of_documents(a, b);

@@ -25,8 +25,8 @@ class Name;
 class Body;
 class Block;
 class Document;
-class ValueReader;
-class BlockView;
+class ValueReader;  // Include <tfpp/access.hpp> to use it.
+class BlockView;    // Include <tfpp/access.hpp> to use it.
 struct ArgumentView;
 struct BlockReference;
 struct RenameOptions;

@@ -127,7 +127,8 @@ class StoredValue : public Printable {
 ///
 ///     Value{{"a", 1}, {"b", List{true, nullptr}}}  // {"a": 1, "b": [true, null]}
 ///
-/// Braces create objects, whose members keep their order. A copy takes one allocation.
+/// Braces create objects, whose members keep their order, except that `Value b{a}` copies the
+/// `Value` `a`. A copy takes one allocation.
 ///
 /// @throws Error if constructed from invalid UTF-8, duplicate keys, NaN or infinity.
 class Value : public detail::StoredValue {
@@ -140,7 +141,7 @@ class Value : public detail::StoredValue {
   Value(std::initializer_list<MemberView> members) { encode(members); }
   /// Gives a clear compile error for braces that do not contain `{key, value}` pairs.
   template <class T = detail::NotAMember>
-  Value(std::initializer_list<detail::NotAMember> /*parts*/) {
+  Value(std::initializer_list<detail::NotAMemberOf<Value>> /*parts*/) {
     detail::reject_braces<T>();
   }
   /// @cond
@@ -156,7 +157,9 @@ class Value : public detail::StoredValue {
  private:
   friend Value raw(const ValueView& value);
   struct Raw {};
-  Value(const ValueView& value, Raw /*mode*/);
+  // `Value{}` is an empty object, so a deleted default constructor cannot give this advice.
+  // Compilers print the next line among the candidates.
+  Value(const ValueView& value, Raw);  // Fill a map with insert_or_assign, and read it with at.
   void encode(const ValueView& value);
 };
 
@@ -186,7 +189,7 @@ class Literal : public detail::StoredValue {
   Literal(std::initializer_list<LiteralMember> members) { encode(members); }
   /// Gives a clear compile error for braces that do not contain `{key, value}` pairs.
   template <class T = detail::NotAMember>
-  Literal(std::initializer_list<detail::NotAMember> /*parts*/) {
+  Literal(std::initializer_list<detail::NotAMemberOf<Literal>> /*parts*/) {
     detail::reject_braces<T>();
   }
   /// @cond

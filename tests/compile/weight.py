@@ -17,8 +17,8 @@ COMPILER = sys.argv[1] if len(sys.argv) > 1 else "g++"
 SEPARATE = "-DTFPP_SEPARATE_COMPILATION"
 
 # The lines of tfpp that a header reaches with separate compilation; for the others, beyond tfpp.hpp.
-LINES = {"tfpp": 11450, "typed": 870, "verify": 860, "check": 2150, "testing": 2700, "plan": 2700, "project": 3700,
-         "structs": 1600, "terraform": 4200}
+LINES = {"tfpp": 11520, "typed": 870, "verify": 860, "check": 2150, "testing": 2700, "plan": 2700, "project": 3700,
+         "structs": 1600, "terraform": 4250}
 # Standard headers that no signature in the header needs.
 UNWANTED = {"tfpp": ["algorithm", "filesystem", "functional", "map", "memory", "ostream", "ranges"],
             "check": ["algorithm", "filesystem", "memory", "ranges"],

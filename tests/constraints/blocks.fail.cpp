@@ -220,4 +220,7 @@ void f() { Resource("a", "b").erase("tags.Name"); }
 #elif defined(CASE_marker_as_a_new_name)
 // expect-error: this_name_is_not_an_identifier
 void f() { Resource("a", "b").set("@scope", 1); }
+#elif defined(CASE_type_of_a_resource)
+// expect-first-error: label\(0\) is the type of the block
+void f(const Resource& web) { web.type(); }
 #endif

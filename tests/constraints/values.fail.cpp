@@ -411,5 +411,19 @@ void f() { Lifecycle().ignore_changes("a", "b", "c"); }
 #elif defined(CASE_list_push_back)
 // expect-first-error: append to a List with add
 void f() { List{1}.push_back(2); }
+#elif defined(CASE_map_of_values)
+// expect-error: insert_or_assign, and read it with at
+void f(std::map<std::string, Value>& values) { values["a"] = 1; }
+#elif defined(CASE_enum_key)
+// expect-first-error: the key of a map must be a string or an integer
+enum class Mode { casual };
+void f(Body& body) { body.set("x", std::map<Mode, int>{{Mode::casual, 1}}); }
+#elif defined(CASE_struct_with_mapping)
+// expect-first-error: boost::json::value_from\(t\)
+struct Server { int port; };
+void f(Body& body) { body.set("x", Server{80}); }
+#elif defined(CASE_document)
+// expect-first-error: boost::json::value_from its tree
+Value f(const Document& doc) { return doc; }
 #endif
 // clang-format on

@@ -7,6 +7,7 @@
 #include <tfpp/check.hpp>
 #include <tfpp/diff.hpp>
 #include <tfpp/edit.hpp>
+#include <tfpp/json.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/testing.hpp>
 #include <tfpp/write_hcl.hpp>
@@ -107,6 +108,9 @@ void check_reading(const Place& place, const Form& form) {
     body = blocks[step.index];
   }
   const std::string& name = place.path.name;
+  const bool exists =
+      place.argument() != nullptr || !place.blocks().empty() || place.is_generated();
+  BOOST_TEST(body.has(name) == exists, form.name);
   if (place.argument() == nullptr) {
     BOOST_TEST(body.blocks(name).size() == place.blocks().size(), form.name << ": other blocks");
     BOOST_TEST(body.block(name).exists() == !place.blocks().empty(), form.name);
@@ -392,6 +396,9 @@ BOOST_AUTO_TEST_CASE(all_forms_are_equal_and_have_the_same_references) {
       const Difference difference =
           diff(built, form.document, {.comments = false, .schemas = &sample_schemas()});
       BOOST_TEST(difference.empty(), difference);
+      const auto from_tree =
+          boost::json::value_to<Document>(boost::json::value_from(form.document));
+      BOOST_TEST(equal(from_tree, load(to_json(form.document)).value()));
       const bool with_indexes = !cannot_tell_blocks(form);
       BOOST_TEST(references_of(form.document, with_indexes) == references_of(built, with_indexes),
                  boost::test_tools::per_element());

@@ -172,6 +172,16 @@ inline constexpr Operation table[] = {
   {"JSON with a slip", [](S& s) {
      load_text(s, RandomSlips(s.random).with_slip(to_json(s.document)), "main.tf.json");
    }},
+  {"Boost.JSON", [](S& s) {
+     s.replace(boost::json::value_to<Document>(boost::json::value_from(s.document)));
+   }},
+  {"has and value_from", [](S& s) {
+     for (const BlockView& block : s.document.blocks()) {
+       print(block.has("ingress"), block.copy<Block>().has("tags"));
+       for (const ArgumentView& argument : block.arguments())
+         if (!argument.value.to_value().holds_expression()) print(boost::json::value_from(argument.value));
+     }
+   }},
   {"streams", [](S& s) {
      std::ostringstream out;
      write(out, s.document, s.write_options());

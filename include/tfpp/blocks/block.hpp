@@ -3,6 +3,7 @@
 
 #include <tfpp/body.hpp>
 
+#include <concepts>
 #include <initializer_list>
 #include <source_location>
 #include <string_view>
@@ -44,6 +45,16 @@ class Block : public FluentBody<Block> {
         const std::source_location& where = std::source_location::current())
       : FluentBody(row_of(type.view()), type, detail::OwnedLabels(labels).view(), where) {
     add_items(body);
+  }
+  /// Copies a block of another class, so that one container can hold blocks of all kinds.
+  ///
+  ///     std::vector<Block> blocks{Block(web), Block(Module("vpc").source("./vpc"))};
+  ///
+  /// It is explicit, because a block also converts to a value, and a call of a function that is
+  /// overloaded for both would be ambiguous.
+  template <detail::AnyBlock B>
+  requires(!std::derived_from<B, Block>) explicit Block(const B& block) {
+    detail::store_of(*this) = detail::store_of(block);
   }
 
  private:

@@ -79,6 +79,8 @@ class ProviderObject : public FluentBody<Derived>,
   /// @cond
   TFPP_MISTAKE("write lifecycle(Lifecycle().prevent_destroy(true))",
                Derived& lifecycle(std::initializer_list<MemberView>));
+  TFPP_MISTAKE("label(0) is the type of the block, and attr(\"type\") its attribute",
+               void type() const);
   /// @endcond
 
   /// Adds the escape block `_`, for provider-defined arguments and blocks whose names clash with

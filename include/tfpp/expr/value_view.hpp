@@ -95,6 +95,8 @@ concept ReferredByView = !is_char_array<T> && !CopiedByView<T> && !TFPP_IS(same,
 // Unlike `BasicView::emit`, these are no templates, so a user's file does not compile them.
 void emit_view(ValueSink& sink, const ValueView& value);
 void emit_view(ValueSink& sink, const LiteralView& value);
+/// Emits a string or a number as the key of a member. Throws `Error` for any other value.
+void emit_key(ValueSink& sink, const ValueView& key);
 /// Emits the `StoredValue` at this address with its comments.
 void emit_commented(ValueSink& sink, const void* value);
 
@@ -120,7 +122,8 @@ using Bare = typename Uncommented<T>::type;
 /// - String: strings, and paths in generic format.
 /// - Expression: `Expr`, and blocks, which are replaced by their reference.
 /// - List: `List`, ranges and C arrays.
-/// - Object: braces (in order), `Object`, maps and ranges of pairs. Integer keys become strings.
+/// - Object: braces (in order), `Object`, maps and ranges of pairs. Integer and enum keys become
+///   strings.
 /// - The contained value: `Value`, variants and optionals. An empty optional is absent.
 /// - Anything else: types with an `emit_value` function; see `ValueSink`.
 ///
@@ -420,7 +423,7 @@ class BasicView {
       detail::PlainArray<const typename T::value_type*> sorted;
       for (const auto& element : range) sorted.push_back(&element);
       detail::sort(sorted, [](auto a, auto b) {
-        if constexpr (detail::IntegerKeyed<T>) {
+        if constexpr (detail::IntegerKeyed<T> || detail::EnumKeyed<T>) {
           return a->first < b->first;
         } else if constexpr (detail::KeyedRange<T>) {
           return detail::text::checked_view(a->first) < detail::text::checked_view(b->first);
@@ -461,6 +464,8 @@ class BasicView {
     if (value.is_absent()) return;
     if constexpr (detail::text::Integer<std::remove_cvref_t<decltype(pair.first)>>) {
       sink.key(detail::text::NumberText(pair.first).view(), false);
+    } else if constexpr (std::is_enum_v<std::remove_cvref_t<decltype(pair.first)>>) {
+      detail::emit_key(sink, pair.first);
     } else {
       sink.key(detail::text::checked_view(pair.first), false);
     }

@@ -105,6 +105,14 @@ class BlockView : public detail::bases::BlockViewBase {
   ///
   ///     web.get("monitoring").value_or(false);  // false if it is not set
   [[nodiscard]] ValueReader get(std::string_view name) const;
+
+  /// Returns whether there is an argument or a nested block called `name`, or a `dynamic` block
+  /// that generates such blocks. An argument counts even if it is null or false.
+  ///
+  ///     doc.at("aws_instance.web").has("ami")
+  ///
+  /// @throws Error if `name` is a path into an existing item, such as `tags.Name`.
+  [[nodiscard]] bool has(std::string_view name) const;
   /// Returns the value of an argument that must be set.
   ///
   ///     web.at("ami").as_string();  // "ami-123"

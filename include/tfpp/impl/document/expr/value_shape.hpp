@@ -121,6 +121,11 @@ concept IntegerKeyed = requires {
   requires text::Integer<typename T::key_type>;
 };
 
+/// A map whose keys are enumerators that have names, and whose pairs are not values themselves.
+template <class T>
+concept EnumKeyed = std::is_enum_v<typename T::key_type> && EmitsValue<typename T::key_type> &&
+    !EmitsValue<typename T::value_type>;
+
 template <class T>
 concept PairLike = requires(const T& pair) {
   pair.first;
@@ -152,7 +157,7 @@ template <class T>
 concept KeyedRange = Range<T> && PairLike<ElementOf<T>> &&
                      (requires { typename T::mapped_type; } || !has_third_member<ElementOf<T>>()) &&
                      (TextLike<std::remove_cvref_t<decltype(std::declval<ElementOf<T>>().first)>> ||
-                      IntegerKeyed<T>);
+                      IntegerKeyed<T> || EnumKeyed<T>);
 
 template <class T>
 using MappedOf = std::remove_cvref_t<decltype(std::declval<ElementOf<T>>().second)>;

@@ -172,6 +172,14 @@ class BodyStore : public ExpressionOperators {
   void edit_block(const Name& type, const std::source_location& where,
                   FunctionRef<void(BodyStore&)> edit);
 
+  /// Returns whether there is an argument or a nested block called `name`, or a `dynamic` block
+  /// that generates such blocks. An argument counts even if it is null or false. Takes linear time.
+  ///
+  ///     web.has("ami")
+  ///
+  /// @throws Error if `name` is a path into an existing item, such as `tags.Name`.
+  [[nodiscard]] bool has(std::string_view name) const;
+
   // Read access. These functions require <tfpp/access.hpp> and are documented on `BlockView`.
 
   template <Included = ViewHeader>
@@ -185,8 +193,8 @@ class BodyStore : public ExpressionOperators {
   template <Included = ViewHeader>
   [[nodiscard]] std::vector<BlockView> blocks(std::string_view type) const;
 
-  /// Returns whether two blocks or bodies are equivalent to Terraform. Requires <tfpp/compare.hpp>;
-  /// see `equal` there.
+  /// Returns whether two blocks or bodies mean the same to Terraform and have the same comments.
+  /// Requires <tfpp/compare.hpp>; see `equal` there.
   template <std::derived_from<BodyStore> A, std::derived_from<BodyStore> B>
   friend bool operator==(const A& a, const B& b) {
     return RequiredEquality<A>::type::of_bodies(a, b);

@@ -83,6 +83,10 @@ TFPP_INLINE ValueRef BodyStore::find_value(const Name& name) const {
   return argument ? argument.value() : ValueRef();
 }
 
+TFPP_INLINE bool BodyStore::has(std::string_view name) const {
+  return has_item(row(), name, items());
+}
+
 TFPP_INLINE void BodyStore::set(const Name& name, const ValueView& value,
                                 std::source_location where) {
   set_argument(storage(), name, value, where);

@@ -121,6 +121,23 @@ class SlotFinder {
   std::size_t position_ = 0;
 };
 
+/// Implements `has`, for a body that is given as for `resolve_step`.
+inline bool has_item(const grammar::BlockType& row, std::string_view name, Items items,
+                     ValueRef object = {}) {
+  const auto exists = [&](std::string_view sought) {
+    const StepMeaning step = resolve_step(row, sought, items, object);
+    return step.value || step.generator || !step.blocks.empty();
+  };
+  if (exists(name)) return true;
+  if (exists(name.substr(0, name.find_first_of(".[")))) {
+    fail({"\"", name,
+          "\" is a path, but has takes the name of an argument or a nested block; write "
+          "get(\"tags\")[\"Name\"] for a member, and call has on each of blocks(type) for a nested "
+          "block"});
+  }
+  return false;
+}
+
 /// Returns whether `steps` lead to a nested block, an argument or a part of one.
 inline bool leads_to_item(const grammar::BlockType& row, Items items, StepScanner steps) {
   const NamedBlocks named = take_block(items, steps);

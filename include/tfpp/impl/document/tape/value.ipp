@@ -51,6 +51,13 @@ TFPP_INLINE void emit_commented(ValueSink& sink, const void* value) {
   StoredValue::emit_stored(sink, node.id());
 }
 
+TFPP_INLINE void emit_key(ValueSink& sink, const ValueView& key) {
+  const Value name(key);
+  if (name.kind() != ValueKind::text && name.kind() != ValueKind::number)
+    fail({"the key of a map must be a string or a number, but found ", name_of(name.kind())});
+  sink.key(name.text(), false);
+}
+
 TFPP_INLINE ValueRef StoredValue::node() const {
   alive_.check();
   return ValueRef(NodeBytes{tape_.empty() ? reinterpret_cast<const char*>(moved_from_node)

@@ -4,6 +4,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
+#include <tfpp/impl/document/model/item_paths.hpp>
 #include <tfpp/impl/document/model/json_comments.hpp>
 #include <tfpp/impl/document/model/path_step.hpp>
 #include <tfpp/impl/document/model/unlisted_blocks.hpp>
@@ -60,6 +61,10 @@ TFPP_INLINE ValueReader BlockView::get(std::string_view name) const {
     if (!found && argument == name) found = value;
   });
   return found;
+}
+
+TFPP_INLINE bool BlockView::has(std::string_view name) const {
+  return exists() && detail::has_item(row(), name, items_, node_.as_value());
 }
 
 TFPP_INLINE std::vector<ArgumentView> BlockView::arguments() const {

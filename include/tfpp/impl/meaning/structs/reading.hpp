@@ -29,7 +29,7 @@ concept FixedList = Range<T> && requires {
 template <class T>
 consteval bool needs_struct_reader() {
   if constexpr (PlainStruct<T> || std::is_enum_v<T> || is_std_optional<T> || FixedList<T> ||
-                IntegerKeyed<T> || PathLike<T> || std::same_as<T, Number>) {
+                IntegerKeyed<T> || EnumKeyed<T> || PathLike<T> || std::same_as<T, Number>) {
     return true;
   } else if constexpr (KeyedRange<T>) {
     return needs_struct_reader<MappedOf<T>>();
@@ -58,7 +58,7 @@ T read_struct(StructReader& reader, const ValueReader& object,
 }
 
 template <class T>
-auto read_key(const StructReader& reader, const ValueReader& key) {
+auto read_key(StructReader& reader, const ValueReader& key) {
   std::string text = reader.placed(key).as_string();
   if constexpr (IntegerKeyed<T>) {
     typename T::key_type number{};
@@ -66,6 +66,8 @@ auto read_key(const StructReader& reader, const ValueReader& key) {
     if (error != std::errc() || end != text.data() + text.size())
       reader.fail_at({"the key is not an integer of the map's key type"});
     return number;
+  } else if constexpr (EnumKeyed<T>) {
+    return read_as<typename T::key_type>(reader, key);
   } else {
     return text;
   }
