@@ -36,7 +36,10 @@ class Alive {
   Alive& operator=(Alive&& other) noexcept { return *this = other; }
   // NOLINTEND(bugprone-exception-escape)
   // Without `volatile`, the optimizer would drop a store into a dying object, and the load from it.
-  ~Alive() { static_cast<volatile std::uint32_t&>(mark_) = 0; }
+  ~Alive() {
+    static_cast<volatile std::uint32_t&>(mark_) = 0;
+    TFPP_KEEP_STORE(mark_);
+  }
 
   /// Throws `Error` if the object has been destroyed, even if other data has overwritten it since.
   TFPP_ACCESSOR void check() const {

@@ -77,6 +77,9 @@
 #define TFPP_IS(trait, ...) __is_##trait(__VA_ARGS__)
 /// Keeps the optimizer from knowing the value of a variable.
 #define TFPP_HIDE_VALUE(variable) __asm__("" : "+r"(variable))
+/// Keeps the last store into a variable, which clang drops at the end of its life even if it is
+/// volatile.
+#define TFPP_KEEP_STORE(variable) __asm__ volatile("" : : "m"(variable))
 #define TFPP_UNREACHABLE() __builtin_unreachable()
 /// Unlike the standard function, this leaves no dead branch to compile without optimization.
 #define TFPP_IS_CONSTANT_EVALUATED() __builtin_is_constant_evaluated()
@@ -103,6 +106,7 @@
 #define TFPP_IS(trait, ...) std::is_##trait##_v<__VA_ARGS__>
 #define TFPP_HIDE_VALUE(variable) \
   (variable) = static_cast<const volatile decltype(variable)&>(variable)
+#define TFPP_KEEP_STORE(variable) static_cast<void>(0)
 #define TFPP_UNREACHABLE() static_cast<void>(0)
 #define TFPP_IS_CONSTANT_EVALUATED() std::is_constant_evaluated()
 #endif
