@@ -137,6 +137,9 @@ BOOST_AUTO_TEST_CASE(value_to_throws_the_errors_of_the_loader) {
 BOOST_AUTO_TEST_CASE(a_repeated_key_is_not_dropped_from_the_tree) {
   const Document doc = *load(R"({"locals": {"m": {"${var.a}": 1, "${var.a}": 2}}})");
   BOOST_TEST(rejects([&] { return boost::json::value_from(doc); }, {"twice", "to_json"}));
+  const Document nested = *load(R"({"resource": {"a_b": {"c": {"s": {"r": {}, "r": {}}}}}})");
+  BOOST_TEST(
+      rejects([&] { return boost::json::value_from(nested.at("a_b.c").get("s")); }, {"twice"}));
 }
 
 /// These stand for a program's own functions, which are templates or take a base class.

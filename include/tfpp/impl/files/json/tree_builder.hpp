@@ -12,6 +12,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <set>
+#include <string>
 #include <string_view>
 #include <system_error>
 #include <vector>
@@ -59,16 +61,25 @@ class BoostJsonBuilder final : public ValueSink {
     const std::size_t size = take_size();
     add([&] { stack_.push_array(size); });
   }
-  void begin_object() override { sizes_.push_back(0); }
+  void begin_object() override {
+    sizes_.push_back(0);
+    keys_.emplace_back();
+  }
   using ValueSink::key;
   void key(std::string_view name, bool is_raw) override {
     if (is_raw &&
         (name.find("${") != std::string_view::npos || name.find("%{") != std::string_view::npos))
       fail_expression_in_json(name);
+    if (!keys_.back().emplace(name).second) {
+      fail({"the key \"", name,
+            "\" appears twice in one object, and Boost.JSON would drop one of its values; join the "
+            "two in the file, or use the text from to_json"});
+    }
     stack_.push_key({name.data(), name.size()});
   }
   void key(ExprView name) override { fail_expression_in_json(name.text); }
   void end_object() override {
+    keys_.pop_back();
     const std::size_t size = take_size();
     add([&] { stack_.push_object(size); });
   }
@@ -100,6 +111,8 @@ class BoostJsonBuilder final : public ValueSink {
   boost::json::value_stack stack_{};
   /// The number of values added so far to each open list or object.
   std::vector<std::size_t> sizes_{};
+  /// The keys of each open object.
+  std::vector<std::set<std::string>> keys_{};
 };
 
 }  // namespace detail

@@ -10,10 +10,8 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <set>
 #include <string>
 #include <string_view>
-#include <vector>
 
 /// Converts between the text of a document and a Boost.JSON tree.
 namespace tfpp {
@@ -32,12 +30,10 @@ class TreeHandler {
   static constexpr std::size_t max_string_size = SIZE_MAX;
 
   bool on_object_begin(Code& /*code*/) {
-    keys_.emplace_back();
     builder_.begin_object();
     return true;
   }
   bool on_object_end(std::size_t /*size*/, Code& /*code*/) {
-    keys_.pop_back();
     builder_.end_object();
     return true;
   }
@@ -50,12 +46,7 @@ class TreeHandler {
     return true;
   }
   bool on_key(Text end, std::size_t /*size*/, Code& /*code*/) {
-    const std::string key = completed(end);
-    if (!keys_.back().insert(key).second) {
-      fail({"the JSON of this document has the key \"", key,
-            "\" twice in one object, which Boost.JSON cannot hold; use the text from to_json"});
-    }
-    builder_.key(key, false);
+    builder_.key(completed(end), false);
     return true;
   }
   bool on_string(Text end, std::size_t /*size*/, Code& /*code*/) {
@@ -100,8 +91,6 @@ class TreeHandler {
   }
 
   BoostJsonBuilder builder_{};
-  /// The keys of each open object.
-  std::vector<std::set<std::string>> keys_{};
   std::string parts_{};
 };
 
