@@ -57,6 +57,14 @@ BOOST_AUTO_TEST_CASE(a_vector_of_block_holds_blocks_of_any_class) {
   static_assert(!std::is_convertible_v<Resource, Block>);
 }
 
+BOOST_AUTO_TEST_CASE(a_programs_own_conversion_to_block_is_still_used) {
+  struct Own : Resource {
+    using Resource::Resource;
+    explicit operator Block() const { return Block("own", {}); }
+  };
+  BOOST_TEST(Block(Own("a_b", "c")).view().type() == "own");
+}
+
 BOOST_AUTO_TEST_CASE(braces_copy_a_value) {
   const Value list = List{1};
   const Literal one = 1;

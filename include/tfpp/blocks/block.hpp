@@ -20,6 +20,15 @@
 /// @see docs/architecture/document.md
 namespace tfpp {
 inline namespace v1 {
+namespace detail {
+
+/// A program's class that has its own way to become a `Block`.
+template <class B>
+concept ConvertsToBlock = requires(B block) {
+  block.operator Block();
+};
+
+}  // namespace detail
 
 /// A block of any type, including types that tfpp has no class for.
 ///
@@ -53,7 +62,8 @@ class Block : public FluentBody<Block> {
   /// It is explicit, because a block also converts to a value, and a call of a function that is
   /// overloaded for both would be ambiguous.
   template <detail::AnyBlock B>
-  requires(!std::derived_from<B, Block>) explicit Block(const B& block) {
+  requires(!std::derived_from<B, Block> &&
+           !detail::ConvertsToBlock<B>) explicit Block(const B& block) {
     detail::store_of(*this) = detail::store_of(block);
   }
 
