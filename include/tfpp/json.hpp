@@ -94,7 +94,8 @@ void emit_value(ValueSink& sink, const T& json) {
 ///
 /// Members keep their order. Integers that fit in 64 bits are exact; other numbers become the
 /// nearest `double`. Linear.
-/// @throws Error if the value contains an expression, or a number too large for a `double`.
+/// @throws Error if the value contains an expression, a repeated key, or a number outside the range
+///   of a `double`.
 [[nodiscard]] inline boost::json::value to_boost_json(const ValueView& value) {
   const Value stored(value);
   // A block arrives as neither an `Expr` nor a stored value, and has become its reference.
@@ -116,7 +117,8 @@ struct BoostJsonHeader {
   static boost::json::value convert(const ValueView& value) { return to_boost_json(value); }
 };
 
-// These two need a conversion, for the reason that `AnyTag` gives.
+// Passing these two takes an implicit conversion, so a program's own `tag_invoke` is the better
+// match.
 struct AnyDocument {
   template <std::derived_from<Document> D>
   AnyDocument(const D& given) noexcept : document(&given) {}  // NOLINT(google-explicit-constructor)
@@ -137,19 +139,21 @@ Document load_tree(const Json& tree) {
 
 }  // namespace detail
 
-/// Lets `boost::json::value_from` return the tree of a document's JSON, with its order and its
-/// comments. Numbers are converted as by `to_boost_json`. Requires <tfpp/write.hpp>.
+/// Lets `boost::json::value_from` store in `json` the tree of the document `source`, with the
+/// order and the comments of its JSON file. Numbers are converted as by `to_boost_json`. Requires
+/// <tfpp/write.hpp>.
 ///
 ///     boost::json::value_from(Document().add(Variable("env")))  // {"variable":{"env":{}}}
 ///
-/// @throws Error if `to_json` would throw, or if a number is too large for a `double`.
+/// @throws Error if `to_json` would throw, if a loaded object has a key twice, or if a number is
+///   outside the range of a `double`.
 template <detail::JsonTarget Json, class D = Document>
 void tag_invoke(detail::AnyTag /*tag*/, Json& json, detail::AnyDocument source) {
   // `D` postpones the lookup, so that this header does not need the writer.
   json = detail::tree_of_text(to_json(static_cast<const D&>(*source.document)));
 }
 
-/// Lets `boost::json::value_to<Document>` load the tree of a `.tf.json` file. Its strings are
+/// Lets `boost::json::value_to<Document>` load the `tree` of a `.tf.json` file. Its strings are
 /// string templates, as in such a file. Requires <tfpp/load.hpp>.
 ///
 ///     const auto doc = boost::json::value_to<Document>(boost::json::parse(R"({"locals": {"a": 1}})"));

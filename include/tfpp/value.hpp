@@ -157,8 +157,8 @@ class Value : public detail::StoredValue {
  private:
   friend Value raw(const ValueView& value);
   struct Raw {};
-  // `Value{}` is an empty object, so a deleted default constructor cannot give this advice.
-  // Compilers print the next line among the candidates.
+  // `values["a"]` on a map needs a default constructor. A deleted one could give advice, but would
+  // break `Value{}`. Compilers list this constructor in that error, so its line carries the advice.
   Value(const ValueView& value, Raw);  // Fill a map with insert_or_assign, and read it with at.
   void encode(const ValueView& value);
 };

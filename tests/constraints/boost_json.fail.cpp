@@ -9,6 +9,9 @@ using namespace tfpp;
 #ifdef CASE_reader
 // expect-first-error: include <tfpp/json.hpp> to
 auto f(const Body& body) { return boost::json::value_from(body.get("ports")); }
+#elif defined(CASE_argument)
+// expect-first-error: include <tfpp/json.hpp> to pass
+void f(Body& body, const boost::json::value& tags) { body.set("tags", tags); }
 #elif defined(CASE_tree)
 // expect-first-error: include <tfpp/load.hpp> to
 #include <tfpp/json.hpp>

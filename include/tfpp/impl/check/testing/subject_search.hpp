@@ -91,7 +91,7 @@ class SubjectSearch {
   /// Fills `found_`, or returns why the subject or the selector cannot be used.
   /// @param checks_inputs whether paths are compared with the variables of called modules
   std::string prepare(bool checks_inputs) {
-    // `problem` is `noexcept`, so ask first whether the document is still there.
+    // `problem` is `noexcept`, so throw here if the document has been destroyed.
     static_cast<void>(subject_.document().tree());
     if (!subject_.problem().empty()) return subject_.problem();
     if (std::string problem = selector_.problem(); !problem.empty()) return problem;

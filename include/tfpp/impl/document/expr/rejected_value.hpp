@@ -131,7 +131,8 @@ void reject_value() {
     static_assert(is_value<T>,
                   "an enum is not a value: include <tfpp/structs.hpp> to write its name, pass a "
                   "string or static_cast<int>(e), or define "
-                  "emit_value(tfpp::ValueSink&, E) in the enum's namespace");
+                  "emit_value(tfpp::ValueSink&, E) in the enum's namespace; if it has a tag_invoke "
+                  "for Boost.JSON, pass boost::json::value_from(e)");
   } else if constexpr (DurationLike<T>) {
     static_assert(is_value<T>,
                   "a std::chrono duration has no standard format in Terraform: pass d.count() or a "
@@ -161,6 +162,8 @@ void reject_value() {
                   "a body or a block without a reference is not a value: add it with .block(...); "
                   "for an object, write {{\"key\", value}}; for Boost.JSON, add the block to a "
                   "Document, and pass that to boost::json::value_from");
+  } else if constexpr (requires(const T& t) { t.if_object(); }) {
+    static_assert(is_value<T>, "include <tfpp/json.hpp> to pass a Boost.JSON value");
   } else if constexpr (OnlyIterable<T>) {
     static_assert(is_value<T>,
                   "this type can be iterated, but is not a list: convert it to a string, or define "

@@ -6,16 +6,17 @@
 
 #include <concepts>
 
-/// Lets `boost::json::value_from` convert values. It does not name Boost, so that `ValueReader` can
-/// bring it along: without it, Boost.JSON would take a reader for a list of empty lists.
+/// Lets `boost::json::value_from` convert values. The header of `ValueReader` includes this one,
+/// because Boost.JSON would otherwise take a reader for a range, and write `[[],[]]` for
+/// `[80,443]`. That header must not need Boost, so nothing here names it.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
 class StoredValue;
 
-/// The tag parameter of our `tag_invoke` functions. Like their last parameter, it needs a
-/// conversion, so a program's own function for one of our types is always the better match.
+/// The tag parameter of tfpp's `tag_invoke` functions. Passing a tag or a value to them takes an
+/// implicit conversion, so a program's own `tag_invoke` for the same type is the better match.
 struct AnyTag {
   template <class Tag>
   AnyTag(const Tag& /*tag*/) noexcept {}  // NOLINT(google-explicit-constructor)
@@ -44,7 +45,7 @@ void assign_json(Json& json, const ValueView& value) {
 
 }  // namespace detail
 
-/// Lets `boost::json::value_from` return what `to_boost_json` returns. Requires <tfpp/json.hpp>.
+/// Lets `boost::json::value_from` store `to_boost_json(value)` in `json`. Requires <tfpp/json.hpp>.
 ///
 ///     boost::json::value_from(web.get("ports"))  // [80,443]
 template <detail::JsonTarget Json>

@@ -121,7 +121,7 @@ class SlotFinder {
   std::size_t position_ = 0;
 };
 
-/// Implements `has`, for a body that is given as for `resolve_step`.
+/// Implements `has`. The body is either `items`, or the JSON `object` that stands for a block.
 inline bool has_item(const grammar::BlockType& row, std::string_view name, Items items,
                      ValueRef object = {}) {
   const auto exists = [&](std::string_view sought) {
@@ -131,9 +131,8 @@ inline bool has_item(const grammar::BlockType& row, std::string_view name, Items
   if (exists(name)) return true;
   if (exists(name.substr(0, name.find_first_of(".[")))) {
     fail({"\"", name,
-          "\" is a path, but has takes the name of an argument or a nested block; write "
-          "get(\"tags\")[\"Name\"] for a member, and call has on each of blocks(type) for a nested "
-          "block"});
+          "\" is a path, but has() takes a name; for a member, write get(\"tags\")[\"Name\"], and "
+          "for a nested block, blocks(\"disk\")[0].has(\"size\")"});
   }
   return false;
 }
