@@ -60,7 +60,7 @@ inline std::vector<PlainItem> read_items(std::istream& lines) {
   return items;
 }
 
-/// Returns the modules in samples/, by the names of their files. Terraform accepts each of them.
+/// Returns the modules in samples/, by the names of their files. Each is valid for its provider.
 inline const std::map<std::string, PlainItem>& sample_modules() {
   static const auto all = [] {
     std::map<std::string, PlainItem> modules;
@@ -81,7 +81,7 @@ inline std::string native_text(const PlainItem& body, const std::string& margin 
     out += margin + item.name;
     if (item.is_block()) {
       for (const std::string& label : item.labels) out += " \"" + label + "\"";
-      out += " {\n" + native_text(item, margin + "  ") + margin + "}\n";
+      out.append(" {\n").append(native_text(item, margin + "  ")).append(margin).append("}\n");
     } else {
       out += (item.is_argument() ? " = " : " ") + item.text + "\n";
     }

@@ -107,10 +107,11 @@ inline void check_finished(BlockRef block, BlockRef outer, BlockRef around) {
 /// Calls `visit(block, outer, around)` for each block of `document` that `check_finished` examines.
 template <class Visit>
 void for_each_checked_block(const Document& document, const Visit& visit) {
-  const auto walk = [&](const auto& self, BlockRef block, BlockRef outer, BlockRef around) -> void {
-    if (block.row().has_required_items || block.row() == grammar::variable_block)
-      visit(block, outer, around);
-    for (const BlockRef nested : block.items().blocks()) self(self, nested, block, outer);
+  const auto walk = [&](const auto& self, BlockRef at, BlockRef parent, BlockRef above) -> void {
+    if (at.row().has_required_items || at.row() == grammar::variable_block)
+      visit(at, parent, above);
+    // NOLINTNEXTLINE(readability-suspicious-call-argument): each moves up by one level
+    for (const BlockRef nested : at.items().blocks()) self(self, nested, at, parent);
   };
   for (const BlockTree::Entry& entry : document.tree().entries())
     walk(walk, block_of(document, entry), {}, {});

@@ -70,6 +70,7 @@ inline EvaluatedValue with_plain_blocks(const EvaluatedValue& body) {
   if (!others.empty())
     members[std::string(grammar::dynamic_block.name)] = EvaluatedValue::object(std::move(others));
   std::vector<EvaluatedValue::Member> out;
+  out.reserve(members.size());
   for (auto& [name, value] : members) out.push_back({name, std::move(value)});
   return EvaluatedValue::object(std::move(out));
 }
