@@ -5,6 +5,9 @@
 #include <tfpp/impl/document/expr/marks.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 
+#include <cstddef>
+#include <string_view>
+
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
@@ -21,8 +24,21 @@ inline void check_unmarked(BlockRef block) {
         " uses the result of Scope::inner or Scope::outer, but was not added to that scope; add it "
         "there, or use Scope::resolve"});
 }
+
+/// Searches for the first two bytes of `any_mark` in turn. A tape also holds addresses, so in some
+/// programs one of these bytes is frequent, and each hit would interrupt the fast search.
+inline bool holds_mark(std::string_view bytes) noexcept {
+  std::size_t start = 0;
+  for (std::size_t sought = 0;; sought = 1 - sought) {
+    const std::size_t found = bytes.find(any_mark[sought], start + sought);
+    if (found == std::string_view::npos) return false;
+    start = found - sought;
+    if (bytes.substr(start++).starts_with(any_mark)) return true;
+  }
+}
+
 inline void check_unmarked(const Document& document) {
-  if (document.tape().items().may_hold_text(any_mark))
+  if (holds_mark(document.tape().items().bytes()))
     for (const BlockTree::Entry& entry : document.tree().entries())
       check_unmarked(block_of(document, entry));
   for (const ItemRef item : document.header().items())
