@@ -131,7 +131,7 @@ struct DocumentTag {
 };
 
 template <class Json, Included Header = LoadHeader>
-Document load_tree(const Json& tree) {
+auto load_tree(const Json& tree) {
   std::string text;
   append_tree(text, tree);
   return Header::load_json(text);
@@ -159,8 +159,8 @@ void tag_invoke(detail::AnyTag /*tag*/, Json& json, detail::AnyDocument source) 
 ///     const auto doc = boost::json::value_to<Document>(boost::json::parse(R"({"locals": {"a": 1}})"));
 ///
 /// @throws Error with the diagnostics, if `load` finds errors.
-template <std::same_as<boost::json::value> Json>
-Document tag_invoke(detail::DocumentTag /*tag*/, const Json& tree) {
+template <std::same_as<boost::json::value> Json, class D = Document>
+D tag_invoke(detail::DocumentTag /*tag*/, const Json& tree) {
   return detail::load_tree(tree);
 }
 
