@@ -413,6 +413,17 @@ class Items : public NodeRange<ItemRef> {
   [[nodiscard]] bool may_hold_text(std::string_view part) const noexcept {
     return bytes().find(part) != std::string_view::npos;
   }
+  /// The same, for a `part` whose first two bytes are rare in text. A tape also holds addresses, in
+  /// which one of these bytes may be frequent, so this searches for the two in turn.
+  [[nodiscard]] bool may_hold_rare_text(std::string_view part) const noexcept {
+    std::size_t start = 0;
+    for (std::size_t sought = 0;; sought = 1 - sought) {
+      const std::size_t found = bytes().find(part[sought], start + sought);
+      if (found == std::string_view::npos) return false;
+      start = found - sought;
+      if (bytes().substr(start++).starts_with(part)) return true;
+    }
+  }
 
   // The parts of this range around one of its items. A null `item` stands for the end.
 

@@ -5,9 +5,6 @@
 #include <tfpp/impl/document/expr/marks.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 
-#include <cstddef>
-#include <string_view>
-
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
@@ -25,20 +22,8 @@ inline void check_unmarked(BlockRef block) {
         "there, or use Scope::resolve"});
 }
 
-/// Searches for the first two bytes of `any_mark` in turn. A tape also holds addresses, so in some
-/// programs one of these bytes is frequent, and each hit would interrupt the fast search.
-inline bool holds_mark(std::string_view bytes) noexcept {
-  std::size_t start = 0;
-  for (std::size_t sought = 0;; sought = 1 - sought) {
-    const std::size_t found = bytes.find(any_mark[sought], start + sought);
-    if (found == std::string_view::npos) return false;
-    start = found - sought;
-    if (bytes.substr(start++).starts_with(any_mark)) return true;
-  }
-}
-
 inline void check_unmarked(const Document& document) {
-  if (holds_mark(document.tape().items().bytes()))
+  if (document.tape().items().may_hold_rare_text(any_mark))
     for (const BlockTree::Entry& entry : document.tree().entries())
       check_unmarked(block_of(document, entry));
   for (const ItemRef item : document.header().items())
