@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/document/model/attribute_positions.hpp>
+#include <tfpp/impl/document/model/body_store.hpp>
 #include <tfpp/impl/document/model/comment_members.hpp>
 #include <tfpp/impl/document/model/item_paths.hpp>
 #include <tfpp/impl/document/view/path.hpp>
