@@ -71,7 +71,8 @@ class Difference {
 
   /// Returns a report for people, or `no changes`. Every line ends with a newline, and control
   /// characters are escaped. The report shows the arguments of an added block, the old name of a
-  /// renamed one, and only the changed parts of a long value (docs/reference/reports.md).
+  /// renamed one, and only the changed parts of a long value. It prints a change that many blocks
+  /// share only once (docs/reference/reports.md).
   ///
   ///     ~ aws_instance.web
   ///         ~ instance_type: "t3.micro" -> "m5.large"

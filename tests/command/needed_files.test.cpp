@@ -104,9 +104,13 @@ BOOST_AUTO_TEST_CASE(diff_says_what_it_does_not_cover_and_keeps_its_status) {
     BOOST_TEST(result.out == "");
     return result.err;
   };
-  BOOST_TEST(notes("true") == R"(note: the result does not cover these modules and files:
-  module child (old/main.tf:1) has the same bytes on both sides
-  t/motd.tftpl (old/main.tf:3) has the same bytes on both sides
+  BOOST_TEST(
+      notes("true") ==
+      "note: 2 modules and files that the configuration reads have the same bytes on both sides\n");
+  BOOST_TEST(notes("echo > new/t/motd.tftpl") ==
+             R"(note: the result does not cover these modules and files:
+  t/motd.tftpl (old/main.tf:3) differs
+note: 1 more module or file that the configuration reads has the same bytes on both sides
 )");
   BOOST_TEST(count_of(notes("rm -r new/t new/child"), ") is missing at new/") == 2U);
   const std::string changed = notes("echo hunter2 | tee new/child/own.txt > new/t/motd.tftpl");

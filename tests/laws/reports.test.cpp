@@ -10,6 +10,7 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -147,6 +148,76 @@ BOOST_AUTO_TEST_CASE(a_report_has_every_edited_word_and_none_of_an_unchanged_blo
     for (const std::string& word : edit.left_out)
       BOOST_TEST(!has(report, word), word << '\n' << report);
     expect_short_lines(report);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_change_of_many_blocks_is_printed_once_after_the_others,
+                     *tfpp_test::random_test()) {
+  tfpp_test::Random random(1230);
+  for (std::size_t round = 0; round < 12 * tfpp_test::test_rounds(); ++round) {
+    const std::string pattern = random.pick(bodies);
+    const int count = random.between(10, 40);
+    const int odd = random.between(0, count - 1);
+    const int words = static_cast<int>(std::ranges::count(pattern, '@'));
+    const int edited = random.between(0, words - 1);
+    const auto version = [&](const std::string& age) {
+      std::string hcl;
+      for (int block = 0; block < count; ++block) {
+        int number = 0;
+        const std::string body = filled(pattern, [&] {
+          const int own = number++;
+          return own == edited ? age + "shared" : "w" + std::to_string(own);
+        });
+        hcl += "resource t r" + std::to_string(block) + "x {\n" + body + "\nz = \"" +
+               (block == odd ? age + "single" : "z") + "\"\n}\n";
+      }
+      return in_syntax(hcl, round % 2 == 0);
+    };
+    const std::string report = diff(version("old"), version("new")).text();
+    BOOST_TEST(has(report, "newshared"), report);
+    BOOST_TEST(report.find("newshared") == report.rfind("newshared"), report);
+    BOOST_TEST(report.find("newsingle") < report.find("newshared"), report);
+    for (int block = 0; block < count; ++block)
+      BOOST_TEST(has(report, "t.r" + std::to_string(block) + "x"), report);
+    expect_short_lines(report);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_rename_of_equal_blocks_is_stated_only_if_it_is_true,
+                     *tfpp_test::random_test()) {
+  tfpp_test::Random random(1231);
+  for (std::size_t round = 0; round < 20 * tfpp_test::test_rounds(); ++round) {
+    // Each name keeps its last word, or else shares nothing with the old one.
+    const bool keeps_word = round % 4 != 0;
+    const std::string body = filled(random.pick(bodies), [] { return "w"; });
+    const int count = random.between(2, keeps_word ? 30 : 9);
+    const auto name = [&](bool is_new, int number) {
+      const char* const word = is_new && !keeps_word ? "other" : "word";
+      return std::string(is_new ? "new_" : "old_") + word +
+             std::string(static_cast<std::size_t>(number) + 1, is_new && !keeps_word ? 'y' : 'x');
+    };
+    const auto version = [&](bool is_new) {
+      std::vector<std::string> blocks;
+      for (int number = 0; number < count; ++number) {
+        blocks.insert(blocks.begin() + random.between(0, number),
+                      "resource t " + name(is_new, number) + " {\n" + body + "\n}\n");
+      }
+      std::string hcl;
+      for (const std::string& block : blocks) hcl += block;
+      return in_syntax(hcl, round % 2 == 0);
+    };
+    const std::string report = diff(version(false), version(true)).text();
+    if (!keeps_word) BOOST_TEST(!has(report, "(renamed"), report);
+    for (int number = 0; keeps_word && number < count; ++number) {
+      const std::string before = "t." + name(false, number);
+      const std::string after = "t." + name(true, number);
+      BOOST_TEST((has(report, before + " -> " + after + ',') ||
+                  has(report, before + " -> " + after + '\n') ||
+                  has(report, "- " + before + "\n+ " + after + " (renamed") ||
+                  has(report, "- " + before + "\n+ " + after + "\n    (renamed")),
+                 before << '\n'
+                        << report);
+    }
   }
 }
 

@@ -188,6 +188,20 @@ BOOST_AUTO_TEST_CASE(names_the_line_that_built_each_changed_added_or_renamed_blo
   }
 }
 
+BOOST_AUTO_TEST_CASE(names_the_line_of_a_shared_change_once) {
+  const int line = __LINE__ + 3;
+  const auto version = [](int value) {
+    Document out;
+    for (int i = 0; i < 12; ++i) out.add(Output("o" + std::to_string(i)).value(value));
+    return out;
+  };
+  directory.write({{"new/o.tf.json", to_json(version(1))}});
+  const std::string message = matches_golden(version(2), file).message();
+  const std::string place = "golden.test.cpp:" + std::to_string(line);
+  BOOST_TEST(message.find("    built at " + place + '\n') != std::string::npos, message);
+  BOOST_TEST(message.find(place) == message.rfind(place), message);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace testing_golden_tests

@@ -131,9 +131,11 @@ struct Comparison : tfpp::DiffOptions {
   bool hides_undeclared_inputs = false;
 };
 
-/// Returns the lines that describe the changes, or nothing if there are none.
-std::string changes_between(const tfpp::Document& before, const tfpp::Document& after,
-                            Comparison& options) {
+using tfpp::detail::Report;
+
+/// Returns the report on the changes, which is empty if there are none.
+Report changes_between(const tfpp::Document& before, const tfpp::Document& after,
+                       Comparison& options) {
   // A comment that has only moved gets a note, and scripts rely on the exit code staying 0.
   if (equal(before, after, options) ||
       equal(with_comments_on_blocks(before), with_comments_on_blocks(after), options))
@@ -141,9 +143,10 @@ std::string changes_between(const tfpp::Document& before, const tfpp::Document& 
   const auto compare = [&](const tfpp::Document& a, const tfpp::Document& b, bool with_comments) {
     if (options.shows_secrets)
       return tfpp::detail::unscreened_changes(a, b, {.with_comments = with_comments}).report;
-    std::string report = options.secrets.report(options.path, a, b, with_comments);
-    if (report.find(tfpp::detail::hidden_text) != std::string::npos &&
-        report != options.declared_secrets.report(options.path, a, b, with_comments))
+    Report report = options.secrets.report(options.path, a, b, with_comments);
+    const std::string lines = report_lines(report);
+    if (lines.find(tfpp::detail::hidden_text) != std::string::npos &&
+        lines != report_lines(options.declared_secrets.report(options.path, a, b, with_comments)))
       options.hides_undeclared_inputs = true;
     return report;
   };
@@ -166,30 +169,30 @@ void note_lone_comments(const ComparedSide& side, const ComparedSide& other) {
                               " of the comment lines outside the blocks of " + file);
 }
 
-std::string changes_between(const SeparateFile& before, const SeparateFile& after,
-                            Comparison& options) {
+void add_changes(Report& report, const SeparateFile& before, const SeparateFile& after,
+                 Comparison& options) {
   // A file that the module does not need may be invalid without harm.
-  if (before.name == after.name && read_text(before.path) == read_text(after.path)) return {};
+  if (before.name == after.name && read_text(before.path) == read_text(after.path)) return;
   const tfpp::Document old_file = valid_file(before.path, {}, options.schemas.get());
   const tfpp::Document new_file = valid_file(after.path, {}, options.schemas.get());
-  const std::string changes = changes_between(old_file, new_file, options);
+  add_file_report(report, after.name, changes_between(old_file, new_file, options));
   if (options.comments && is_native(old_file) && is_native(new_file))
     note_moved_comments(old_file, new_file);
-  return tfpp::detail::file_report(after.name, changes);
 }
 
 /// Describes a file that only one side has.
-std::string lone_file(char sign, const SeparateFile& file) {
-  if (file.is_automatic) return sign + (" file " + tfpp::detail::text::printable(file.name)) + '\n';
-  print_line(std::cerr, "note: only one side has " + file.path +
-                            ", which Terraform reads only on request; it was not compared");
-  return {};
+void add_lone_file(Report& report, char sign, const SeparateFile& file) {
+  if (file.is_automatic) {
+    report.push_back({.text = sign + (" file " + tfpp::detail::text::printable(file.name)) + '\n'});
+  } else {
+    print_line(std::cerr, "note: only one side has " + file.path +
+                              ", which Terraform reads only on request; it was not compared");
+  }
 }
 
-std::string changes_in_separate_files(ComparedSide& before, ComparedSide& after,
-                                      Comparison& options) {
+void add_separate_files(Report& report, ComparedSide& before, ComparedSide& after,
+                        Comparison& options) {
   for (const auto& entry : after.separate) before.separate.try_emplace(entry.first);
-  std::string out;
   for (const auto& [key, old_files] : before.separate) {
     // A single file stands for a module's configuration only.
     if (!(before.is_directory && after.is_directory) &&
@@ -198,16 +201,16 @@ std::string changes_in_separate_files(ComparedSide& before, ComparedSide& after,
     const std::vector<SeparateFile>& new_files = after.separate[key];
     if (old_files.size() == new_files.size()) {
       for (std::size_t i = 0; i < old_files.size(); ++i)
-        out += changes_between(old_files[i], new_files[i], options);
+        add_changes(report, old_files[i], new_files[i], options);
       continue;
     }
-    for (const SeparateFile& file : old_files) out += lone_file('-', file);
-    for (const SeparateFile& file : new_files) out += lone_file('+', file);
+    for (const SeparateFile& file : old_files) add_lone_file(report, '-', file);
+    for (const SeparateFile& file : new_files) add_lone_file(report, '+', file);
   }
-  return out;
 }
 
-/// Says how the two versions of a needed path relate, without showing any content.
+/// Says how the two versions of a needed path relate, without showing any content. The result
+/// is empty if they have the same bytes.
 std::string state_of(const NeededPath& needed, const std::filesystem::path& before,
                      const std::filesystem::path& after) {
   const auto text = [](const std::filesystem::path& path) {
@@ -228,7 +231,7 @@ std::string state_of(const NeededPath& needed, const std::filesystem::path& befo
     is_same = read(before, errors[0]) == read(after, errors[1]);
     if (errors[0] != 0 || errors[1] != 0) return "cannot be read";
   }
-  if (is_same) return "has the same bytes on both sides";
+  if (is_same) return {};
   if (!needed.is_module || !needed.pattern.empty()) return "differs";
   return "has other bytes; to compare by meaning, run tfpp diff " +
          tfpp::detail::shell_word(text(before)) + ' ' + tfpp::detail::shell_word(text(after));
@@ -237,7 +240,8 @@ std::string state_of(const NeededPath& needed, const std::filesystem::path& befo
 /// Names the modules and files that either side needs, which the result does not cover.
 void note_needed_paths(const ComparedSide& before, const ComparedSide& after) {
   std::set<std::pair<std::filesystem::path, std::string>> seen;
-  bool is_first = true;
+  std::string lines;
+  std::size_t same = 0;
   for (const ComparedSide* side : {&before, &after}) {
     for (const NeededPath& needed : side->needed) {
       const std::filesystem::path relative = needed.relative_to(side->directory);
@@ -251,14 +255,25 @@ void note_needed_paths(const ComparedSide& before, const ComparedSide& after) {
       // What both sides share cannot differ.
       if (!seen.emplace(relative, needed.pattern).second || identity(before) == identity(after))
         continue;
-      if (std::exchange(is_first, false))
-        print_line(std::cerr, "note: the result does not cover these modules and files:");
-      print_line(std::cerr, "  " + needed.description(side->directory) + ' ' +
-                                (needed.is_unknown(side->directory)
-                                     ? "was not looked up"
-                                     : state_of(needed, in(before), in(after))));
+      const std::string state = needed.is_unknown(side->directory)
+                                    ? "was not looked up"
+                                    : state_of(needed, in(before), in(after));
+      if (state.empty()) {
+        ++same;
+      } else {
+        lines += "  " +
+                 tfpp::detail::printable_line(needed.description(side->directory) + ' ' + state) +
+                 '\n';
+      }
     }
   }
+  if (!lines.empty())
+    print_lines(std::cerr, "note: the result does not cover these modules and files:\n" + lines);
+  if (same == 0) return;
+  print_line(std::cerr, "note: " + std::to_string(same) + (lines.empty() ? "" : " more") +
+                            (same == 1 ? " module or file that the configuration reads has"
+                                       : " modules and files that the configuration reads have") +
+                            " the same bytes on both sides");
 }
 
 }  // namespace
@@ -282,9 +297,9 @@ Exit diff(const DiffArguments& arguments) {
     options.secrets.add_module_of(tfpp::detail::filesystem_path(options.path));
     options.declared_secrets.add_module_of(tfpp::detail::filesystem_path(options.path));
   }
-  std::string changes = changes_between(before.configuration, after.configuration, options);
-  changes += changes_in_separate_files(before, after, options);
-  print_changes(std::cout, changes);
+  Report report = changes_between(before.configuration, after.configuration, options);
+  add_separate_files(report, before, after, options);
+  print_changes(std::cout, report_lines(report));
   if (options.comments && before.is_native && after.is_native)
     note_moved_comments(before.configuration, after.configuration);
   if (options.comments && before.is_directory && after.is_directory) {
@@ -298,7 +313,7 @@ Exit diff(const DiffArguments& arguments) {
         "The variables that receive them may be sensitive. To see them, add --show-sensitive.");
   }
   note_needed_paths(before, after);
-  return changes.empty() ? Exit::clean : Exit::found;
+  return report.empty() ? Exit::clean : Exit::found;
 }
 
 }  // namespace tfpp_command

@@ -18,6 +18,10 @@ namespace detail {
 /// What a sibling is made of. Only words count, so quotes, spaces and order do not.
 class WordHashes {
  public:
+  WordHashes() = default;
+  /// @param ignored A text whose words do not count. It must outlive this object.
+  explicit WordHashes(std::string_view ignored) noexcept : ignored_(ignored) {}
+
   /// Adds a text, and the name that it has within the sibling, which may be empty.
   void add(std::string_view name, std::string_view text) {
     const std::uint64_t start = hashed(0, name);
@@ -28,6 +32,7 @@ class WordHashes {
       while (end < text.size() && is_in_word(text[end])) ++end;
       if (end == begin) continue;
       const std::string_view word = text.substr(begin, end - begin);
+      if (is_ignored(word)) continue;
       hashes_.push_back(hashed(start, word));
       whole = hashed(whole, word);
     }
@@ -36,10 +41,27 @@ class WordHashes {
 
   [[nodiscard]] const PlainArray<std::uint64_t>& hashes() const noexcept { return hashes_; }
 
+  /// Returns one hash for all the words.
+  [[nodiscard]] std::uint64_t sum() const noexcept {
+    std::uint64_t sum = 0;
+    for (const std::uint64_t hash : hashes_) sum += hash ^ (hash >> 29U);
+    return sum;
+  }
+
  private:
   static bool is_in_word(char c) noexcept {
     return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
            static_cast<unsigned char>(c) >= 0x80;
+  }
+
+  [[nodiscard]] bool is_ignored(std::string_view word) const noexcept {
+    for (std::size_t at = 0; (at = ignored_.find(word, at)) != std::string_view::npos; ++at) {
+      const std::size_t end = at + word.size();
+      if ((at == 0 || !is_in_word(ignored_[at - 1])) &&
+          (end == ignored_.size() || !is_in_word(ignored_[end])))
+        return true;
+    }
+    return false;
   }
 
   /// FNV-1a.
@@ -49,6 +71,7 @@ class WordHashes {
     return hash;
   }
 
+  std::string_view ignored_{};
   PlainArray<std::uint64_t> hashes_{};
 };
 
@@ -73,6 +96,9 @@ struct Siblings {
 /// Finds the pairs of siblings that share rare traits; see `pair_by_likeness`.
 class AlikePairs {
  public:
+  /// A trait with more owners says little. Leaving it out keeps the time near linear.
+  static constexpr std::size_t most_owners = 12;
+
   struct Pair {
     std::uint32_t old_index = 0;
     std::uint32_t new_index = 0;
@@ -110,9 +136,6 @@ class AlikePairs {
   }
 
  private:
-  /// A trait with more owners says little. Leaving it out keeps the time near linear.
-  static constexpr std::size_t most_owners = 12;
-
   struct Owned {
     std::uint64_t trait;
     /// An old index, or a new one after all of those.

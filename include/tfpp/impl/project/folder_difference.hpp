@@ -43,13 +43,13 @@ inline ReportedChanges changes_between(const ComparedFolder& before, const Compa
   options.schemas = before.assembly.schemas_for(after.assembly.schemas_for(options.schemas.get()));
   Secrets secrets;
   const auto compare = [&](const Document& a, const Document& b, bool with_comments) {
-    return screened_changes(a, b, {.with_comments = with_comments}, secrets,
+    return screened_changes({{{&a, &b}}}, {.with_comments = with_comments}, secrets,
                             {secrets.add(a), secrets.add(b)});
   };
   ReportedChanges all = with_conformed(before.configuration, after.configuration, options, compare);
   const auto add = [&](const Change& change) {
     all.changes.push_back(change);
-    all.report += report_on({change});
+    all.report.push_back({.text = report_lines({report_on({change})})});
   };
   for (const auto& [name, text] : before.others) {
     const std::string address = "file " + name;
@@ -63,7 +63,7 @@ inline ReportedChanges changes_between(const ComparedFolder& before, const Compa
       continue;
     }
     const ReportedChanges own = compare(*a, *b, options.comments);
-    all.report += file_report(name, own.report);
+    add_file_report(all.report, name, own.report);
     for (const Change& one : own.changes) {
       const char* const dot = one.address.empty() || one.path.empty() ? "" : ".";
       all.changes.push_back(

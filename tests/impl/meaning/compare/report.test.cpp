@@ -78,12 +78,12 @@ BOOST_AUTO_TEST_CASE(a_renamed_block_shows_only_what_differs) {
       resource("z", "input = 1") + resource("m", "input = 3") + resource("v", "x = [t.z.id]");
   const Difference found = between_files(before, after);
   BOOST_TEST(found.text() == R"(- t.k
-+ t.m (probably renamed from t.k)
++ t.m (probably renamed from t.k; no moved block, so Terraform would destroy it)
     ~ input: 2 -> 3
 - t.u
-+ t.v (renamed from t.u)
++ t.v (renamed from t.u; no moved block, so Terraform would destroy it)
 - t.a
-+ t.z (renamed from t.a)
++ t.z (renamed from t.a; no moved block, so Terraform would destroy it)
 )");
   BOOST_TEST(found.size() == 6U);
 }
@@ -93,7 +93,7 @@ BOOST_AUTO_TEST_CASE(a_moved_block_decides_a_rename_and_unlike_blocks_are_no_ren
   const std::string after = resource("b", "x = \"three\"\ny = \"four\"");
   BOOST_TEST(!has(between_files(before, after).text(), "renamed"));
   BOOST_TEST(has(between_files(before, after + "moved {\nfrom = t.a\nto = t.b\n}\n").text(),
-                 "+ t.b (renamed from t.a)\n    ~ x: \"one\" -> \"three\"\n"));
+                 "+ t.b (renamed from t.a; has a moved block)\n    ~ x: \"one\" -> \"three\"\n"));
 }
 
 BOOST_AUTO_TEST_CASE(a_nested_block_is_compared_with_the_one_that_it_resembles) {
@@ -176,16 +176,26 @@ BOOST_AUTO_TEST_CASE(json_in_a_string_shows_its_changed_members) {
   const std::string text = R"("{\"a\":\"${var.a}\",\"b\":{\"c\":2},\"d\":${jsonencode(var.d)}}")";
   BOOST_TEST(inside(text, R"("{\"a\":\"${var.a}\",\"b\":{\"c\":5},\"d\":${jsonencode(var.d)}}")") ==
              "~ b.c: 2 -> 5\n");
-  BOOST_TEST(inside(text, "jsonencode({ a = var.a, b = { c = 5 }, d = var.d })") ==
-             "~ b.c: 2 -> 5\n");
-  BOOST_TEST(below(text, "jsonencode({ d = var.d, b = { c = 2.0 }, a = var.a })") ==
-             "~ v: only the spelling of the JSON differs\n");
+  const std::string same = R"(jsonencode({ d = var.d, b = { c = 2.0 }, a = "x${var.a}" }))";
+  BOOST_TEST(below(R"("{\"a\":\"x${var.a}\",\"b\":{\"c\":2},\"d\":${jsonencode(var.d)}}")", same) ==
+             "~ v: the JSON has the same members, but its text changes; Terraform may update or "
+             "replace what uses it\n");
 }
 
-BOOST_AUTO_TEST_CASE(json_that_means_something_else_is_no_other_spelling) {
+BOOST_AUTO_TEST_CASE(an_interpolation_that_leaves_its_json_string_is_a_change) {
+  for (const std::string inner : {"var.port", "length(var.s)", "8080", "jsonencode({ a = 1 })"}) {
+    const std::string text = R"("{\"a\":\"${)" + inner + R"(}\"}")";
+    BOOST_TEST(inside(text, "jsonencode({ a = " + inner + " })") ==
+               "~ a: \"${" + inner + "}\" -> " + inner + '\n');
+  }
+  BOOST_TEST(inside(R"("{\"a\":\"${var.a}\"}")", R"("{\"a\":\"${var.b}\"}")") ==
+             "~ a: var.a -> var.b\n");
+}
+
+BOOST_AUTO_TEST_CASE(json_that_means_something_else_has_other_members) {
   for (const char* after : {R"("{\"a\": \"${var.a}\",}")", R"("{\"a\": ${var.a}}")",
                             R"("{\"a\": \"${var.a}\"} x")", R"("{\"a\": \"$${var.a}\"}")"})
-    BOOST_TEST(!has(below(R"("{\"a\": \"${var.a}\"}")", after), "spelling"), after);
+    BOOST_TEST(!has(below(R"("{\"a\": \"${var.a}\"}")", after), "same members"), after);
 }
 
 BOOST_AUTO_TEST_CASE(a_script_shows_its_changed_lines_and_the_change_keeps_its_values) {
@@ -258,7 +268,6 @@ BOOST_AUTO_TEST_CASE(a_difference_from_changes_prints_them_and_equals_the_origin
 BOOST_AUTO_TEST_CASE(a_new_element_does_not_change_the_comments_after_it) {
   BOOST_TEST(below("[\n1, # a\n2, # b\n]", "[\n0, # new\n1, # a\n2, # b\n]") ==
              "+ comment on v[0]: new\n"
-             "~ comment: the comments on 2 list elements have new indexes\n"
              "+ v[0]: 0\n");
 }
 
@@ -274,6 +283,40 @@ BOOST_AUTO_TEST_CASE(text_that_looks_like_a_renamed_address_is_a_change) {
   };
   BOOST_TEST(has(between_files(file("a", "c"), file("b", "d")).text(),
                  "\"see t.a ${t.b.id}\" -> \"see t.b"));
+}
+
+BOOST_AUTO_TEST_CASE(a_comment_that_goes_to_another_element_is_a_change) {
+  BOOST_TEST(below("[\n1, # a\n2,\n]", "[\n1,\n2, # a\n]") ==
+             "~ comment on v: it is on another element\n");
+}
+
+BOOST_AUTO_TEST_CASE(many_reordered_blocks_get_one_line) {
+  // No single value tells one rule from all the others.
+  const auto rules = [](int step, int opened) {
+    std::string body;
+    for (int at = 0; at < 225; ++at) {
+      const int rule = at * step % 225;
+      body += "rule {\nport = " + std::to_string(rule % 15) + "\nfrom = \"net" +
+              std::to_string(rule / 15) + "\"\n" + (rule == opened ? "open = true\n}\n" : "}\n");
+    }
+    return resource("r", body);
+  };
+  const std::string order = "    ~ rule: the blocks are in a different order\n";
+  BOOST_TEST(between_files(rules(1, -1), rules(7, -1)).text() == "~ t.r\n" + order);
+  const std::string report = between_files(rules(1, -1), rules(7, 100)).text();
+  BOOST_TEST((has(report, "open") && detail::text::lines_of(report).size() <= 4U), report);
+}
+
+BOOST_AUTO_TEST_CASE(a_dynamic_block_is_named_so_next_to_a_plain_one) {
+  const auto with = [](const std::string& collection) {
+    return resource(
+        "r", "rule { a = 1 }\ndynamic rule {\nfor_each = " + collection + "\ncontent { a = 2 }\n}");
+  };
+  const Difference added = between_files(resource("r", "rule { a = 1 }"), with("var.a"));
+  BOOST_TEST(has(added.text(), "    + dynamic.rule[1]: {"), added);
+  BOOST_TEST(added[0].path == "rule[1]");
+  BOOST_TEST(between_files(with("var.a"), with("var.b")).text() ==
+             "~ t.r\n    ~ dynamic.rule[1].for_each: var.a -> var.b\n");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

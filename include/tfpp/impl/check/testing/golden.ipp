@@ -68,7 +68,7 @@ class GoldenFile {
     if (golden) {
       const auto report = [](const Document& before, const Document& after,
                              bool /*with_comments*/) {
-        return screened_changes(before, after, {.with_locations = true}).report;
+        return report_lines(screened_changes(before, after, {.with_locations = true}).report);
       };
       const std::string changes = with_conformed(*golden, document, {.schemas = schemas}, report);
       if (!changes.empty()) return std::string(text::without_newline(changes));

@@ -36,6 +36,9 @@ inline void add_words(WordHashes& words, std::string_view name, NodeRef node) {
   }
 }
 
+/// If more siblings have moved, a report only says that their order differs.
+inline constexpr std::size_t most_single_moves = 3;
+
 /// The indexes of a sibling in the two versions of a sequence. One of them may be `unmatched`.
 struct SiblingIndexes {
   std::uint32_t before = unmatched;

@@ -297,7 +297,10 @@ class BodyComparison : public ValueComparison<Listener> {
   /// Enters a block of a run. A lone block needs no index.
   std::size_t enter_block(std::string_view name, const BodyElement& element, std::size_t index,
                           bool lone) {
-    const std::size_t mark = enter_element(name, lone && element.generates, npos);
+    // The paths of `Change`s have `dynamic` only for a lone block, but a report always names it.
+    bool names_dynamic = lone;
+    if constexpr (Listener::listens) names_dynamic = lone || this->listener().pairs_alike_blocks();
+    const std::size_t mark = enter_element(name, names_dynamic && element.generates, npos);
     if (!element.row->ordered) {
       for (std::size_t i = 0; i < element.label_count; ++i)
         static_cast<void>(this->listener().enter(element.labels[i].text()));
@@ -345,19 +348,24 @@ class BodyComparison : public ValueComparison<Listener> {
     const auto same = [&](std::size_t i, std::size_t j) {
       return are_equal(a.first[i], b.first[j]);
     };
-    const auto old_words = [&](std::size_t i, WordHashes& out) {
-      add_words(out, {}, a.first[i].at);
+    const auto describe = [&](const BodyElement& element, WordHashes& out) {
+      add_words(out, {}, element.at);
+      // Among many blocks, each single word may be too common to pair them.
+      if (a.size() + b.size() > AlikePairs::most_owners) out.add({}, std::to_string(out.sum()));
     };
-    const auto new_words = [&](std::size_t j, WordHashes& out) {
-      add_words(out, {}, b.first[j].at);
-    };
+    const auto old_words = [&](std::size_t i, WordHashes& out) { describe(a.first[i], out); };
+    const auto new_words = [&](std::size_t j, WordHashes& out) { describe(b.first[j], out); };
+    const PlainArray<SiblingIndexes> pairs =
+        paired_siblings({a.size(), b.size(), same, old_words, new_words});
+    std::size_t moves = 0;
+    for (const SiblingIndexes& pair : pairs) moves += pair.has_moved ? 1U : 0U;
+    const bool lists_moves = moves <= most_single_moves;
     bool all_same = true;
-    for (const auto [i, j, has_moved] :
-         paired_siblings({a.size(), b.size(), same, old_words, new_words})) {
+    for (const auto [i, j, has_moved] : pairs) {
       if (i != unmatched && j != unmatched && are_alike(a.first[i], b.first[j])) {
         const std::size_t mark = enter_block(name, b.first[j], j, /*lone=*/false);
         const NodeRef outer = this->listener().exchange_sibling(b.first[j].at);
-        if (has_moved) this->listener().moved(i);
+        if (has_moved && lists_moves) this->listener().moved(i);
         all_same = element(a.first[i], b.first[j]) && !has_moved && all_same;
         this->listener().exchange_sibling(outer);
         this->listener().leave(mark);
@@ -368,6 +376,11 @@ class BodyComparison : public ValueComparison<Listener> {
         this->report_removed(enter_block(name, a.first[i], i, false), fragment_of(a.first[i]));
       if (j != unmatched)
         this->report_added(enter_block(name, b.first[j], j, false), fragment_of(b.first[j]));
+    }
+    if (!lists_moves) {
+      const std::size_t mark = this->listener().enter(name);
+      this->listener().shuffled();
+      this->listener().leave(mark);
     }
     return all_same;
   }

@@ -39,6 +39,8 @@ class ChangeListener {
   [[nodiscard]] virtual bool pairs_alike_blocks() const { return false; }
   /// Says that the current nested block was at another index, and has overtaken others.
   virtual void moved(std::size_t /*old_index*/) {}
+  /// Says that so many nested blocks of the current type have moved that `moved` names none.
+  virtual void shuffled() {}
 
   /// Sets the address of the changes that follow.
   void begin(std::string_view address);

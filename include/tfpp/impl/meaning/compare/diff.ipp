@@ -16,7 +16,7 @@ namespace detail {
 
 TFPP_INLINE Difference difference_of(ReportedChanges found) {
   Difference difference(std::move(found.changes));
-  difference.report_ = std::move(found.report);
+  difference.report_ = report_lines(found.report);
   return difference;
 }
 
@@ -31,7 +31,7 @@ TFPP_INLINE Difference::Difference(std::vector<Change> changes) : changes_(std::
 
 TFPP_INLINE std::string Difference::text() const {
   if (empty()) return "no changes\n";
-  return report_.empty() ? detail::report_on(changes_) : report_;
+  return report_.empty() ? detail::report_lines({detail::report_on(changes_)}) : report_;
 }
 
 }  // namespace v1

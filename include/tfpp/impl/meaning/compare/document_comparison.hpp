@@ -54,6 +54,13 @@ class DocumentComparison {
     blocks(before, after);
   }
 
+  /// Likewise for two local values. Their changes are below the path `value`.
+  void renamed(std::string_view address, ValueRef before, ValueRef after) {
+    begin(address);
+    listener_.enter("value");
+    bodies_.values(before, after, grammar::Reading::expression);
+  }
+
  private:
   /// A top-level block and the key that pairs it with a block in the other document.
   struct TopBlock {

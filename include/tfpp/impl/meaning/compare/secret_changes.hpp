@@ -3,6 +3,8 @@
 
 #include <tfpp/compare/change.hpp>
 #include <tfpp/document.hpp>
+#include <tfpp/impl/meaning/compare/compared_files.hpp>
+#include <tfpp/impl/meaning/compare/report/reported_file.hpp>
 #include <tfpp/impl/meaning/compare/secrets.hpp>
 
 #include <string>
@@ -15,38 +17,35 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// The changes between two documents, and the report that describes them. Both are empty if the
-/// documents are equal.
+/// The changes between two versions, and the report that describes them.
 struct ReportedChanges {
   std::vector<Change> changes{};
-  std::string report{};
-};
-
-struct ReportOptions {
-  bool with_comments = true;
-  /// Whether to name the C++ line that built each block of the second document.
-  bool with_locations = false;
+  /// One entry for each compared file. It is empty if there are no changes.
+  Report report{};
 };
 
 /// Returns the changes between two documents, and hides nothing.
 ReportedChanges unscreened_changes(const Document& before, const Document& after,
                                    const ReportOptions& options);
 
-/// Returns the changes between two documents without their secrets.
-/// @param own What `secrets` returned for `before`, and for `after`.
-ReportedChanges screened_changes(const Document& before, const Document& after,
-                                 const ReportOptions& options, Secrets& secrets,
+/// Returns the changes in some files of a module without their secrets.
+/// @param own What `secrets` returned for the old versions, and for the new ones.
+ReportedChanges screened_changes(const ComparedFiles& compared, const ReportOptions& options,
+                                 Secrets& secrets,
                                  const std::pair<Secrets::Candidates, Secrets::Candidates>& own);
 
 /// Like `screened_changes`, for documents whose secrets no other file decides.
 ReportedChanges screened_changes(const Document& before, const Document& after,
                                  const ReportOptions& options);
 
-/// Returns `report` below a line that names its file, or nothing if it is empty.
-std::string file_report(std::string_view name, std::string_view report);
+/// Adds the report on one file to `all`, below a line that names the file.
+void add_file_report(Report& all, std::string_view name, Report own);
 
 /// Returns the report on changes whose documents are not at hand.
-std::string report_on(const std::vector<Change>& changes);
+ReportedFile report_on(const std::vector<Change>& changes);
+
+/// Returns the lines of a report.
+std::string report_lines(const Report& report);
 
 }  // namespace detail
 }  // namespace v1

@@ -4,9 +4,11 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/meaning/compare/difference_recorder.hpp>
 #include <tfpp/impl/meaning/compare/document_comparison.hpp>
-#include <tfpp/impl/meaning/compare/report/report_writer.hpp>
+#include <tfpp/impl/meaning/compare/report/module_report.hpp>
+#include <tfpp/impl/meaning/compare/report/report_layout.hpp>
 #include <tfpp/impl/meaning/compare/secret_changes.hpp>
 
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -42,46 +44,59 @@ inline void hide_moved_strings(const Secrets::Candidates& from, const Secrets::C
     if (moved.contains(text_of(one))) secret.hide_wholly(one.node);
 }
 
-/// If a secret local value of `from` is missing in `to`, hides those that are new there. One of
-/// them may be the secret under a new name that nothing reads yet.
-inline void hide_renamed_locals(const Document& from, const Document& to, SecretNodes& secret) {
-  bool is_missing = false;
-  for (const ArgumentView& local : from.locals())
-    is_missing = is_missing || (secret.nodes.contains(local.value.node()) && !to.local(local.name));
-  for (const ArgumentView& local : to.locals())
-    if (is_missing && !from.local(local.name)) secret.hide_wholly(local.value.node());
+/// If a secret local value of one version is missing in the other, hides those that are new there.
+/// One of them may be the secret under a new name that nothing reads yet.
+inline void hide_renamed_locals(const ComparedFiles& compared, SecretNodes& secret) {
+  using Locals = std::map<std::string, NodeRef>;
+  Locals olds;
+  Locals news;
+  for (const ComparedFile& file : compared.files) {
+    for (const ArgumentView& local : file.before->locals())
+      olds.emplace(local.name, local.value.node());
+    for (const ArgumentView& local : file.after->locals())
+      news.emplace(local.name, local.value.node());
+  }
+  const auto hide = [&](const Locals& from, const Locals& to) {
+    bool is_missing = false;
+    for (const auto& [name, value] : from)
+      is_missing = is_missing || (secret.nodes.contains(value) && !to.contains(name));
+    for (const auto& [name, value] : to)
+      if (is_missing && !from.contains(name)) secret.hide_wholly(value);
+  };
+  hide(olds, news);
+  hide(news, olds);
 }
 
-inline SecretNodes secrets_of(const Document& before, const Document& after, const Secrets& secrets,
+inline SecretNodes secrets_of(const ComparedFiles& compared, const Secrets& secrets,
                               const std::pair<Secrets::Candidates, Secrets::Candidates>& own,
                               SecretGraph::Marks marks) {
   SecretNodes secret = secrets.among(own.first, secrets.among(own.second, {}, marks), marks);
   hide_moved_strings(own.first, own.second, secret);
   hide_moved_strings(own.second, own.first, secret);
-  hide_renamed_locals(before, after, secret);
-  hide_renamed_locals(after, before, secret);
+  hide_renamed_locals(compared, secret);
   return secret;
 }
 
 TFPP_INLINE ReportedChanges unscreened_changes(const Document& before, const Document& after,
                                                const ReportOptions& options) {
   return {recorded_changes(before, after, options.with_comments),
-          ReportWriter::report(before, after, {}, options.with_comments, options.with_locations)};
+          ModuleReport::of({{{&before, &after}}}, {}, options)};
 }
 
 TFPP_INLINE ReportedChanges
-screened_changes(const Document& before, const Document& after, const ReportOptions& options,
-                 Secrets& secrets, const std::pair<Secrets::Candidates, Secrets::Candidates>& own) {
-  std::vector<Change> changes =
-      recorded_changes(before, after, options.with_comments,
-                       secrets_of(before, after, secrets, own, SecretGraph::Marks::certain));
+screened_changes(const ComparedFiles& compared, const ReportOptions& options, Secrets& secrets,
+                 const std::pair<Secrets::Candidates, Secrets::Candidates>& own) {
+  const SecretNodes certain = secrets_of(compared, secrets, own, SecretGraph::Marks::certain);
+  std::vector<Change> changes;
+  for (const ComparedFile& file : compared.files) {
+    for (Change& one : recorded_changes(*file.before, *file.after, options.with_comments, certain))
+      changes.push_back(std::move(one));
+  }
   if (changes.empty()) return {};
   for (const Change& change : changes)
     if (change.path.empty()) secrets.expect_whole_block(change.address);
-  const SecretNodes secret =
-      secrets_of(before, after, secrets, own, SecretGraph::Marks::with_guesses);
-  return {std::move(changes), ReportWriter::report(before, after, secret, options.with_comments,
-                                                   options.with_locations)};
+  const SecretNodes secret = secrets_of(compared, secrets, own, SecretGraph::Marks::with_guesses);
+  return {std::move(changes), ModuleReport::of(compared, secret, options)};
 }
 
 TFPP_INLINE ReportedChanges screened_changes(const Document& before, const Document& after,
@@ -91,28 +106,27 @@ TFPP_INLINE ReportedChanges screened_changes(const Document& before, const Docum
   const SensitiveArguments* schemas = SensitiveArguments::of(DocumentAccess::source(after));
   if (schemas == nullptr) schemas = SensitiveArguments::of(DocumentAccess::source(before));
   Secrets secrets;
-  return screened_changes(before, after, options, secrets,
+  return screened_changes({{{&before, &after}}}, options, secrets,
                           {secrets.add(before, schemas), secrets.add(after, schemas)});
 }
 
-TFPP_INLINE std::string file_report(std::string_view name, std::string_view report) {
-  if (report.empty()) return {};
-  std::string out = joined({"~ file ", text::printable(name), "\n"});
-  // The values of a variable file are in no block, so they have such a line already.
-  constexpr std::string_view nameless = "~ file\n";
-  bool is_in_file = false;
-  for (const std::string_view line : text::lines_of(report)) {
-    if (!line.starts_with(' ') && line != "\n") is_in_file = line == nameless;
-    if (line != nameless) out += joined({is_in_file || line == "\n" ? "" : "    ", line});
+TFPP_INLINE void add_file_report(Report& all, std::string_view name, Report own) {
+  for (ReportedFile& file : own) {
+    all.push_back({.name = std::string(name),
+                   .heading = joined({"~ file ", text::printable(name), "\n"}),
+                   .indentation = ReportSections::indentation,
+                   .replaces_file_line = true,
+                   .sections = std::move(file.sections)});
   }
-  return out;
 }
 
-TFPP_INLINE std::string report_on(const std::vector<Change>& changes) {
+TFPP_INLINE ReportedFile report_on(const std::vector<Change>& changes) {
   ReportSections sections;
   for (const Change& change : changes) sections.add(change);
-  return sections.text();
+  return {.sections = sections.take()};
 }
+
+TFPP_INLINE std::string report_lines(const Report& report) { return ReportLayout::text_of(report); }
 
 }  // namespace detail
 }  // namespace v1

@@ -50,11 +50,17 @@ class FileDifferences {
         return "it starts with a byte order mark; save the file as UTF-8 without one\n";
     }
     if (!old_file || !new_file) return std::string(lines_not_shown);
-    std::string report =
+    const Report report =
         secrets_.report(prefix_ + path, *old_file, *new_file, /*with_comments=*/true);
-    if (!report.empty()) return report;
+    if (!report.empty()) return report_lines(report);
     return secrets_.may_show(prefix_ + path, new_file) ? by_line(before, after)
                                                        : std::string(lines_not_shown);
+  }
+
+  /// Compares some configuration files of one folder together.
+  /// @param path That of any of them.
+  Report of(const std::string& path, const ComparedFiles& files) {
+    return secrets_.report(prefix_ + path, files, /*with_comments=*/true);
   }
 
  private:

@@ -69,11 +69,25 @@ class FolderSecrets {
 
   /// Returns the report on two versions of the file at `path`, without their secrets. It is empty
   /// if they are equal.
-  std::string report(const std::string& path, const Document& before, const Document& after,
-                     bool with_comments) {
+  Report report(const std::string& path, const Document& before, const Document& after,
+                bool with_comments) {
     if (equal_documents(before, after, with_comments)) return {};
-    const std::pair own(add_file(path, before), add_file(path, after));
-    return screened_changes(before, after, {.with_comments = with_comments}, secrets(), own).report;
+    return report(path, {{{&before, &after}}}, with_comments);
+  }
+
+  /// Likewise for several files of one folder.
+  /// @param path That of any file in the folder.
+  Report report(const std::string& path, const ComparedFiles& compared, bool with_comments) {
+    std::pair<Secrets::Candidates, Secrets::Candidates> own;
+    const auto add = [&](const Document& version, Secrets::Candidates& all) {
+      const Secrets::Candidates found = add_file(path, version);
+      all.append(found.data(), found.size());
+    };
+    for (const ComparedFile& file : compared.files) {
+      add(*file.before, own.first);
+      add(*file.after, own.second);
+    }
+    return screened_changes(compared, {.with_comments = with_comments}, secrets(), own).report;
   }
 
   /// Returns whether a message may show the lines of a Terraform file as they are written.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/project/save/file_difference.hpp>
+#include <tfpp/impl/project/save/save_diff.hpp>
 #include <tfpp/impl/project/save/saved_folder.hpp>
 #include <tfpp/project/report.hpp>
 
@@ -49,6 +50,7 @@ class FolderUpdate {
     for (const auto& [path, fingerprints] : manifest_.files)
       if (!files_.contains(path)) compare(path, nullptr);
     std::sort(report_.edited.begin(), report_.edited.end());
+    report_.diff = diff_.text([&]() -> FileDifferences& { return differences(); });
     const bool lacks_manifest = !saved.has_manifest() && !files_.empty();
     if (!with_diff || !(manifest_.is_pending || lacks_manifest) || report_.has_changes()) return;
     report_.written.emplace_back(manifest_file);
@@ -211,7 +213,7 @@ class FolderUpdate {
       const system::Access access = system::access_of(prefix_ + path);
       const bool has_mode = content->mode.applied_to(access.mode) == access.mode;
       (has_mode ? report_.unchanged : report_.written).push_back(path);
-      if (with_diff_ && !has_mode) report_.diff += joined({"change the mode of ", path, "\n"});
+      if (with_diff_ && !has_mode) diff_.add_mode_change(path);
       return;
     }
     (content == nullptr ? report_.removed : report_.written).push_back(path);
@@ -223,14 +225,7 @@ class FolderUpdate {
           path +
           " is overwritten, although a save only found it in place; if it is maintained by hand, "
           "restore it and take it out of the project");
-    if (!with_diff_) return;
-    report_.diff += joined({content == nullptr ? "remove "
-                            : existing         ? "change "
-                                               : "create ",
-                            path, "\n"});
-    // The difference would show the contents of a private file.
-    if (!existing || content == nullptr || content->mode.withheld != 0) return;
-    append_lines(report_.diff, differences().of(path, existing->str(), content->text.str()));
+    if (with_diff_) diff_.add(path, existing, content);
   }
 
   /// Returns whether the program now generates what someone has made of a generated file, so that
@@ -325,6 +320,7 @@ class FolderUpdate {
   bool with_diff_;
   const Schemas* schemas_;
   std::optional<FileDifferences> differences_{};
+  SaveDiff diff_{prefix_, files_};
   SaveReport report_{};
 };
 

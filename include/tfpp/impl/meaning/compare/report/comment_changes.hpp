@@ -8,6 +8,7 @@
 
 #include <cstddef>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -34,6 +35,8 @@ inline void print_comment_change(ReportText& out, std::size_t indentation, std::
                                  std::string_view before, std::string_view after) {
   const std::string_view sign = sign_between(before, after);
   const LineStart start{indentation, joined({sign, subject, ":"})};
+  out.begin_change(std::string(subject));
+  out.set_texts(before, after);
   const std::string_view only = text::without_newline(before.empty() ? after : before);
   if (sign != "~ " && only.find('\n') == std::string_view::npos) return out.add(start, only);
   out.add(start);
@@ -48,19 +51,16 @@ class CommentChanges {
                  std::string_view body_path) noexcept
       : out_(out), nodes_(nodes), indentation_(indentation), body_path_(body_path) {}
 
-  void print(const CommentLines& before, const CommentLines& after) {
+  /// Returns the arguments in which a comment is now at another index. That is no change if the
+  /// list around it has changed.
+  std::set<std::string> print(const CommentLines& before, const CommentLines& after) {
     std::vector<Item> items = changed_items(by_path(before), by_path(after));
-    const std::size_t shifted = drop_shifted(items);
+    std::set<std::string> shifted = drop_shifted(items);
     const std::size_t from = out_.size();
     for (const Item& item : items) print_item(item.path, item.before, item.after);
-    if (shifted != 0) {
-      out_.add(
-          {indentation_, joined({"~ ", comment_subject(body_path_, {}), ":"})},
-          joined({"the comments on ", std::to_string(shifted), " list elements have new indexes"}));
-    }
-    if (out_.size() == from)
-      out_.add({indentation_, joined({"~ ", comment_subject(body_path_, {}), ":"})},
-               "its spelling or its order differs");
+    if (out_.size() == from && shifted.empty())
+      print_line("~ ", comment_subject(body_path_, {}), "its spelling or its order differs");
+    return shifted;
   }
 
  private:
@@ -93,8 +93,8 @@ class CommentChanges {
   }
 
   /// A new element changes the paths of the comments after it. This removes each comment that both
-  /// sides have at different indexes, and returns their number.
-  static std::size_t drop_shifted(std::vector<Item>& items) {
+  /// sides have at different indexes, and returns the arguments that they are in.
+  static std::set<std::string> drop_shifted(std::vector<Item>& items) {
     const auto key_of = [](const Item& item, const Comment& comment) {
       std::string key;
       for (std::size_t at = 0; at < item.path.size(); ++at) {
@@ -106,13 +106,13 @@ class CommentChanges {
     std::map<std::string, std::size_t> unpaired;
     std::map<std::string, std::size_t> paired;
     for (const Item& item : items) ++unpaired[key_of(item, item.before)];
-    std::size_t count = 0;
+    std::set<std::string> arguments;
     for (Item& item : items) {
       const std::string key = key_of(item, item.after);
       if (item.after.text.empty() || unpaired[key] == 0) continue;
       --unpaired[key];
       ++paired[key];
-      ++count;
+      arguments.emplace(commented_argument(item.path));
       item.after.text.clear();
     }
     for (Item& item : items) {
@@ -121,7 +121,7 @@ class CommentChanges {
       --left;
       item.before.text.clear();
     }
-    return count;
+    return arguments;
   }
 
   static Lines by_path(const CommentLines& comments) {
@@ -145,15 +145,18 @@ class CommentChanges {
     return comment;
   }
 
+  void print_line(std::string_view sign, const std::string& subject, std::string_view content) {
+    out_.begin_change(subject);
+    out_.add({indentation_, joined({sign, subject, ":"})}, content);
+  }
+
   /// A secret in either version hides both, because the other may hold it too.
   void print_item(std::string_view path, const Comment& before, const Comment& after) {
     if (before.text == after.text && before.values.hash == after.values.hash) return;
     const bool is_secret = before.is_secret || after.is_secret;
     const std::string subject =
         comment_subject(body_path_, is_secret ? commented_argument(path) : path);
-    if (is_secret)
-      return out_.add({indentation_, joined({sign_between(before.text, after.text), subject, ":"})},
-                      hidden_text);
+    if (is_secret) return print_line(sign_between(before.text, after.text), subject, hidden_text);
     if (before.text != after.text)
       print_comment_change(out_, indentation_, subject, before.text, after.text);
     print_values(subject, before.values, after.values);
@@ -164,7 +167,7 @@ class CommentChanges {
     if (before.hash == after.hash) return;
     ValueChanges changes(out_);
     if (before.parts.size() == 1 && after.parts.size() == 1) {
-      out_.add({indentation_, joined({"~ ", subject, ":"})});
+      out_.add_heading({indentation_, joined({"~ ", subject, ":"})}, subject);
       return changes.print({indentation_ + 4, {}, /*is_inside=*/true}, before.parts[0],
                            after.parts[0]);
     }

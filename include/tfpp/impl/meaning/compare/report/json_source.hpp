@@ -54,6 +54,8 @@ class JsonSource {
   }
 
   [[nodiscard]] const std::string& source() const noexcept { return source_; }
+  [[nodiscard]] bool has_templates() const noexcept { return has_templates_; }
+
   /// Returns whether only white space is left.
   [[nodiscard]] bool at_end() const noexcept {
     return source_.find_first_not_of(spaces, at_) == std::string::npos;

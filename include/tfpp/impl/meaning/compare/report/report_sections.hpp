@@ -4,26 +4,17 @@
 #include <tfpp/compare/change.hpp>
 #include <tfpp/impl/meaning/compare/report/report_text.hpp>
 #include <tfpp/impl/meaning/compare/report/reported_expression.hpp>
+#include <tfpp/impl/meaning/compare/report/reported_file.hpp>
 #include <tfpp/impl/meaning/compare/report/value_changes.hpp>
 
 #include <cstddef>
-#include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
-
-/// The part of a report about one block or local value.
-struct ReportSection {
-  std::string address{};
-  ReportText text{};
-  /// Whether the first line is `~ address`, and further changes can follow below it.
-  bool is_open = false;
-  /// If only one document has the block, its index in `BlockRenames`.
-  std::size_t block = static_cast<std::size_t>(-1);
-};
 
 constexpr std::string_view sign_of(ChangeKind kind) noexcept {
   constexpr std::string_view signs[] = {"+", "-", "~"};
@@ -36,20 +27,29 @@ class ReportSections {
   /// The indentation of the changes in a block.
   static constexpr std::size_t indentation = 4;
 
-  [[nodiscard]] std::vector<ReportSection>& all() noexcept { return sections_; }
+  /// A section that is being written. Its items are still in `text`.
+  struct Draft {
+    ReportSection section{};
+    ReportText text{};
+    /// If only one document has the block, its index in `BlockRenames`.
+    std::size_t block = static_cast<std::size_t>(-1);
+  };
+
+  [[nodiscard]] std::vector<Draft>& all() noexcept { return drafts_; }
 
   /// Starts a section that has no lines yet.
-  ReportSection& start(const std::string& address) {
-    return sections_.emplace_back(ReportSection{address});
+  Draft& start(const std::string& address, ChangeKind kind) {
+    Draft& draft = drafts_.emplace_back(Draft{{address}});
+    if (kind == ChangeKind::added) draft.section.kind = ReportSection::Kind::added;
+    if (kind == ChangeKind::removed) draft.section.kind = ReportSection::Kind::removed;
+    return draft;
   }
 
-  /// Returns the text below the line `~ address`, and adds that line if it is missing.
+  /// Returns the text below the line `~ address`, and starts that section if it is missing.
   ReportText& below(const std::string& address) {
-    if (sections_.empty() || !sections_.back().is_open || sections_.back().address != address) {
-      start(address).is_open = true;
-      sections_.back().text.add({0, address.empty() ? "~ file" : "~ " + address});
-    }
-    return sections_.back().text;
+    if (drafts_.empty() || !continues(drafts_.back().section, address))
+      start(address, ChangeKind::changed);
+    return drafts_.back().text;
   }
 
   /// Prints a change of a value. Its kind says which of the two versions count.
@@ -58,7 +58,8 @@ class ReportSections {
     const bool is_changed = change.kind == ChangeKind::changed;
     const bool is_below =
         !change.path.empty() || (is_changed && ValueChanges::compares_parts(before, after));
-    ValueChanges changes(is_below ? below(change.address) : start(change.address).text);
+    if (!is_below) start(change.address, change.kind).section.has_address_line = false;
+    ValueChanges changes(is_below ? below(change.address) : drafts_.back().text);
     const ValueChanges::Place place{is_below ? indentation : 0,
                                     is_below ? change.path : change.address,
                                     /*is_inside=*/false, is_set};
@@ -72,21 +73,33 @@ class ReportSections {
   void add(const Change& change) {
     const bool is_local =
         change.address.starts_with("local.") || change.address.starts_with("local[");
-    if (change.path.empty() && !is_local && change.kind != ChangeKind::changed)
-      return start(change.address)
-          .text.add({0, joined({sign_of(change.kind), " ", change.address})});
+    if (change.path.empty() && !is_local && change.kind != ChangeKind::changed) {
+      start(change.address, change.kind).section.type =
+          change.address.substr(0, change.address.rfind('.'));
+      return;
+    }
     add_value(change, ReportedExpression::of_json(change.before),
               ReportedExpression::of_json(change.after));
   }
 
-  [[nodiscard]] std::string text() const {
-    std::string out;
-    for (const ReportSection& section : sections_) out += section.text.str();
-    return out;
+  /// Returns the sections that have something to say.
+  [[nodiscard]] std::vector<ReportSection> take() {
+    std::vector<ReportSection> sections;
+    for (Draft& draft : drafts_) {
+      draft.section.items = draft.text.take();
+      if (draft.section.kind != ReportSection::Kind::changed || !draft.section.items.empty())
+        sections.push_back(std::move(draft.section));
+    }
+    return sections;
   }
 
  private:
-  std::vector<ReportSection> sections_{};
+  static bool continues(const ReportSection& last, const std::string& address) noexcept {
+    return last.kind == ReportSection::Kind::changed && last.has_address_line &&
+           last.address == address;
+  }
+
+  std::vector<Draft> drafts_{};
 };
 
 }  // namespace detail

@@ -4,12 +4,14 @@
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
+#include <tfpp/impl/meaning/compare/report/reported_file.hpp>
 #include <tfpp/impl/meaning/compare/report/reported_value.hpp>
 
 #include <cstddef>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -38,20 +40,46 @@ constexpr bool is_word_byte(char c) noexcept {
          static_cast<unsigned char>(c) >= 0x80U;
 }
 
-/// The lines of a report. They are safe to print, and long ones are wrapped.
+/// The lines about one block. They are safe to print, and long ones are wrapped.
 class ReportText {
  public:
   /// Leaves room for a caller to indent the report, within 160 columns.
   static constexpr std::size_t width = 148;
 
-  [[nodiscard]] const std::string& str() const noexcept { return text_; }
-  [[nodiscard]] std::size_t size() const noexcept { return text_.size(); }
+  /// Returns the number of items.
+  [[nodiscard]] std::size_t size() const noexcept { return items_.size(); }
+  [[nodiscard]] std::vector<ReportItem> take() noexcept { return std::move(items_); }
+
+  /// Starts an item. All lines up to the next call belong to it.
+  void begin_change(std::string path) { items_.push_back({.path = std::move(path)}); }
+
+  void add_item(ReportItem item) { items_.push_back(std::move(item)); }
+
+  /// Adds a line that names the changes below it.
+  void add_heading(const LineStart& start, std::string path) {
+    items_.push_back({.path = std::move(path), .is_heading = true});
+    add(start);
+  }
+
+  /// Adds the lines of `other` to the current item.
+  void continue_with(const ReportText& other) {
+    for (const ReportItem& item : other.items_) items_.back().lines += item.lines;
+  }
+
+  /// Records the two versions of the current item, so that a report can say what was replaced.
+  void set_texts(std::string_view before, std::string_view after) {
+    constexpr std::size_t longest = std::size_t{1} << 16U;
+    if (before.size() > longest || after.size() > longest) return;
+    items_.back().before = before;
+    items_.back().after = after;
+  }
 
   [[nodiscard]] static bool fits(const LineStart& start, std::size_t size) noexcept {
     return start.indentation + start.subject.size() + 1 + size <= width;
   }
 
   /// Adds a line, and continues it below if it is too long.
+  /// @pre An item has been started.
   void add(const LineStart& start, std::string_view content = {}) {
     const std::string printable = text::printable(content);
     std::string_view rest = printable;
@@ -86,31 +114,49 @@ class ReportText {
     add_parts(start, value, opening, closing);
   }
 
-  /// Replaces all but the first `most` of the lines that start at `from` with their count.
+  /// Replaces all but the first `most` lines of the items that start at `from` with their count.
   void shorten(std::size_t from, std::size_t most, const LineStart& start) {
-    const text::Lines lines = text::lines_of(std::string_view(text_).substr(from));
-    if (lines.size() <= most + 1) return;
-    const std::size_t left_out = lines.size() - most;
-    text_.resize(static_cast<std::size_t>(lines[most].data() - text_.data()));
-    add(start, joined({"... and ", std::to_string(left_out), " more lines"}));
+    std::size_t count = 0;
+    for (std::size_t at = from; at < items_.size(); ++at)
+      count += text::lines_of(items_[at].lines).size();
+    if (count <= most + 1) return;
+    for (std::size_t left = most; left != 0; ++from) {
+      std::string& lines = items_[from].lines;
+      std::size_t end = 0;
+      for (; left != 0 && end != lines.size(); --left) end = lines.find('\n', end) + 1;
+      lines.resize(end);
+    }
+    items_.resize(from);
+    add(start, joined({"... and ", std::to_string(count - most), " more lines"}));
   }
 
-  /// Puts a note in parentheses at the end of the line that starts at `from`, or else below it.
-  void add_note(std::size_t from, std::string_view note) {
-    if (note.empty() || from == text_.size()) return;
-    const std::size_t indentation = text_.find_first_not_of(' ', from) - from;
-    std::size_t end = text_.find('\n', from);
+  /// Adds a note to the item at `index`, if there is such an item.
+  void add_note(std::size_t index, std::string_view note) {
+    if (!note.empty() && index < items_.size()) items_[index].notes.emplace_back(note);
+  }
+
+  /// Puts a note in parentheses at the end of the first line, or else below it.
+  static void insert_note(std::string& lines, std::string_view note) {
+    if (note.empty()) return;
+    const std::size_t indentation = lines.find_first_not_of(' ');
+    std::size_t begin = 0;
+    std::size_t end = lines.find('\n');
     // Pass the lines that continue this one.
-    while (text_.find_first_not_of(' ', end + 1) == end + 1 + indentation + continuation) {
-      from = end + 1;
-      end = text_.find('\n', from);
+    while (lines.find_first_not_of(' ', end + 1) == end + 1 + indentation + continuation) {
+      begin = end + 1;
+      end = lines.find('\n', begin);
     }
     const std::string added = joined({" (", text::printable(note), ")"});
-    const bool has_room = end - from + added.size() <= width;
-    text_.insert(end, has_room ? added : joined({"\n", std::string(indentation + 3, ' '), added}));
+    const bool has_room = end - begin + added.size() <= width;
+    lines.insert(end, has_room ? added : joined({"\n", std::string(indentation + 3, ' '), added}));
   }
 
-  void append(const ReportText& other) { text_ += other.text_; }
+  /// Returns the lines of an item with its notes.
+  static std::string with_notes(const ReportItem& item) {
+    std::string lines = item.lines;
+    for (const std::string& note : item.notes) insert_note(lines, note);
+    return lines;
+  }
 
  private:
   using Kind = ReportedValue::Kind;
@@ -131,7 +177,7 @@ class ReportText {
     return room;
   }
 
-  void finish(std::string_view line) { (text_ += printable_line(line)) += '\n'; }
+  void finish(std::string_view line) { (items_.back().lines += printable_line(line)) += '\n'; }
 
   /// Returns the start of the line with a closing bracket.
   static LineStart closing_start(const LineStart& start) {
@@ -143,7 +189,7 @@ class ReportText {
     add(start, before + "<<EOT");
     for (const std::string_view line : text::lines_of(value.text)) {
       if (line == "\n") {
-        text_ += line;
+        items_.back().lines += line;
       } else {
         add(start.below(), text::without_newline(line));
       }
@@ -168,7 +214,7 @@ class ReportText {
     add(closing_start(start), closing);
   }
 
-  std::string text_{};
+  std::vector<ReportItem> items_{};
 };
 
 }  // namespace detail

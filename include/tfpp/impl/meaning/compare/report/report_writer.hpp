@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/impl/meaning/compare/change_listener.hpp>
-#include <tfpp/impl/meaning/compare/document_comparison.hpp>
 #include <tfpp/impl/meaning/compare/report/block_renames.hpp>
 #include <tfpp/impl/meaning/compare/report/comment_changes.hpp>
 #include <tfpp/impl/meaning/compare/report/report_sections.hpp>
@@ -10,29 +9,40 @@
 #include <tfpp/impl/meaning/compare/report/secret_copies.hpp>
 
 #include <cstddef>
-#include <map>
-#include <source_location>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// A comparison listener that writes the report which `Difference::text` returns.
+/// A comparison listener that writes the sections of a report. It only notes the blocks that one
+/// side lacks, because `ModuleReport` has to pair those first.
 class ReportWriter final : public ChangeListener {
  public:
-  /// @param with_locations whether to name the C++ line that built each block of `after`
-  static std::string report(const Document& before, const Document& after,
-                            const SecretNodes& secret, bool with_comments, bool with_locations) {
-    ReportWriter writer(secret, with_comments);
-    DocumentComparison<ChangeListener>(with_comments, writer).documents(before, after);
-    writer.renamed_.pair(after);
-    for (ReportSection& section : writer.sections_.all())
-      if (section.block != BlockRenames::none) writer.print_block(section);
-    if (with_locations) writer.add_locations(after);
-    return writer.sections_.text();
+  /// @param renames Gets the blocks that one side lacks.
+  /// @param file The number that `renames` has for the compared file. Without one, the writer
+  ///   compares a renamed block with its old version.
+  ReportWriter(const SecretNodes& secret, bool with_comments, BlockRenames& renames,
+               std::size_t file = BlockRenames::none)
+      : secret_(secret),
+        renames_(renames),
+        file_(file),
+        old_nodes_(secret, with_comments, is_in_rename() ? &renames : nullptr),
+        new_nodes_(secret, with_comments) {}
+
+  /// Returns what has been written, once the comparison has finished.
+  [[nodiscard]] ReportSections finish() {
+    // A comment gets a new index when its list changes. Otherwise, someone has moved it.
+    for (const auto& [list, section, subject] : shifted_comments_) {
+      const auto next = changed_paths_.lower_bound(list);
+      if (next != changed_paths_.end() && next->starts_with(list)) continue;
+      print_remark(sections_.all()[section].text, subject, "it is on another element");
+    }
+    return std::move(sections_);
   }
 
   /// `ValueChanges` pairs the elements of a list better than the comparison does.
@@ -45,22 +55,33 @@ class ReportWriter final : public ChangeListener {
     const Change change = here(ChangeKind::changed);
     ReportText& out = sections_.below(change.address);
     const std::size_t from = out.size();
-    out.add({indentation, joined({"~ ", change.path, ":"})},
-            joined({"moved from [", std::to_string(old_index), "]"}));
+    print_remark(out, change.path, joined({"moved from [", std::to_string(old_index), "]"}));
     name_sibling(change, from);
+  }
+
+  void shuffled() override {
+    const Change change = here(ChangeKind::changed);
+    print_remark(sections_.below(change.address), change.path,
+                 "the blocks are in a different order");
   }
 
  private:
   static constexpr std::size_t indentation = ReportSections::indentation;
 
-  /// @param in_rename If not null, the writer compares a renamed block with its old version.
-  ReportWriter(const SecretNodes& secret, bool with_comments,
-               const BlockRenames* in_rename = nullptr)
-      : secret_(secret),
-        with_comments_(with_comments),
-        is_in_rename_(in_rename != nullptr),
-        old_nodes_(secret, with_comments, in_rename),
-        new_nodes_(secret, with_comments) {}
+  /// An argument in which a comment is at another index than before.
+  struct ShiftedComment {
+    /// As `changed_paths_` has it.
+    std::string list{};
+    std::size_t section = 0;
+    std::string subject{};
+  };
+
+  [[nodiscard]] bool is_in_rename() const noexcept { return file_ == BlockRenames::none; }
+
+  static void print_remark(ReportText& out, const std::string& subject, std::string_view remark) {
+    out.begin_change(subject);
+    out.add({indentation, joined({"~ ", subject, ":"})}, remark);
+  }
 
   [[nodiscard]] bool path_ends_in_comment() const noexcept {
     return path().ends_with(comment_property);
@@ -73,9 +94,12 @@ class ReportWriter final : public ChangeListener {
     // The path of a block can end in the same way, if its type or its label does.
     if (path_ends_in_comment() && !is_block(before) && !is_block(after))
       return print_comments(change, before, after);
-    if (any.kind == Fragment::Kind::block && change.path.empty()) {
-      sections_.start(change.address).block =
-          renamed_.add(change.address, any.at.as_block(), after != nullptr);
+    if (!shifted_comments_.empty()) changed_paths_.insert(joined({address(), " ", path()}));
+    const bool is_local = address() == grammar::locals_block.name;
+    if (change.path.empty() && change.kind != ChangeKind::changed &&
+        (is_local || any.kind == Fragment::Kind::block)) {
+      sections_.start(change.address, change.kind).block =
+          renames_.add(change.address, any.at, after != nullptr, file_);
       return;
     }
     ReportedValue old_value = value_of(before, old_nodes_);
@@ -84,7 +108,7 @@ class ReportWriter final : public ChangeListener {
       mark_as_data(old_value);
       mark_as_data(new_value);
     }
-    if (is_in_rename_ && change.kind == ChangeKind::changed && old_value.hash == new_value.hash)
+    if (is_in_rename() && change.kind == ChangeKind::changed && old_value.hash == new_value.hash)
       return;
     SecretCopies::hide(old_value, new_value);
     const std::size_t from = sibling() ? sections_.below(change.address).size() : 0;
@@ -134,6 +158,7 @@ class ReportWriter final : public ChangeListener {
     };
     if (is_secret(before) || is_secret(after)) {
       const std::string subject = comment_subject(body_path, {});
+      out.begin_change(subject);
       return out.add({indentation, joined({sign_of(change.kind), " ", subject, ":"})}, hidden_text);
     }
     const auto lines_of = [](const Fragment* one) {
@@ -142,98 +167,25 @@ class ReportWriter final : public ChangeListener {
       if (one != nullptr && one->comments == nullptr) lines.add_value(one->at.as_value());
       return lines;
     };
-    CommentChanges(out, new_nodes_, indentation, body_path)
-        .print(lines_of(before), lines_of(after));
-  }
-
-  /// Prints a block that only one document has. A renamed block appears with its new version.
-  void print_block(ReportSection& section) {
-    const BlockRenames::Block& own = renamed_[section.block];
-    if (own.partner == BlockRenames::none) {
-      section.text.add({0, (own.is_added ? "+ " : "- ") + own.address});
-      if (own.is_added) print_contents(section.text, own.node);
-    } else if (own.is_added) {
-      print_rename(section.text, renamed_[own.partner], own);
-    }
-  }
-
-  void print_contents(ReportText& out, BlockRef added) const {
-    constexpr std::size_t most_lines_of_value = 60;
-    constexpr std::size_t most_lines = 120;
-    ReportedValue body = new_nodes_.body(added);
-    ReportedValue nothing;
-    SecretCopies::hide(nothing, body);
-    std::map<std::string, std::size_t> counts;
-    for (const ReportedValue& item : body.parts) counts[item.key] += 1;
-    std::map<std::string, std::size_t> next_indexes;
-    const std::size_t from = out.size();
-    for (std::size_t at = 0; at < body.parts.size(); ++at) {
-      const ReportedValue& item = body.parts[at];
-      if (item.kind == ReportedValue::Kind::comment) {
-        std::string lines = item.hcl + '\n';
-        while (at + 1 < body.parts.size() && body.parts[at + 1].kind == item.kind &&
-               body.parts[at + 1].step == item.step)
-          lines += body.parts[++at].hcl + '\n';
-        print_comment_change(out, indentation, comment_subject({}, item.step), {}, lines);
-        continue;
-      }
-      std::string path = item.step;
-      if (counts[item.key] > 1)
-        path += joined({"[", std::to_string(next_indexes[item.key]++), "]"});
-      ValueChanges(out).print_whole("+", {indentation, path}, item, most_lines_of_value);
-    }
-    out.shorten(from, most_lines, {indentation});
-  }
-
-  void print_rename(ReportText& out, const BlockRenames::Block& before,
-                    const BlockRenames::Block& after) {
-    ReportWriter inner(secret_, with_comments_, &renamed_);
-    inner.sections_.start(after.address).is_open = true;
-    DocumentComparison<ChangeListener>(with_comments_, inner)
-        .renamed(after.address, before.node, after.node);
-    const bool is_certain = after.has_moved_block || inner.sections_.text().empty();
-    out.add({0, "- " + before.address});
-    const std::size_t from = out.size();
-    out.add({0, "+ " + after.address});
-    out.add_note(from, joined({is_certain ? "" : "probably ", "renamed from ", before.address}));
-    for (const ReportSection& section : inner.sections_.all()) out.append(section.text);
-  }
-
-  void add_locations(const Document& after) {
-    std::map<std::string, std::size_t> indexes;
-    PlainArray<std::source_location> locations;
-    const auto remember = [&](const std::string& address, const std::source_location& where) {
-      if (!is_known(where) || indexes.contains(address)) return;
-      indexes[address] = locations.size();
-      locations.push_back(where);
-    };
-    for (const BlockView& view : after.blocks()) {
-      remember(view.address(), view.node().where());
-      if (view.row() != grammar::locals_block) continue;
-      for (const ArgumentRef local : view.node().items().arguments()) {
-        remember(BlockAddress::of_local(local.name()).text(),
-                 local.is_built() ? local.where() : view.node().where());
-      }
-    }
-    for (ReportSection& section : sections_.all()) {
-      const bool has_block = section.block != BlockRenames::none;
-      if (!indexes.contains(section.address) || (has_block && !renamed_[section.block].is_added))
-        continue;
-      const bool is_renamed = has_block && renamed_[section.block].partner != BlockRenames::none;
-      // The line of a renamed block follows that of its old address.
-      const std::size_t line = is_renamed ? section.text.str().find('\n') + 1 : 0;
-      section.text.add_note(line, to_text(locations[indexes[section.address]]));
+    CommentChanges changes(out, new_nodes_, indentation, body_path);
+    for (const std::string& argument : changes.print(lines_of(before), lines_of(after))) {
+      const std::string_view dot = body_path.empty() ? "" : ".";
+      shifted_comments_.push_back({joined({address(), " ", body_path, dot, argument}),
+                                   sections_.all().size() - 1,
+                                   comment_subject(body_path, argument)});
     }
   }
 
   const SecretNodes& secret_;
-  bool with_comments_;
-  bool is_in_rename_;
+  BlockRenames& renames_;
+  std::size_t file_;
   ReportedNodes old_nodes_;
   ReportedNodes new_nodes_;
   ReportSections sections_{};
-  BlockRenames renamed_{};
   NodeRef named_sibling_{};
+  std::vector<ShiftedComment> shifted_comments_{};
+  /// The address and the path of each changed value after the first shifted comment.
+  std::set<std::string> changed_paths_{};
 };
 
 }  // namespace detail

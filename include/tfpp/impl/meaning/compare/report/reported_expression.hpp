@@ -210,10 +210,16 @@ class ReportedExpression::JsonReader {
     return true;
   }
 
-  static bool read_single(const Token& token, ReportedValue& value) {
+  bool read_single(const Token& token, ReportedValue& value) {
     const ParsedSyntax parsed = parse_expression(token.hcl);
     if (token.hcl.empty() || !parsed.ok()) return false;
     value = ReportedExpression(parsed.tree()).root();
+    if (token.kind == '"' && value.kind != Kind::text && !value.is_json_text &&
+        !source_.has_templates()) {
+      // Such a string is no number or bool, whatever the interpolation yields.
+      value.is_in_json_string = true;
+      value.hash = ~value.hash;
+    }
     if (token.kind != '$') return true;
     // Without quotes, an interpolation yields JSON, and not a string.
     if (value.kind == Kind::call && value.text == "jsonencode" && value.parts.size() == 1) {

@@ -55,6 +55,8 @@ struct ReportedValue {
   bool expands = false;
   /// Whether this is a string of JSON, which a report shows as a call of `jsonencode`.
   bool is_json_text = false;
+  /// Whether this is all that a string of such JSON holds, as `var.a` is in `{"a": "${var.a}"}`.
+  bool is_in_json_string = false;
   /// Whether a key "//" of this object is an ordinary key, as it is in an expression.
   bool is_data = false;
 

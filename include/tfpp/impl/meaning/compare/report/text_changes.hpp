@@ -26,14 +26,22 @@ class WordChanges {
       stretches_.push_back({0, before_.size(), 0, after_.size()});
       return;
     }
-    const std::string old_words = one_word_a_line(before_);
-    const std::string new_words = one_word_a_line(after_);
+    // Comparing words takes much memory for each, so the equal ends are left out first.
+    const Stretch middle = differing_words();
+    const std::string old_words = one_word_a_line(
+        std::string_view(before_).substr(middle.old_begin, middle.old_end - middle.old_begin));
+    const std::string new_words = one_word_a_line(
+        std::string_view(after_).substr(middle.new_begin, middle.new_end - middle.new_begin));
     const text::LineDiff words(old_words, new_words);
+    const auto old_offset = [&](std::size_t index) {
+      return offset_of(words.before(), index, middle.old_begin, middle.old_end);
+    };
+    const auto new_offset = [&](std::size_t index) {
+      return offset_of(words.after(), index, middle.new_begin, middle.new_end);
+    };
     for (const auto& [removed, added] : words.changes()) {
-      add({offset_of(words.before(), removed.begin, before_),
-           offset_of(words.before(), removed.end, before_),
-           offset_of(words.after(), added.begin, after_),
-           offset_of(words.after(), added.end, after_)});
+      add({old_offset(removed.begin), old_offset(removed.end), new_offset(added.begin),
+           new_offset(added.end)});
     }
     // Escaping may make different texts look alike.
     if (stretches_.empty()) stretches_.push_back({0, before_.size(), 0, after_.size()});
@@ -72,10 +80,31 @@ class WordChanges {
     return out;
   }
 
-  static std::size_t offset_of(const text::Lines& words, std::size_t index,
-                               std::string_view line) noexcept {
-    if (index == words.size()) return line.size();
-    return static_cast<std::size_t>(words[index].data() - words[0].data()) - index;
+  static bool is_inside_word(std::string_view line, std::size_t at) noexcept {
+    return at != 0 && at != line.size() && is_word_byte(line[at - 1]) && is_word_byte(line[at]);
+  }
+
+  /// Returns the stretch from the first word that differs to the last.
+  [[nodiscard]] Stretch differing_words() const noexcept {
+    std::size_t begin = 0;
+    while (begin < before_.size() && begin < after_.size() && before_[begin] == after_[begin])
+      ++begin;
+    while (is_inside_word(before_, begin) || is_inside_word(after_, begin)) --begin;
+    std::size_t old_end = before_.size();
+    std::size_t new_end = after_.size();
+    for (; old_end > begin && new_end > begin && before_[old_end - 1] == after_[new_end - 1];
+         --old_end)
+      --new_end;
+    for (; is_inside_word(before_, old_end) || is_inside_word(after_, new_end); ++old_end)
+      ++new_end;
+    return {begin, old_end, begin, new_end};
+  }
+
+  /// @param begin, end the range of the text that `words` was made from
+  static std::size_t offset_of(const text::Lines& words, std::size_t index, std::size_t begin,
+                               std::size_t end) noexcept {
+    if (index == words.size()) return end;
+    return begin + static_cast<std::size_t>(words[index].data() - words[0].data()) - index;
   }
 
   void add(Stretch next) {
@@ -97,14 +126,11 @@ class WordChanges {
 
   /// Returns a range with the text around it, which ends between words if it can.
   static std::string with_context(std::string_view line, std::size_t begin, std::size_t end) {
-    const auto is_inside_word = [&](std::size_t at) {
-      return is_word_byte(line[at - 1]) && is_word_byte(line[at]);
-    };
     begin = begin > context + least_left_out ? begin - context : 0;
     end = line.size() - end > context + least_left_out ? end + context : line.size();
-    for (std::size_t more = 0; begin != 0 && is_inside_word(begin); ++more, --begin)
+    for (std::size_t more = 0; is_inside_word(line, begin); ++more, --begin)
       if (more >= context && !continues_character(line[begin])) break;
-    for (std::size_t more = 0; end != line.size() && is_inside_word(end); ++more, ++end)
+    for (std::size_t more = 0; is_inside_word(line, end); ++more, ++end)
       if (more >= context && !continues_character(line[end])) break;
     return joined({begin == 0 ? "" : "...", line.substr(begin, end - begin),
                    end == line.size() ? "" : "..."});
@@ -115,9 +141,16 @@ class WordChanges {
   PlainArray<Stretch> stretches_{};
 };
 
+inline std::string_view text_of_lines(const text::Lines& lines, text::LineRange range) noexcept {
+  if (range.begin == range.end) return {};
+  const std::string_view last = lines[range.end - 1];
+  return {lines[range.begin].data(), last.data() + last.size()};
+}
+
 /// Prints the lines that differ between two texts. If long lines correspond, it prints only their
 /// changed words.
-/// @param path What precedes the number of each line. If null, the lines have no numbers.
+/// @param path What precedes the number of each line. If null, the lines have no numbers, and
+///   continue the current item.
 inline void print_line_changes(ReportText& out, std::size_t indentation, const std::string* path,
                                std::string_view before, std::string_view after) {
   constexpr std::size_t longest_whole_line = 100;
@@ -134,6 +167,10 @@ inline void print_line_changes(ReportText& out, std::size_t indentation, const s
   for (const auto& [removed, added] : lines.changes()) {
     std::size_t i = removed.begin;
     std::size_t j = added.begin;
+    if (path != nullptr) {
+      out.begin_change(*path);
+      out.set_texts(text_of_lines(lines.before(), removed), text_of_lines(lines.after(), added));
+    }
     bool has_long_line = false;
     for (std::size_t at = i; at < removed.end; ++at)
       has_long_line = has_long_line || lines.before()[at].size() > longest_whole_line;

@@ -44,15 +44,15 @@ class ValueChanges {
     bool is_set = false;
   };
 
+  static constexpr std::size_t most_lines_of_change = 120;
+
   explicit ValueChanges(ReportText& out) noexcept : out_(out) {}
 
   /// Prints a value that only one side has.
   void print_whole(std::string_view sign, const Place& place, const ReportedValue& value,
-                   std::size_t most_lines = 120) {
-    const LineStart start = start_of(sign, place);
-    const std::size_t from = out_.size();
-    out_.add_value(start, value);
-    out_.shorten(from, most_lines, start.below());
+                   std::size_t most_lines = most_lines_of_change) {
+    out_.begin_change(place.path);
+    add_whole(start_of(sign, place), value, most_lines);
   }
 
   /// Prints the differences between two values that are known to differ.
@@ -85,10 +85,24 @@ class ValueChanges {
     return step_into(place, joined({"[", std::to_string(index), "]"}));
   }
 
+  /// Adds a value to the current item. Its lines are counted apart from those before it.
+  void add_whole(const LineStart& start, const ReportedValue& value, std::size_t most_lines) {
+    ReportText own;
+    own.begin_change({});
+    own.add_value(start, value);
+    own.shorten(0, most_lines, start.below());
+    out_.continue_with(own);
+  }
+
+  void print_remark(const Place& place, std::string_view remark) {
+    out_.begin_change(place.path);
+    out_.add(start_of("~", place), remark);
+  }
+
   /// Names the argument on a line of its own, unless a line above has named it.
   Place enter(const Place& place) {
     if (place.is_inside) return place;
-    out_.add(start_of("~", place));
+    out_.add_heading(start_of("~", place), place.path);
     return {place.indentation + 4, {}, /*is_inside=*/true};
   }
 
@@ -104,8 +118,16 @@ class ValueChanges {
     return list;
   }
 
+  /// Shows the quotes that turn an interpolation into a string of JSON.
+  static ReportedValue with_quotes(const ReportedValue& value) {
+    if (!value.is_in_json_string || value.has_secret()) return value;
+    return reported_word(joined({"\"${", value.one_line(), "}\""}));
+  }
+
   void compare(const Place& place, const ReportedValue& before, const ReportedValue& after) {
     if (before.hash == after.hash) return;
+    if (before.is_in_json_string != after.is_in_json_string)
+      return print_both(place, with_quotes(before), with_quotes(after));
     const auto are = [&](Kind kind) { return before.kind == kind && after.kind == kind; };
     if (are(Kind::object)) return compare_members(place, before, after);
     if (are(Kind::list)) return compare_elements(place, before, after);
@@ -128,19 +150,26 @@ class ValueChanges {
   void print_both(const Place& place, const ReportedValue& before, const ReportedValue& after) {
     constexpr std::size_t longest_on_one_line = 110;
     const LineStart start = start_of("~", place);
+    out_.begin_change(place.path);
     if (before.has_secret() || after.has_secret())
       return out_.add(start, joined({hidden_text, " -> ", hidden_text}));
     const std::string old_line = before.one_line();
     const std::string new_line = after.one_line();
-    const std::string both = joined({old_line, " -> ", new_line});
+    if (before.kind == Kind::text && after.kind == Kind::text) {
+      out_.set_texts(before.text, after.text);
+    } else {
+      out_.set_texts(old_line, new_line);
+    }
+    constexpr std::string_view arrow = " -> ";
+    const std::size_t size = old_line.size() + arrow.size() + new_line.size();
     const bool has_lines = before.needs_several_lines() || after.needs_several_lines();
-    if (!has_lines && both.size() <= longest_on_one_line && ReportText::fits(start, both.size()))
-      return out_.add(start, both);
+    if (!has_lines && size <= longest_on_one_line && ReportText::fits(start, size))
+      return out_.add(start, joined({old_line, arrow, new_line}));
     out_.add(start);
     if (!has_lines && before.has_structure() == after.has_structure())
       return WordChanges(old_line, new_line).print(out_, start.below("-"), start.below("+"));
-    print_whole("-", {place.indentation + 4}, before);
-    print_whole("+", {place.indentation + 4}, after);
+    add_whole({place.indentation + 4, "-"}, before, most_lines_of_change);
+    add_whole({place.indentation + 4, "+"}, after, most_lines_of_change);
   }
 
   void compare_scripts(const Place& place, const ReportedValue& before,
@@ -163,7 +192,9 @@ class ValueChanges {
     const bool wraps = before.parts.size() == 1 && after.parts.size() == 1;
     const bool is_json = before.is_json_text || after.is_json_text;
     if (wraps && is_json && before.parts[0].hash == after.parts[0].hash)
-      return out_.add(start_of("~", place), "only the spelling of the JSON differs");
+      return print_remark(place,
+                          "the JSON has the same members, but its text changes; Terraform may "
+                          "update or replace what uses it");
     Place inner = enter(place);
     // A call around the whole value, such as `jsonencode`, adds nothing to the path of a member.
     if (wraps && (inner.path.empty() || before.text == "jsonencode" || before.text == "toset")) {
@@ -257,7 +288,6 @@ class ValueChanges {
   /// A path has the new index of an element, unless the element was removed.
   void compare_elements(const Place& place, const ReportedValue& before,
                         const ReportedValue& after) {
-    constexpr std::size_t most_single_moves = 3;
     const PlainArray<SiblingIndexes> pairs = paired_elements(before, after);
     const auto is_other = [&](const SiblingIndexes& pair) {
       if (pair.before == unmatched || pair.after == unmatched) return true;
@@ -282,7 +312,7 @@ class ValueChanges {
         print_whole("+", element_of(place, pair.after), after.parts[pair.after]);
     }
     if (moves != 0 && !lists_moves && (!place.is_set || out_.size() == from))
-      out_.add(start_of("~", place), "the elements are in a different order");
+      print_remark(place, "the elements are in a different order");
   }
 
   /// @param moved_from the old index, if the element has overtaken others
@@ -291,8 +321,8 @@ class ValueChanges {
     const std::size_t from = out_.size();
     if (moved_from != unmatched) {
       const bool is_shown = !after.has_structure() && !before.has_secret() && !after.has_secret();
-      out_.add(start_of("~", place), joined({is_shown ? after.one_line() + ' ' : "", "moved from [",
-                                             std::to_string(moved_from), "]"}));
+      print_remark(place, joined({is_shown ? after.one_line() + ' ' : "", "moved from [",
+                                  std::to_string(moved_from), "]"}));
     }
     compare(place, before, after);
     if (out_.size() == from) return;

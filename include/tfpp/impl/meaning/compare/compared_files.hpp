@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/document.hpp>
+
+#include <string>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Two versions of a file. It refers to the documents.
+struct ComparedFile {
+  const Document* before = nullptr;
+  const Document* after = nullptr;
+  /// What a report calls the file if a block has moved to or from it.
+  std::string name{};
+  /// True for a file that is created or removed. The report then shows only the blocks that it
+  /// has got from other files.
+  bool shows_only_pairs = false;
+};
+
+/// The files of one module that a report is about.
+struct ComparedFiles {
+  std::vector<ComparedFile> files{};
+  /// Further files of the new version, which may have `moved` blocks.
+  std::vector<const Document*> others{};
+};
+
+struct ReportOptions {
+  bool with_comments = true;
+  /// Whether to name the C++ line that built each block of the new version.
+  bool with_locations = false;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

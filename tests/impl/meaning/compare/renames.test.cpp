@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: BSL-1.0
+#include <tfpp/diff.hpp>
+#include <tfpp/load.hpp>
+#include <tfpp/scope.hpp>
+#include <tfpp/tfpp.hpp>
+
+#include <boost/test/unit_test.hpp>
+
+#include <string>
+
+namespace renames_tests {
+
+using namespace tfpp;
+
+std::string report(const std::string& before, const std::string& after) {
+  return diff(load(before, {.name = "a.tf"}).value(), load(after, {.name = "a.tf"}).value()).text();
+}
+
+bool has(const std::string& text, const std::string& part) {
+  return text.find(part) != std::string::npos;
+}
+
+std::string resource(const std::string& type_and_name, const std::string& body = "a = 1") {
+  return "resource " + type_and_name + " {\n" + body + "\n}\n";
+}
+
+std::string moved(const std::string& from, const std::string& to) {
+  return "moved {\nfrom = " + from + "\nto = " + to + "\n}\n";
+}
+
+Document scoped(const std::string& prefix, int count) {
+  Document doc;
+  Scope scope(doc, prefix);
+  for (int i = 0; i < count; ++i) {
+    const std::string name = "q" + std::to_string(i);
+    scope.add(Locals().set(name, i));
+    const Resource queue =
+        scope.add(Resource("queue", name).set("name", scope.name(name)).set("size", local(name)));
+    scope.add(Output(name).value(queue.attr("url")));
+  }
+  return doc;
+}
+
+BOOST_AUTO_TEST_SUITE(diff_renames)
+
+BOOST_AUTO_TEST_CASE(resources_of_different_types_are_no_rename) {
+  BOOST_TEST(report(resource("queue a"), resource("topic a")) ==
+             "- queue.a\n+ topic.a\n    + a: 1\n");
+  const std::string body = "a = 1\nb = 2\nc = 3\n";
+  BOOST_TEST(has(report(resource("queue a", body),
+                        resource("topic b", body) + resource("queue c", body + "d = 4")),
+                 "+ queue.c (probably renamed from queue.a;"));
+}
+
+BOOST_AUTO_TEST_CASE(a_version_suffix_or_a_moved_block_allows_another_type) {
+  for (const std::string type : {"job_v1", "job_v2beta2"})
+    BOOST_TEST(has(report(resource("job a"), resource(type + " a")), "(renamed from job.a;"), type);
+  BOOST_TEST(!has(report(resource("job a"), resource("job_vault a")), "renamed"));
+  BOOST_TEST(has(report(resource("job a"), resource("task a") + moved("job.a", "task.a")),
+                 "+ task.a (renamed from job.a; has a moved block)\n"));
+}
+
+BOOST_AUTO_TEST_CASE(names_break_a_tie_between_equal_blocks) {
+  const std::string found = report(resource("t old_api") + resource("t mail_one"),
+                                   resource("t mail_two") + resource("t api"));
+  BOOST_TEST(has(found, "+ t.api (renamed from t.old_api;"), found);
+  BOOST_TEST(has(found, "+ t.mail_two (renamed from t.mail_one;"), found);
+}
+
+BOOST_AUTO_TEST_CASE(a_tie_that_remains_is_only_probable) {
+  const std::string found =
+      report(resource("t ip_a") + resource("t ip_b"), resource("t ip_x") + resource("t ip_y_z"));
+  BOOST_TEST((has(found, "probably renamed") && !has(found, "(renamed")), found);
+}
+
+BOOST_AUTO_TEST_CASE(names_decide_between_similar_blocks) {
+  const auto variable = [](const std::string& name, const std::string& description) {
+    return "variable " + name + " {\ntype = number\nnullable = false\ndefault = 1\n" +
+           "description = \"" + description + "\"\n}\n";
+  };
+  const std::string found =
+      report(variable("min_size", "Nodes"),
+             variable("max_nodes", "Nodes, a") + variable("nodes_min", "Nodes, b"));
+  BOOST_TEST(has(found, "+ var.nodes_min (probably renamed from var.min_size)"), found);
+}
+
+BOOST_AUTO_TEST_CASE(moves_of_instances_and_chains_of_moves_decide) {
+  const std::string found = report(resource("t a") + resource("t b"),
+                                   resource("t x") + resource("t y") + moved("t.a[0]", "t.y[0]") +
+                                       moved("t.b", "t.c") + moved("t.c", "t.x"));
+  BOOST_TEST(has(found, "+ t.y (renamed from t.a; has a moved block)"), found);
+  BOOST_TEST(has(found, "+ t.x (renamed from t.b; has a moved block)"), found);
+}
+
+BOOST_AUTO_TEST_CASE(a_block_that_has_moved_into_a_module_is_not_renamed) {
+  BOOST_TEST(
+      !has(report(resource("t a"), resource("t b") + moved("t.a", "module.m.t.a")), "renamed"));
+}
+
+BOOST_AUTO_TEST_CASE(only_an_object_without_a_moved_or_removed_block_is_destroyed) {
+  BOOST_TEST(has(report("module a { source = \"./m\" }", "module b { source = \"./m\" }"),
+                 "no moved block, so Terraform would destroy it"));
+  BOOST_TEST(!has(report("data t a { a = 1 }", "data t b { a = 1 }"), "moved"));
+  const std::string forgotten = "removed {\nfrom = t.a\nlifecycle { destroy = false }\n}\n";
+  BOOST_TEST(!has(report(resource("t a"), resource("t b") + forgotten), "would destroy"));
+}
+
+BOOST_AUTO_TEST_CASE(a_reference_with_the_word_resource_follows_a_rename) {
+  const auto file = [](const std::string& name) {
+    return resource("t " + name) + "output " + name + name + " { value = resource.t." + name +
+           ".id }\n";
+  };
+  BOOST_TEST(has(report(file("a"), file("b")), "+ output.bb (renamed from output.aa)\n"));
+}
+
+BOOST_AUTO_TEST_CASE(a_renamed_scope_is_recognized_at_any_size) {
+  for (const int count : {1, 3, 8, 200}) {
+    const std::string found = diff(scoped("blue", count), scoped("green", count)).text();
+    for (int i = 0; i < count; ++i) {
+      for (const std::string type : {"queue.", "output.", "local."}) {
+        const std::string before = type + "blue_q" + std::to_string(i);
+        const std::string after = type + "green_q" + std::to_string(i);
+        BOOST_TEST((has(found, before + " -> " + after) || has(found, "renamed from " + before)),
+                   found);
+      }
+    }
+    if (count >= 3) BOOST_TEST(!has(found, "probably"), found);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(contents_decide_between_two_scopes_that_are_renamed_at_once) {
+  const auto blocks = [](const std::string& prefix, int size) {
+    std::string out;
+    for (int i = 0; i < 4; ++i) {
+      const std::string name = prefix + "_q" + std::to_string(i);
+      out += resource("t " + name, "name = \"" + name + "\"\nsize = " + std::to_string(size));
+    }
+    return out;
+  };
+  const std::string found =
+      report(blocks("a", 1) + blocks("b", 2), blocks("x", 2) + blocks("y", 1));
+  BOOST_TEST((has(found, "t.x_q0 (probably renamed from t.b_q0") && !has(found, "size")), found);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+}  // namespace renames_tests
