@@ -118,6 +118,22 @@ inline Seconds report_many_changes(int count) {
       [&] { require(tfpp::diff(before, after).text().find("renamed") != std::string::npos); });
 }
 
+/// All blocks share a rename, a replaced text and a new value.
+inline Seconds report_shared_changes(int count) {
+  const auto version = [&](const std::string& color) {
+    tfpp::Document document;
+    for (int i = 0; i < count; ++i) {
+      const std::string name = color + numbered("_#", i);
+      document.add(tfpp::Resource("t", name).set("name", name).set("size", color.size()));
+    }
+    return document;
+  };
+  const tfpp::Document before = version("blue");
+  const tfpp::Document after = version("green");
+  return timed(
+      [&] { require(tfpp::diff(before, after).text().find("replaced") != std::string::npos); });
+}
+
 inline Seconds compare_reordered_locals(int count) {
   tfpp::Locals ascending;
   tfpp::Locals descending;
@@ -230,6 +246,7 @@ inline Comparisons document_comparisons() {
        [] { return fill_template(4'000); }, 2},
       linear("document/compare_reordered_blocks", compare_reordered_blocks, 10'000),
       linear("document/report_many_changes", report_many_changes, 2'000),
+      linear("document/report_shared_changes", report_shared_changes, 2'000),
       linear("document/compare_reordered_locals", compare_reordered_locals, 20'000),
       linear("document/mixed_blocks_of_one_type", mixed_blocks_of_one_type, 3'000),
       linear("document/mixed_blocks_of_many_types", mixed_blocks_of_many_types, 3'000),
