@@ -88,21 +88,28 @@ BOOST_AUTO_TEST_CASE(moves_of_instances_and_chains_of_moves_decide) {
   const std::string found = report(resource("t a") + resource("t b"),
                                    resource("t x") + resource("t y") + moved("t.a[0]", "t.y[0]") +
                                        moved("t.b", "t.c") + moved("t.c", "t.x"));
-  BOOST_TEST(has(found, "+ t.y (renamed from t.a; has a moved block)"), found);
+  BOOST_TEST(has(found, "+ t.y (renamed from t.a; has moved blocks only for single instances"),
+             found);
   BOOST_TEST(has(found, "+ t.x (renamed from t.b; has a moved block)"), found);
 }
 
-BOOST_AUTO_TEST_CASE(a_block_that_has_moved_into_a_module_is_not_renamed) {
-  BOOST_TEST(
-      !has(report(resource("t a"), resource("t b") + moved("t.a", "module.m.t.a")), "renamed"));
+BOOST_AUTO_TEST_CASE(a_block_that_has_moved_elsewhere_is_not_renamed) {
+  for (const char* target : {"module.m.t.a", "t.kept[1]"})
+    BOOST_TEST(!has(report(resource("t a"), resource("t b") + moved("t.a", target)), "renamed"));
+}
+
+BOOST_AUTO_TEST_CASE(the_moves_of_resources_in_a_renamed_module_count) {
+  BOOST_TEST(has(report("module a { source = \"./m\" }",
+                        "module b { source = \"./m\" }\n" + moved("module.a.t.x", "module.b.t.x")),
+                 "(renamed from module.a; has moved blocks only for single"));
 }
 
 BOOST_AUTO_TEST_CASE(only_an_object_without_a_moved_or_removed_block_is_destroyed) {
   BOOST_TEST(has(report("module a { source = \"./m\" }", "module b { source = \"./m\" }"),
-                 "no moved block, so Terraform would destroy it"));
+                 "no moved block here, and without one Terraform destroys the old object"));
   BOOST_TEST(!has(report("data t a { a = 1 }", "data t b { a = 1 }"), "moved"));
   const std::string forgotten = "removed {\nfrom = t.a\nlifecycle { destroy = false }\n}\n";
-  BOOST_TEST(!has(report(resource("t a"), resource("t b") + forgotten), "would destroy"));
+  BOOST_TEST(!has(report(resource("t a"), resource("t b") + forgotten), "destroys"));
 }
 
 BOOST_AUTO_TEST_CASE(a_reference_with_the_word_resource_follows_a_rename) {

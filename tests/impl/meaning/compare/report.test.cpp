@@ -78,12 +78,12 @@ BOOST_AUTO_TEST_CASE(a_renamed_block_shows_only_what_differs) {
       resource("z", "input = 1") + resource("m", "input = 3") + resource("v", "x = [t.z.id]");
   const Difference found = between_files(before, after);
   BOOST_TEST(found.text() == R"(- t.k
-+ t.m (probably renamed from t.k; no moved block, so Terraform would destroy it)
++ t.m (probably renamed from t.k; no moved block here, and without one Terraform destroys the old object)
     ~ input: 2 -> 3
 - t.u
-+ t.v (renamed from t.u; no moved block, so Terraform would destroy it)
++ t.v (renamed from t.u; no moved block here, and without one Terraform destroys the old object)
 - t.a
-+ t.z (renamed from t.a; no moved block, so Terraform would destroy it)
++ t.z (renamed from t.a; no moved block here, and without one Terraform destroys the old object)
 )");
   BOOST_TEST(found.size() == 6U);
 }
@@ -288,6 +288,9 @@ BOOST_AUTO_TEST_CASE(text_that_looks_like_a_renamed_address_is_a_change) {
 BOOST_AUTO_TEST_CASE(a_comment_that_goes_to_another_element_is_a_change) {
   BOOST_TEST(below("[\n1, # a\n2,\n]", "[\n1,\n2, # a\n]") ==
              "~ comment on v: it is on another element\n");
+  BOOST_TEST(has(below("[\n1, # a\n2,\n]", "[\n1,\n2, # a\n3,\n]"), "another element"));
+  BOOST_TEST(has(below("[\n1, # a\n2,\n]\nv_count = 1", "[\n1,\n2, # a\n]\nv_count = 2"),
+                 "another element"));
 }
 
 BOOST_AUTO_TEST_CASE(many_reordered_blocks_get_one_line) {

@@ -95,7 +95,7 @@ BOOST_AUTO_TEST_CASE(the_same_replaced_text_is_one_change) {
   };
   const std::string found = report(version("blue"), version("green"));
   BOOST_TEST(found.starts_with(R"(~ "blue" is replaced by "green" in 10 blocks:
-    renamed; no moved block, so Terraform would destroy it; also in name, stack:
+    renamed; no moved block here, and without one Terraform destroys the old object; also in name, stack:
         t.blue_0 -> t.green_0, t.blue_1 -> t.green_1,)"),
              found);
   BOOST_TEST(detail::text::lines_of(found).size() == 4U);
@@ -167,6 +167,54 @@ BOOST_AUTO_TEST_CASE(a_shared_change_shows_no_part_of_a_secret) {
   const std::string found =
       report(resources(10, R"(password = "hunter-#")"), resources(10, R"(password = "seeker-#")"));
   BOOST_TEST((!has(found, "hunter") && !has(found, "seeker") && has(found, ten)), found);
+}
+
+BOOST_AUTO_TEST_CASE(a_block_that_has_a_shared_change_twice_is_printed_by_itself) {
+  const auto version = [](const std::string& value) {
+    const std::string rule = "{ p = 1, from = " + value + " }";
+    return resources(12, "a = [" + rule + "]") + "resource t z { a = [" + rule +
+           ", { p = 2, from = " + value + " }] }";
+  };
+  BOOST_TEST(report(version("7"), version("8"))
+                 .starts_with("~ t.z\n    ~ a[0].from: 7 -> 8\n    ~ a[1].from: 7 -> 8\n"));
+}
+
+BOOST_AUTO_TEST_CASE(a_replaced_number_is_shared_only_within_one_argument) {
+  const auto version = [](const std::string& n) {
+    return resources(10, "range = \"10." + n + ".9#.0\"") + "resource t z { v = \"15." + n + "\" }";
+  };
+  BOOST_TEST(
+      report(version("1"), version("2")).starts_with("~ t.z\n    ~ v: \"15.1\" -> \"15.2\"\n"));
+}
+
+BOOST_AUTO_TEST_CASE(a_replacement_in_a_rare_place_comes_first_with_its_values) {
+  const auto version = [](const std::string& word) {
+    return resources(10, "a = \"" + word + "-#\"") + "resource t z { b = [\"x/" + word + "\"] }";
+  };
+  const std::string found = report(version("blue"), version("green"));
+  BOOST_TEST(has(found, "11 blocks:\n    in b[0] (x/blue -> x/green):\n        t.z\n"), found);
+}
+
+BOOST_AUTO_TEST_CASE(a_forgotten_move_comes_before_the_others) {
+  const std::string found = report(
+      repeated(40, "resource t a_# {}"),
+      repeated(40, "resource t b_# {}") + repeated(39, "moved {\nfrom = t.a_#\nto = t.b_#\n}"));
+  BOOST_TEST(detail::text::lines_of(found)[2] == "        t.a_39 -> t.b_39\n", found);
+  BOOST_TEST(found.ends_with("40 renamed (1 without a moved block)\n"), found);
+}
+
+BOOST_AUTO_TEST_CASE(a_replacement_has_whole_characters) {
+  BOOST_TEST(report(resources(10, "a = \"本番東京#\""), resources(10, "a = \"本番栃木#\""))
+                 .starts_with("~ \"東京\" is replaced by \"栃木\""));
+}
+
+BOOST_AUTO_TEST_CASE(a_change_keeps_the_name_of_its_element_next_to_a_shared_one) {
+  const auto block = [](const std::string& members) {
+    return "resource t z { a = [{ name = \"n\", " + members + " }] }";
+  };
+  BOOST_TEST(report(resources(10, R"(a = [{ name = "n", b = 1 }])") + block("b = 1"),
+                    resources(10, R"(a = [{ name = "n", b = 2 }])") + block("b = 2, c = 3"))
+                 .starts_with("~ t.z\n    + a[0].c: 3 (name = \"n\")\n"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

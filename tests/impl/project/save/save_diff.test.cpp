@@ -34,6 +34,8 @@ BOOST_AUTO_TEST_CASE(a_block_that_goes_to_another_file_is_compared_with_its_old_
           .file("b.tf.json", Document().add(database("db", "large"), Output("p").value(2)));
   BOOST_TEST(changes(Project().add(before), Project().add(after)) == R"(change app/a.tf.json
 create app/b.tf.json
+  + output.p
+      + value: 2
   ~ terraform_data.db
       ~ moved to another file: a.tf.json -> b.tf.json
       ~ input: "small" -> "large"
@@ -76,12 +78,29 @@ BOOST_AUTO_TEST_CASE(a_change_is_shared_across_roots_and_a_single_one_comes_firs
   BOOST_TEST(changes(project("small", false), project("large", true)) == R"(change test/main.tf.json
   + output.o
       + value: 1
-change dev/main.tf.json
-change prod/main.tf.json
+change dev/main.tf.json (only shared changes)
+change prod/main.tf.json (only shared changes)
 ~ input: "small" -> "large" in 12 blocks:
     dev/main.tf.json, prod/main.tf.json, test/main.tf.json:
         terraform_data.a, terraform_data.b, terraform_data.c, terraform_data.d
 )");
+}
+
+BOOST_AUTO_TEST_CASE(every_created_file_is_named_and_the_count_says_what_it_leaves_out) {
+  const auto project = [](const std::string& file) {
+    Project out;
+    for (int i = 0; i < 21; ++i) {
+      Root root("r" + std::to_string(i));
+      root.add(Output("o").value(1)).document(file).add(database("db", "small"));
+      if (i == 0 && file == "main.tf.json") root.document("old.tf.json").add(Variable("v"));
+      out.add(root);
+    }
+    return out;
+  };
+  const std::string found = changes(project("main.tf.json"), project("data.tf.json"));
+  BOOST_TEST(found.find("create r20/data.tf.json\n") != std::string::npos, found);
+  BOOST_TEST(found.ends_with("21 changed, 0 removed, not counting 1 created or removed file\n"),
+             found);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

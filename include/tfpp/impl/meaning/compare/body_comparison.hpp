@@ -378,7 +378,9 @@ class BodyComparison : public ValueComparison<Listener> {
         this->report_added(enter_block(name, b.first[j], j, false), fragment_of(b.first[j]));
     }
     if (!lists_moves) {
-      const std::size_t mark = this->listener().enter(name);
+      bool are_dynamic = true;
+      for (std::size_t j = 0; j < b.size(); ++j) are_dynamic = are_dynamic && b.first[j].generates;
+      const std::size_t mark = enter_element(name, are_dynamic, npos);
       this->listener().shuffled();
       this->listener().leave(mark);
     }

@@ -16,9 +16,8 @@ struct ComparedFile {
   const Document* after = nullptr;
   /// What a report calls the file if a block has moved to or from it.
   std::string name{};
-  /// True for a file that is created or removed. The report then shows only the blocks that it
-  /// has got from other files.
-  bool shows_only_pairs = false;
+  /// The report lists the blocks of such a file only if it has exchanged some with another file.
+  bool is_created_or_removed = false;
 };
 
 /// The files of one module that a report is about.

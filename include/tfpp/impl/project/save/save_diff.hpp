@@ -62,6 +62,7 @@ class SaveDiff {
       if (name.is_configuration() && !name.is_override())
         by_folder[folder_of(change.path)].push_back(report.size());
       report.push_back({change.path, joined({change.verb, " ", change.path, "\n"}), indentation});
+      report.back().is_created_or_removed = !change.verb.starts_with("change");
     }
     std::set<std::size_t> described;
     for (const auto& [folder, indexes] : by_folder) {
@@ -126,7 +127,7 @@ class SaveDiff {
       compared.files.push_back({.before = &documents.emplace_back(std::move(*old_file)),
                                 .after = &documents.emplace_back(std::move(*new_file)),
                                 .name = path.substr(folder.size()),
-                                .shows_only_pairs = !before || after == nullptr});
+                                .is_created_or_removed = !before || after == nullptr});
       compared_indexes.push_back(index);
       compared_paths.insert(path);
     }

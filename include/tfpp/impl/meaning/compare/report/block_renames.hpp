@@ -50,7 +50,8 @@ class BlockRenames {
     /// The index of the block that this one is paired with.
     std::size_t partner = none;
     Evidence evidence = Evidence::guess;
-    /// False if the block has gone into a module, or if nothing tells which of several is meant.
+    /// False if a `moved` block says where it has gone, or if nothing tells which of several is
+    /// meant.
     bool may_be_paired = true;
   };
 
@@ -195,7 +196,7 @@ class BlockRenames {
     Block& block = blocks_[index];
     if (block.partner != none || !block.node.as_block()) return;
     for (const std::string& address : moves.path_from(block.address)) {
-      if (StatedMoves::is_in_module(address)) block.may_be_paired = false;
+      block.may_be_paired = false;
       const std::size_t target = index_in(added_, address);
       if (target == none || blocks_[target].partner != none) continue;
       const BlockRef other = blocks_[target].node.as_block();

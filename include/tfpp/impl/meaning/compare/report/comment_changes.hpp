@@ -8,7 +8,6 @@
 
 #include <cstddef>
 #include <map>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -51,11 +50,16 @@ class CommentChanges {
                  std::string_view body_path) noexcept
       : out_(out), nodes_(nodes), indentation_(indentation), body_path_(body_path) {}
 
-  /// Returns the arguments in which a comment is now at another index. That is no change if the
-  /// list around it has changed.
-  std::set<std::string> print(const CommentLines& before, const CommentLines& after) {
+  /// The paths of a comment that is at another index now.
+  struct Shifted {
+    std::string before{};
+    std::string after{};
+  };
+
+  /// Returns the comments whose indexes have changed, which it does not print.
+  std::vector<Shifted> print(const CommentLines& before, const CommentLines& after) {
     std::vector<Item> items = changed_items(by_path(before), by_path(after));
-    std::set<std::string> shifted = drop_shifted(items);
+    std::vector<Shifted> shifted = drop_shifted(items);
     const std::size_t from = out_.size();
     for (const Item& item : items) print_item(item.path, item.before, item.after);
     if (out_.size() == from && shifted.empty())
@@ -93,8 +97,8 @@ class CommentChanges {
   }
 
   /// A new element changes the paths of the comments after it. This removes each comment that both
-  /// sides have at different indexes, and returns the arguments that they are in.
-  static std::set<std::string> drop_shifted(std::vector<Item>& items) {
+  /// sides have at different indexes, and returns their paths.
+  static std::vector<Shifted> drop_shifted(std::vector<Item>& items) {
     const auto key_of = [](const Item& item, const Comment& comment) {
       std::string key;
       for (std::size_t at = 0; at < item.path.size(); ++at) {
@@ -103,25 +107,19 @@ class CommentChanges {
       }
       return joined({key, "\n", comment.text});
     };
-    std::map<std::string, std::size_t> unpaired;
-    std::map<std::string, std::size_t> paired;
-    for (const Item& item : items) ++unpaired[key_of(item, item.before)];
-    std::set<std::string> arguments;
+    std::multimap<std::string, Item*> unpaired;
+    for (Item& item : items) unpaired.emplace(key_of(item, item.before), &item);
+    std::vector<Shifted> shifted;
     for (Item& item : items) {
       const std::string key = key_of(item, item.after);
-      if (item.after.text.empty() || unpaired[key] == 0) continue;
-      --unpaired[key];
-      ++paired[key];
-      arguments.emplace(commented_argument(item.path));
+      const auto old = unpaired.lower_bound(key);
+      if (item.after.text.empty() || old == unpaired.end() || old->first != key) continue;
+      shifted.push_back({std::string(old->second->path), std::string(item.path)});
+      old->second->before.text.clear();
       item.after.text.clear();
+      unpaired.erase(old);
     }
-    for (Item& item : items) {
-      std::size_t& left = paired[key_of(item, item.before)];
-      if (left == 0) continue;
-      --left;
-      item.before.text.clear();
-    }
-    return arguments;
+    return shifted;
   }
 
   static Lines by_path(const CommentLines& comments) {

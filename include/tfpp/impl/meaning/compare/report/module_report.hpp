@@ -35,6 +35,7 @@ class ModuleReport {
   using Draft = ReportSections::Draft;
   using Evidence = BlockRenames::Evidence;
   using Kind = ReportSection::Kind;
+  using Move = ReportSection::Move;
 
   static constexpr std::size_t indentation = ReportSections::indentation;
 
@@ -60,23 +61,32 @@ class ModuleReport {
     Report report(all.size());
     for (std::size_t at = 0; at < all.size(); ++at) {
       const ComparedFile& file = compared_.files[at];
-      for (Draft& draft : all[at].all()) complete(draft, file);
+      if (file.is_created_or_removed && !has_paired_block(all[at])) continue;
+      for (Draft& draft : all[at].all())
+        if (draft.block != BlockRenames::none) complete(draft);
       report[at].sections = all[at].take();
       if (options_.with_locations) add_locations(report[at].sections, *file.after);
     }
     return report;
   }
 
+  [[nodiscard]] bool has_paired_block(ReportSections& sections) const {
+    for (const Draft& draft : sections.all()) {
+      if (draft.block != BlockRenames::none && renames_[draft.block].partner != BlockRenames::none)
+        return true;
+    }
+    return false;
+  }
+
   /// Prints a block that only one side has. A renamed block appears with its new version.
-  void complete(Draft& draft, const ComparedFile& file) {
-    const BlockRenames::Block* const own =
-        draft.block == BlockRenames::none ? nullptr : &renames_[draft.block];
-    const bool is_paired = own != nullptr && own->partner != BlockRenames::none;
-    if (is_paired && own->is_added) return print_pair(draft, renames_[own->partner], *own);
-    if (is_paired || file.shows_only_pairs) {
+  void complete(Draft& draft) {
+    const BlockRenames::Block& own = renames_[draft.block];
+    if (own.partner == BlockRenames::none) {
+      print_lone(draft, own);
+    } else if (own.is_added) {
+      print_pair(draft, renames_[own.partner], own);
+    } else {
       draft = {};
-    } else if (own != nullptr) {
-      print_lone(draft, *own);
     }
   }
 
@@ -171,23 +181,25 @@ class ModuleReport {
     const bool keeps_name = before.name == after.name;
     section.old_name = keeps_name ? before.address : before.name;
     section.name = keeps_name ? after.address : after.name;
-    section.is_certain = after.evidence == Evidence::moved_block ||
-                         (after.evidence == Evidence::content && items.empty()) ||
-                         (after.evidence == Evidence::pattern && follow_name(items, section));
+    section.is_certain =
+        after.evidence == Evidence::moved_block ||
+        (after.evidence == Evidence::content && items.empty()) ||
+        (after.evidence == Evidence::pattern && only_repeat_rename(items, section));
     const BlockRef block = after.node.as_block();
     if (!block || (block.row() != grammar::resource_block && block.row() != grammar::module_block))
       return;
-    if (after.evidence == Evidence::moved_block) {
-      section.move_note = "has a moved block";
-    } else if (moves_.has_removed_block(before.address)) {
-      section.move_note = "no moved block, but a removed block";
+    if (moves_.is_moved_in_parts(before.address)) {
+      section.move = Move::in_parts;
+    } else if (after.evidence == Evidence::moved_block) {
+      section.move = Move::whole;
     } else {
-      section.move_note = "no moved block, so Terraform would destroy it";
+      section.move = moves_.has_removed_block(before.address) ? Move::removed : Move::missing;
     }
   }
 
   /// Returns whether each change only replaces the text that the rename replaces.
-  static bool follow_name(const std::vector<ReportItem>& items, const ReportSection& renamed) {
+  static bool only_repeat_rename(const std::vector<ReportItem>& items,
+                                 const ReportSection& renamed) {
     // The name of an object often has hyphens where that of its block has underscores.
     const auto replacements = [](std::string before, std::string after) {
       for (std::string* const text : {&before, &after})

@@ -55,17 +55,29 @@ class ReportLayout {
 
   static std::string line_of(std::string_view content) { return printable_line(content) + '\n'; }
 
+  /// Returns whether two changes are inside one element of a list.
+  static bool are_in_one_element(const ReportItem& a, const ReportItem& b) {
+    const std::size_t end = a.path.rfind("].");
+    return end != std::string::npos && b.path.starts_with(a.path.substr(0, end + 2));
+  }
+
   /// Returns the items that are not shared, with their headings.
   static std::string own_items(const Block& block) {
     std::string out;
     const ReportItem* heading = nullptr;
+    // A shared item may have the note that names an element.
+    const ReportItem* noted = nullptr;
     for (std::size_t at = 0; at < block.is_shared.size(); ++at) {
       const ReportItem& item = block.section->items[at];
       if (item.is_heading) heading = &item;
+      if (item.is_heading || !item.notes.empty()) noted = block.is_shared[at] ? &item : nullptr;
       if (item.is_heading || block.is_shared[at]) continue;
       if (heading != nullptr && is_below(item, *heading)) out += ReportText::with_notes(*heading);
-      heading = nullptr;
-      out += ReportText::with_notes(item);
+      std::string lines = ReportText::with_notes(item);
+      if (noted != nullptr && are_in_one_element(*noted, item))
+        ReportText::insert_note(lines, noted->notes[0]);
+      out += lines;
+      heading = noted = nullptr;
     }
     return out;
   }
@@ -127,16 +139,21 @@ class ReportLayout {
         (block->has_rare_change ? rare : common).push_back({file, std::move(lines)});
         has_own = true;
       }
-      if (!has_own) only_shared.push_back({file});
+      if (!has_own)
+        (report_[file].is_created_or_removed ? other_files : only_shared).push_back({file});
     }
     // The groups name these files too.
     if (only_shared.size() >= SharedChanges::least_blocks) only_shared.clear();
     std::size_t last_file = report_.size();
-    for (const std::vector<Passage>* passages : {&rare, &other_files, &common, &only_shared}) {
+    for (const std::vector<Passage>* passages : {&rare, &other_files, &common}) {
       for (const auto& [file, lines] : *passages) {
         if (std::exchange(last_file, file) != file) out_ += report_[file].heading;
         out_ += lines;
       }
+    }
+    for (const Passage& passage : only_shared) {
+      const std::string_view heading = text::without_newline(report_[passage.file].heading);
+      if (!heading.empty()) out_ += joined({heading, " (only shared changes)\n"});
     }
   }
 
@@ -224,7 +241,10 @@ class ReportLayout {
     const std::string_view change = text::without_newline(group.lines);
     const std::string one_line = joined({change, " in ", blocks, ":\n"});
     std::size_t indentation = step;
-    if (change.empty()) {
+    if (group.records_renames) {
+      out_ += joined({sign, std::to_string(group.blocks.size()),
+                      " moved blocks that record these renames:\n"});
+    } else if (change.empty()) {
       out_ += joined({sign, blocks, ":\n"});
     } else if (change.find('\n') == std::string_view::npos &&
                one_line.size() <= ReportText::width) {
@@ -238,35 +258,52 @@ class ReportLayout {
     out_ += new_locations(group.blocks, step);
   }
 
-  void print_replaced(const SharedChanges::Replaced& replaced) {
-    ReportText heading;
-    heading.begin_change({});
-    heading.add({0, "~"}, joined({replaced.replacement.description(), " in ",
-                                  std::to_string(replaced.count), " blocks:"}));
-    out_ += heading.take()[0].lines;
-    std::multimap<std::size_t, std::string> smallest_first;
+  static std::string wrapped_line(const LineStart& start, std::string_view content) {
+    ReportText text;
+    text.begin_change({});
+    text.add(start, content);
+    return text.take()[0].lines;
+  }
+
+  /// Returns a number that is lower for the lists that the reader should see earlier: first the
+  /// exceptions, then the objects that Terraform may destroy, and then the shorter lists.
+  [[nodiscard]] std::size_t rank_of(const std::vector<std::size_t>& blocks,
+                                    const std::set<std::size_t>& renamed = {}) const {
+    const ReportSection& first = *shared_.blocks()[blocks[0]].section;
+    const std::size_t all = shared_.blocks().size();
+    if (first.records_rename) return 2 * all + blocks.size();
+    const bool destroys = renamed.contains(blocks[0]) && first.move == ReportSection::Move::missing;
+    return (destroys || blocks.size() < SharedChanges::least_blocks ? 0 : all) + blocks.size();
+  }
+
+  /// Returns the places of a replacement by their ranks.
+  [[nodiscard]] std::multimap<std::size_t, std::string> ranked_places(
+      const SharedChanges::Replaced& replaced) const {
+    std::multimap<std::size_t, std::string> places;
     for (const auto& [where, blocks] : replaced.blocks)
-      smallest_first.emplace(blocks.size(), where);
-    for (const auto& [size, where] : smallest_first) {
+      places.emplace(rank_of(blocks, replaced.renamed), where);
+    return places;
+  }
+
+  void print_replaced(const SharedChanges::Replaced& replaced) {
+    out_ += wrapped_line({0, "~"}, joined({replaced.replacement.description(), " in ",
+                                           std::to_string(replaced.count), " blocks:"}));
+    for (const auto& [rank, where] : ranked_places(replaced)) {
       const std::vector<std::size_t>& blocks = replaced.blocks.at(where);
-      ReportText line;
-      line.begin_change({});
-      line.add({step}, where + ':');
-      out_ += line.take()[0].lines;
+      out_ += wrapped_line({step}, where + ':');
       out_ += address_list(blocks, 2 * step, replaced.renamed);
       out_ += new_locations(blocks, 2 * step);
     }
   }
 
-  /// A long list of addresses must not push a shorter one off the screen.
   void print_shared_changes() {
     const std::size_t group_count = shared_.groups().size();
-    std::multimap<std::size_t, std::size_t> smallest_first;
+    std::multimap<std::size_t, std::size_t> ranked;
     for (const SharedChanges::Group& group : shared_.groups())
-      smallest_first.emplace(group.blocks.size(), smallest_first.size());
+      ranked.emplace(rank_of(group.blocks), ranked.size());
     for (const SharedChanges::Replaced& replaced : shared_.replaced())
-      smallest_first.emplace(replaced.count, smallest_first.size());
-    for (const auto& [size, index] : smallest_first) {
+      ranked.emplace(ranked_places(replaced).begin()->first, ranked.size());
+    for (const auto& [rank, index] : ranked) {
       if (index < group_count) {
         print_group(shared_.groups()[index]);
       } else {
@@ -279,16 +316,26 @@ class ReportLayout {
     constexpr std::size_t most_without_count = 20;
     std::map<Kind, std::size_t> counts;
     std::size_t total = 0;
+    std::size_t unmoved = 0;
     for (const Block& block : shared_.blocks()) {
       if (block.section->address.empty()) continue;
       ++counts[block.section->kind];
       ++total;
+      if (block.section->move == ReportSection::Move::missing) ++unmoved;
     }
     if (total <= most_without_count) return;
     const auto count = [&](Kind kind) { return std::to_string(counts[kind]); };
     out_ += joined({count(Kind::added), " added, ", count(Kind::changed), " changed, ",
                     count(Kind::removed), " removed"});
     if (counts[Kind::renamed] != 0) out_ += joined({", ", count(Kind::renamed), " renamed"});
+    if (unmoved != 0) out_ += joined({" (", std::to_string(unmoved), " without a moved block)"});
+    std::size_t unlisted = 0;
+    for (const ReportedFile& file : report_)
+      if (file.is_created_or_removed && file.sections.empty()) ++unlisted;
+    if (unlisted != 0) {
+      out_ += joined({", not counting ", std::to_string(unlisted), " created or removed file",
+                      unlisted == 1 ? "" : "s"});
+    }
     out_ += '\n';
   }
 

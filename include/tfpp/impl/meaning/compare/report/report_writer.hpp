@@ -9,11 +9,13 @@
 #include <tfpp/impl/meaning/compare/report/secret_copies.hpp>
 
 #include <cstddef>
+#include <cstdint>
+#include <iterator>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -36,11 +38,11 @@ class ReportWriter final : public ChangeListener {
 
   /// Returns what has been written, once the comparison has finished.
   [[nodiscard]] ReportSections finish() {
-    // A comment gets a new index when its list changes. Otherwise, someone has moved it.
-    for (const auto& [list, section, subject] : shifted_comments_) {
-      const auto next = changed_paths_.lower_bound(list);
-      if (next != changed_paths_.end() && next->starts_with(list)) continue;
-      print_remark(sections_.all()[section].text, subject, "it is on another element");
+    std::set<std::pair<std::size_t, std::string>> seen;
+    for (const auto& [old_path, comment] : moved_comments_) {
+      if (seen.emplace(comment.section, comment.subject).second)
+        print_remark(sections_.all()[comment.section].text, comment.subject,
+                     "it is on another element");
     }
     return std::move(sections_);
   }
@@ -68,10 +70,10 @@ class ReportWriter final : public ChangeListener {
  private:
   static constexpr std::size_t indentation = ReportSections::indentation;
 
-  /// An argument in which a comment is at another index than before.
-  struct ShiftedComment {
-    /// As `changed_paths_` has it.
-    std::string list{};
+  /// A comment that is at another index than before.
+  struct MovedComment {
+    /// Spelled like the keys of `moved_comments_`.
+    std::string new_path{};
     std::size_t section = 0;
     std::string subject{};
   };
@@ -94,7 +96,6 @@ class ReportWriter final : public ChangeListener {
     // The path of a block can end in the same way, if its type or its label does.
     if (path_ends_in_comment() && !is_block(before) && !is_block(after))
       return print_comments(change, before, after);
-    if (!shifted_comments_.empty()) changed_paths_.insert(joined({address(), " ", path()}));
     const bool is_local = address() == grammar::locals_block.name;
     if (change.path.empty() && change.kind != ChangeKind::changed &&
         (is_local || any.kind == Fragment::Kind::block)) {
@@ -108,6 +109,7 @@ class ReportWriter final : public ChangeListener {
       mark_as_data(old_value);
       mark_as_data(new_value);
     }
+    forget_shifted_comments(old_value, new_value);
     if (is_in_rename() && change.kind == ChangeKind::changed && old_value.hash == new_value.hash)
       return;
     SecretCopies::hide(old_value, new_value);
@@ -168,11 +170,42 @@ class ReportWriter final : public ChangeListener {
       return lines;
     };
     CommentChanges changes(out, new_nodes_, indentation, body_path);
-    for (const std::string& argument : changes.print(lines_of(before), lines_of(after))) {
-      const std::string_view dot = body_path.empty() ? "" : ".";
-      shifted_comments_.push_back({joined({address(), " ", body_path, dot, argument}),
-                                   sections_.all().size() - 1,
-                                   comment_subject(body_path, argument)});
+    const std::string start = joined({address(), " ", body_path, body_path.empty() ? "" : "."});
+    for (const auto& [old_path, new_path] : changes.print(lines_of(before), lines_of(after))) {
+      moved_comments_.emplace(
+          start + old_path, MovedComment{start + new_path, sections_.all().size() - 1,
+                                         comment_subject(body_path, commented_argument(new_path))});
+    }
+  }
+
+  /// Returns the element of a list that `rest` starts with, as `[2].a` does, or null.
+  static const ReportedValue* element_at(const ReportedValue& list, std::string_view rest) {
+    if (list.kind != ReportedValue::Kind::list || !rest.starts_with('[')) return nullptr;
+    std::size_t index = 0;
+    for (const char digit : rest.substr(1, rest.find(']') - 1))
+      index = 10 * index + static_cast<std::size_t>(digit - '0');
+    return index < list.parts.size() ? &list.parts[index] : nullptr;
+  }
+
+  /// Forgets the comments in a changed value whose elements have only got new indexes. A comment
+  /// has moved if its old element is still there without it.
+  void forget_shifted_comments(const ReportedValue& before, const ReportedValue& after) {
+    if (moved_comments_.empty()) return;
+    std::set<std::uint64_t> remaining;
+    for (const ReportedValue& element : after.parts) remaining.insert(element.hash);
+    const std::string own = joined({address(), " ", path()});
+    for (const std::string& start : {own + '[', own + '.'}) {
+      auto at = moved_comments_.lower_bound(start);
+      while (at != moved_comments_.end() && at->first.starts_with(start)) {
+        const std::string_view new_path = at->second.new_path;
+        const ReportedValue* old =
+            element_at(before, std::string_view(at->first).substr(own.size()));
+        const ReportedValue* now =
+            new_path.starts_with(start) ? element_at(after, new_path.substr(own.size())) : nullptr;
+        const bool has_moved = old != nullptr && now != nullptr && old->hash != now->hash &&
+                               remaining.contains(old->hash);
+        at = has_moved ? std::next(at) : moved_comments_.erase(at);
+      }
     }
   }
 
@@ -183,9 +216,8 @@ class ReportWriter final : public ChangeListener {
   ReportedNodes new_nodes_;
   ReportSections sections_{};
   NodeRef named_sibling_{};
-  std::vector<ShiftedComment> shifted_comments_{};
-  /// The address and the path of each changed value after the first shifted comment.
-  std::set<std::string> changed_paths_{};
+  /// By the address of the block and the old path of the comment.
+  std::multimap<std::string, MovedComment> moved_comments_{};
 };
 
 }  // namespace detail

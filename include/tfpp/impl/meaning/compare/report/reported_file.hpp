@@ -32,6 +32,8 @@ inline bool is_below(const ReportItem& item, const ReportItem& heading) noexcept
 /// The part of a report about one block or local value.
 struct ReportSection {
   enum class Kind : std::uint8_t { changed, added, removed, renamed };
+  /// What the compared files say about the object of a renamed block.
+  enum class Move : std::uint8_t { not_needed, missing, removed, in_parts, whole };
 
   /// It is empty for the values and comments of the file itself.
   std::string address{};
@@ -52,8 +54,7 @@ struct ReportSection {
   std::string old_name{};
   std::string name{};
   bool is_certain = false;
-  /// Says whether there is a `moved` block. It is empty if the block needs none.
-  std::string move_note{};
+  Move move = Move::not_needed;
 };
 
 /// The part of a report about one file, or about the whole configuration of a module.
@@ -65,6 +66,7 @@ struct ReportedFile {
   std::size_t indentation = 0;
   /// Whether the heading takes the place of the line `~ file`.
   bool replaces_file_line = false;
+  bool is_created_or_removed = false;
   std::vector<ReportSection> sections{};
   /// Finished lines, for a change that is not about blocks.
   std::string text{};

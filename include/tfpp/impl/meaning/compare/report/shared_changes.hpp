@@ -22,8 +22,12 @@ namespace detail {
 /// Returns words such as `probably renamed from a.b; has a moved block`.
 /// @param from The old address, or nothing.
 inline std::string rename_note(const ReportSection& section, std::string_view from) {
+  constexpr std::string_view about_moves[] = {
+      "", "; no moved block here, and without one Terraform destroys the old object",
+      "; no moved block, but a removed block takes the old object out of the state",
+      "; has moved blocks only for single instances or resources", "; has a moved block"};
   return joined({section.is_certain ? "" : "probably ", "renamed", from.empty() ? "" : " from ",
-                 from, section.move_note.empty() ? "" : "; ", section.move_note});
+                 from, about_moves[static_cast<std::size_t>(section.move)]});
 }
 
 /// Finds the changes of a report that many blocks share. It refers to the report.
@@ -53,13 +57,15 @@ class SharedChanges {
     /// Without indentation. It is empty if the blocks are only added or removed.
     std::string lines{};
     std::vector<std::size_t> blocks{};
+    /// Whether they are the `moved` blocks of the report's renames.
+    bool records_renames = false;
   };
 
   /// A replacement, and the blocks that have it, by where in a block it is.
   struct Replaced {
     TextReplacement replacement{};
     std::map<std::string, std::vector<std::size_t>> blocks{};
-    /// Those whose own name has it.
+    /// The blocks in whose names the text is replaced.
     std::set<std::size_t> renamed{};
     std::size_t count = 0;
   };
@@ -75,6 +81,7 @@ class SharedChanges {
       return;
     }
     for (std::size_t block = 0; block < blocks_.size(); ++block) add_entries(block);
+    set_aside_extra_changes();
     std::vector<EqualEntries> equal;
     find_equal(/*with_indexes=*/true, equal);
     find_equal(/*with_indexes=*/false, equal);
@@ -98,6 +105,8 @@ class SharedChanges {
     const ReportItem* item = nullptr;
     const ReportItem* heading = nullptr;
     bool is_shared = false;
+    /// False if its block has the same change more often than the other blocks do.
+    bool may_be_shared = true;
   };
 
   struct EqualEntries {
@@ -146,9 +155,7 @@ class SharedChanges {
   /// Returns the lines of an item so that they say nothing about its block.
   static std::string lines_of(const ReportItem* item, const ReportSection& section,
                               bool with_indexes) {
-    if (item == nullptr) return {};
-    if (section.records_rename && !with_indexes)
-      return "+ from, to: the two addresses of a renamed block\n";
+    if (item == nullptr || (section.records_rename && !with_indexes)) return {};
     std::string lines = with_indexes ? ReportText::with_notes(*item) : item->lines;
     const std::string path = text::printable(item->path);
     if (const std::size_t at = lines.find(path); at != std::string::npos)
@@ -161,11 +168,13 @@ class SharedChanges {
     return out;
   }
 
-  /// A rename is no reason to print a change again, but a lone removal among many others is.
+  /// The changes in a renamed block are shared with those in other blocks.
   static Kind kind_of(const ReportSection& section) noexcept {
     return section.kind == Kind::renamed ? Kind::changed : section.kind;
   }
 
+  /// Added and removed blocks share changes only within their type, so that one removed database
+  /// is not listed among many removed alarms.
   [[nodiscard]] std::string key_of(const Entry& entry, std::string_view rest) const {
     const ReportSection& section = section_of(entry);
     if (kind_of(section) == Kind::changed) return joined({"~\n", rest});
@@ -196,17 +205,41 @@ class SharedChanges {
     return true;
   }
 
-  void find_equal(bool with_indexes, std::vector<EqualEntries>& found) {
-    std::map<std::string, Entries> by_lines;
+  /// Returns the entries that may still be shared, by their lines.
+  [[nodiscard]] std::map<std::string, Entries> by_lines(bool with_indexes) const {
+    std::map<std::string, Entries> all;
     for (std::size_t index = 0; index < entries_.size(); ++index) {
       const Entry& entry = entries_[index];
       const ReportSection& section = section_of(entry);
-      if (entry.is_shared || (entry.item == nullptr && section.kind == Kind::renamed)) continue;
-      by_lines[key_of(entry, lines_of(entry.heading, section, with_indexes) +
-                                 lines_of(entry.item, section, with_indexes))]
+      const bool is_rename = entry.item == nullptr && section.kind == Kind::renamed;
+      if (entry.is_shared || !entry.may_be_shared || is_rename) continue;
+      all[key_of(entry, lines_of(entry.heading, section, with_indexes) +
+                            lines_of(entry.item, section, with_indexes))]
           .push_back(index);
     }
-    for (auto& [lines, entries] : by_lines)
+    return all;
+  }
+
+  /// If most blocks open one rule and a few open two, a list of addresses would hide the second.
+  void set_aside_extra_changes() {
+    for (const auto& [lines, entries] : by_lines(/*with_indexes=*/false)) {
+      std::map<std::size_t, std::size_t> times_by_block;
+      for (const std::size_t index : entries) ++times_by_block[entries_[index].block];
+      std::map<std::size_t, std::size_t> blocks_by_times;
+      for (const auto& [block, times] : times_by_block) ++blocks_by_times[times];
+      std::size_t usual = blocks_by_times.begin()->first;
+      for (const auto& [times, count] : blocks_by_times)
+        if (count > blocks_by_times.at(usual)) usual = times;
+      for (const std::size_t index : entries) {
+        const std::size_t times = times_by_block[entries_[index].block];
+        if (times > usual && blocks_by_times[times] < least_blocks)
+          entries_[index].may_be_shared = false;
+      }
+    }
+  }
+
+  void find_equal(bool with_indexes, std::vector<EqualEntries>& found) {
+    for (auto& [lines, entries] : by_lines(with_indexes))
       if (share(entries)) found.push_back({std::move(entries), with_indexes});
   }
 
@@ -223,13 +256,14 @@ class SharedChanges {
     return all;
   }
 
-  /// Gives each entry that is left the replacement that most entries could have.
+  /// Several replacements may explain one change. This chooses the one that explains the most
+  /// changes, for each change that is not shared yet.
   [[nodiscard]] std::map<TextReplacement, Entries> likeliest_replacements() const {
     std::vector<std::vector<TextReplacement>> candidates(entries_.size());
     std::map<TextReplacement, Entries> possible;
     for (std::size_t index = 0; index < entries_.size(); ++index) {
       const Entry& entry = entries_[index];
-      if (entry.is_shared) continue;
+      if (entry.is_shared || !entry.may_be_shared) continue;
       candidates[index] = replacements_of(entry, section_of(entry).kind == Kind::renamed);
       for (const TextReplacement& one : candidates[index]) {
         Entries& entries = possible[one];
@@ -246,11 +280,33 @@ class SharedChanges {
     return chosen;
   }
 
-  /// @param equal Loses the changes that one of the replacements covers.
+  /// Returns how many blocks have one of these entries at each path.
+  [[nodiscard]] std::map<std::string, std::size_t> count_paths(const Entries& entries) const {
+    std::set<std::pair<std::string, std::size_t>> seen;
+    std::map<std::string, std::size_t> counts;
+    for (const std::size_t index : entries) {
+      const std::string path = whole_path_of(entries_[index]);
+      if (seen.emplace(path, entries_[index].block).second) ++counts[path];
+    }
+    return counts;
+  }
+
+  /// @param equal A change that one of the replacements explains is moved from here to that.
   void find_replacements(std::vector<EqualEntries>& equal) {
     std::map<TextReplacement, Entries> shared;
-    for (auto& [replacement, entries] : likeliest_replacements())
+    for (auto& [replacement, all] : likeliest_replacements()) {
+      // In different arguments, the same numbers are probably chance, as in a version and a range.
+      const bool is_number =
+          replacement.from.find_first_not_of("0123456789.") == std::string::npos &&
+          replacement.to.find_first_not_of("0123456789.") == std::string::npos;
+      const std::map<std::string, std::size_t> counts = count_paths(all);
+      Entries entries;
+      for (const std::size_t index : all) {
+        if (!is_number || counts.at(whole_path_of(entries_[index])) >= least_blocks)
+          entries.push_back(index);
+      }
       if (share(entries)) shared[replacement] = std::move(entries);
+    }
     for (EqualEntries& one : equal) {
       for (const TextReplacement& replacement :
            replacements_of(entries_[one.entries[0]], /*may_be_whole=*/true)) {
@@ -263,25 +319,40 @@ class SharedChanges {
     for (const auto& [replacement, entries] : shared) add_replaced(replacement, entries);
   }
 
-  [[nodiscard]] std::string whole_path_of(const Entry& entry) const {
+  /// Returns the path of a change within its block. It is empty for a change of the address.
+  [[nodiscard]] std::string whole_path_of(const Entry& entry, bool with_indexes = false) const {
+    if (entry.item == nullptr) return {};
     const ReportSection& section = section_of(entry);
-    const std::string own = path_of(*entry.item, section, /*with_indexes=*/false);
+    const std::string own = path_of(*entry.item, section, with_indexes);
     if (entry.heading == nullptr) return own;
     const bool needs_dot = !own.empty() && !own.starts_with('[');
-    return joined(
-        {path_of(*entry.heading, section, /*with_indexes=*/false), needs_dot ? "." : "", own});
+    return joined({path_of(*entry.heading, section, with_indexes), needs_dot ? "." : "", own});
+  }
+
+  /// Returns the exact path of a change, and its values if they are short.
+  [[nodiscard]] std::string path_with_values(const Entry& entry) const {
+    constexpr std::size_t longest = 200;
+    const ReportItem& item = *entry.item;
+    const std::string path = whole_path_of(entry, /*with_indexes=*/true);
+    if (item.before.size() + item.after.size() > longest) return path;
+    return joined({path, " (", text::without_newline(item.before), " -> ",
+                   text::without_newline(item.after), ")"});
   }
 
   void add_replaced(const TextReplacement& replacement, const Entries& entries) {
+    // A text that only a few blocks have in that place may have been replaced by mistake.
+    constexpr std::size_t most_with_values = 3;
+    const std::map<std::string, std::size_t> counts = count_paths(entries);
     Replaced& out = replaced_.emplace_back(Replaced{replacement});
     std::map<std::size_t, std::set<std::string>> paths;
     for (const std::size_t index : entries) {
       const Entry& entry = entries_[index];
+      const std::string path = whole_path_of(entry);
       std::set<std::string>& own = paths[entry.block];
       if (entry.item == nullptr) {
         out.renamed.insert(entry.block);
       } else {
-        own.insert(whole_path_of(entry));
+        own.insert(counts.at(path) <= most_with_values ? path_with_values(entry) : path);
       }
     }
     out.count = paths.size();
@@ -308,7 +379,7 @@ class SharedChanges {
       const ReportSection& section = section_of(entry);
       const auto [at, is_new] = group_of_blocks.emplace(blocks_of(one->entries), groups_.size());
       if (is_new) {
-        groups_.push_back({kind_of(section), {}, at->first});
+        groups_.push_back({kind_of(section), {}, at->first, section.records_rename});
         last_headings.push_back(nullptr);
       }
       std::string& lines = groups_[at->second].lines;
@@ -322,8 +393,7 @@ class SharedChanges {
     std::map<std::string, Entries> by_path;
     for (std::size_t index = 0; index < entries_.size(); ++index) {
       const Entry& entry = entries_[index];
-      if (!entry.is_shared)
-        by_path[key_of(entry, entry.item == nullptr ? "" : whole_path_of(entry))].push_back(index);
+      if (!entry.is_shared) by_path[key_of(entry, whole_path_of(entry))].push_back(index);
     }
     for (const auto& [path, entries] : by_path) {
       const std::vector<std::size_t> blocks = blocks_of(entries);

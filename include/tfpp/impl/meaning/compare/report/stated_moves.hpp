@@ -18,20 +18,27 @@ inline namespace v1 {
 namespace detail {
 
 /// What the `moved` and `removed` blocks of a module say about its resources and module calls.
-/// Instance keys are left out, because a report is about blocks.
 class StatedMoves {
  public:
   void add(const Document& file) {
     for (const BlockView& moved : file.blocks(grammar::moved_block.name)) {
-      const std::string from = address_in(moved, "from");
-      const std::string to = address_in(moved, "to");
-      if (from != to) targets_.emplace(from, to);
+      const End from = end_in(moved, "from");
+      const End to = end_in(moved, "to");
+      if (from.block == to.block) continue;
+      if (from.is_part) moved_in_parts_.insert(from.block);
+      // A resource that enters or leaves a module is no longer a block of these files.
+      if (from.is_in_module == to.is_in_module) {
+        targets_.emplace(from.block, to.block);
+      } else if (to.is_in_module) {
+        targets_.emplace(from.block, std::string());
+      }
     }
     for (const BlockView& removed : file.blocks(grammar::removed_block.name))
-      removed_.insert(address_in(removed, "from"));
+      if (const End from = end_in(removed, "from"); !from.is_part) removed_.insert(from.block);
   }
 
-  /// Returns where the moves lead from an address, step by step.
+  /// Returns where the moves lead from an address, step by step. An empty address stands for
+  /// the inside of a module.
   [[nodiscard]] std::vector<std::string> path_from(const std::string& address) const {
     // Moves may form a cycle.
     constexpr std::size_t most_steps = 32;
@@ -49,19 +56,30 @@ class StatedMoves {
     return removed_.contains(address);
   }
 
-  /// Returns whether an address of `path_from` is inside a module call.
-  static bool is_in_module(const std::string& address) {
-    const std::optional<InstanceAddress> parsed = InstanceAddress::parse(address);
-    return parsed && parsed->steps.size() > 1;
+  /// Returns whether a move names an instance of the block, or something inside it.
+  [[nodiscard]] bool is_moved_in_parts(const std::string& address) const {
+    return moved_in_parts_.contains(address);
   }
 
  private:
-  static std::string address_in(const BlockView& block, std::string_view argument) {
+  /// The `from` or the `to` of a block.
+  struct End {
+    /// The address of the resource or the module call in these files.
+    std::string block{};
+    bool is_in_module = false;
+    /// Whether it is inside that module call, or is one instance.
+    bool is_part = false;
+  };
+
+  static End end_in(const BlockView& block, std::string_view argument) {
     const std::string_view text = argument_text_of(block.node(), argument);
     const std::optional<InstanceAddress> parsed = InstanceAddress::parse(text);
-    return parsed ? parsed->without_keys().text() : std::string(text);
+    if (!parsed || parsed->steps.empty()) return {std::string(text)};
+    const bool is_in_module = parsed->steps.size() > 1;
+    return {parsed->steps[0].name, is_in_module, is_in_module || !parsed->steps[0].key.empty()};
   }
 
+  std::set<std::string> moved_in_parts_{};
   std::multimap<std::string, std::string> targets_{};
   std::set<std::string> removed_{};
 };

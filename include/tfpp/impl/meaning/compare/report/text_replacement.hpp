@@ -3,6 +3,7 @@
 
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/printable.hpp>
+#include <tfpp/impl/meaning/compare/report/report_text.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -102,6 +103,8 @@ class ReplacementSearch {
 
   /// Adds the replacement of a part of a word, as in `bluelogs` and `greenlogs`.
   void add_piece_between(std::size_t prefix, std::size_t suffix) {
+    while (prefix != 0 && prefix < before_.size() && continues_character(before_[prefix])) --prefix;
+    while (suffix != 0 && continues_character(before_[before_.size() - suffix])) --suffix;
     // One or two equal letters are chance too, as the first of `private` and `public` is.
     const auto is_letter = [&](std::size_t at) {
       return at < before_.size() && is_letter_or_digit(before_[at]) && before_[at] > '9';
