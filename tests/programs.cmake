@@ -26,7 +26,7 @@ tfpp_assign(laws
   laws/
   edit/callbacks edit/nested load/comments)
 tfpp_assign(load
-  diagnostic/ impl/files/ impl/language/diagnostic/ impl/language/hcl/ load/ native/ write/
+  diagnostic/ impl/files/ impl/language/diagnostic/ impl/language/hcl/ impl/language/credentials/ load/ native/ write/
   convert diagnostic impl/base/mapped_file impl/base/system impl/document/write/hcl_writer load load_directory rewrite
   save verify)
 tfpp_assign(check

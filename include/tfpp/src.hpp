@@ -83,10 +83,10 @@
 #include <tfpp/impl/document/write/stream_writer.ipp>
 #include <tfpp/impl/document/write/write.ipp>
 #include <tfpp/impl/document/write/write_hcl.ipp>
+#include <tfpp/impl/language/credentials/excerpt_screen.ipp>
 #include <tfpp/impl/language/diagnostic/diagnostic.ipp>
 #include <tfpp/impl/language/diagnostic/rules.ipp>
 #include <tfpp/impl/language/grammar/write_options.ipp>
-#include <tfpp/impl/language/hcl/excerpt_screen.ipp>
 #include <tfpp/impl/language/hcl/spacing.ipp>
 #include <tfpp/impl/language/syntax/address/address.ipp>
 #include <tfpp/impl/language/syntax/address/provider_name.ipp>

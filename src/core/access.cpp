@@ -16,9 +16,9 @@
 #include <tfpp/impl/document/view/value_reader.ipp>
 #include <tfpp/impl/document/view/walk.ipp>
 #include <tfpp/impl/document/write/ostream.ipp>
+#include <tfpp/impl/language/credentials/excerpt_screen.ipp>
 #include <tfpp/impl/language/diagnostic/diagnostic.ipp>
 #include <tfpp/impl/language/diagnostic/rules.ipp>
-#include <tfpp/impl/language/hcl/excerpt_screen.ipp>
 #include <tfpp/impl/meaning/compare/body_parts.ipp>
 #include <tfpp/impl/meaning/compare/change.ipp>
 #include <tfpp/impl/meaning/compare/change_listener.ipp>

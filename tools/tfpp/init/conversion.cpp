@@ -11,7 +11,7 @@
 #include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/files/convert/cpp_names.hpp>
-#include <tfpp/impl/language/grammar/credential_names.hpp>
+#include <tfpp/impl/language/credentials/credential_names.hpp>
 #include <tfpp/impl/project/folder_access.hpp>
 #include <tfpp/project.hpp>
 

@@ -2,7 +2,7 @@
 #include "secret_files.hpp"
 
 #include <tfpp/impl/base/glob.hpp>
-#include <tfpp/impl/language/diagnostic/secrets.hpp>
+#include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/project/copied_files.hpp>
 
 #include <cstddef>

@@ -11,8 +11,8 @@
 #include <tfpp/impl/files/places/document_places.hpp>
 #include <tfpp/impl/files/places/secret_excerpts.hpp>
 #include <tfpp/impl/files/places/secret_templates.hpp>
+#include <tfpp/impl/language/credentials/secret_wording.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
-#include <tfpp/impl/language/diagnostic/secret_wording.hpp>
 #include <tfpp/impl/meaning/compare/message_secrets.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
 #include <tfpp/rules.hpp>

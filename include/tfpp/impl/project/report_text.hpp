@@ -3,7 +3,7 @@
 
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/check/instances/addresses.hpp>
-#include <tfpp/impl/language/diagnostic/secrets.hpp>
+#include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/project/report.hpp>
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/module/report.hpp>
-#include <tfpp/impl/language/diagnostic/secret_wording.hpp>
+#include <tfpp/impl/language/credentials/secret_wording.hpp>
 
 #include <optional>
 #include <string>

@@ -7,7 +7,7 @@
 #include <tfpp/impl/check/module/value_problem.hpp>
 #include <tfpp/impl/check/rules/conditions.hpp>
 #include <tfpp/impl/check/rules/missing_library.hpp>
-#include <tfpp/impl/language/diagnostic/secret_wording.hpp>
+#include <tfpp/impl/language/credentials/secret_wording.hpp>
 #include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
 #include <tfpp/impl/meaning/evaluate/forwarding_scope.hpp>
 

@@ -3,7 +3,7 @@
 
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/printable.hpp>
-#include <tfpp/impl/language/diagnostic/secrets.hpp>
+#include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/testing/verdict.hpp>
 
 #include <cstdio>

@@ -7,8 +7,8 @@
 #include <tfpp/impl/check/module/open_text.hpp>
 #include <tfpp/impl/check/testing/outcomes.hpp>
 #include <tfpp/impl/document/view/path.hpp>
-#include <tfpp/impl/language/diagnostic/secrets.hpp>
-#include <tfpp/impl/language/grammar/credential_names.hpp>
+#include <tfpp/impl/language/credentials/credential_names.hpp>
+#include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/schema/item.hpp>
 
 #include <cstddef>

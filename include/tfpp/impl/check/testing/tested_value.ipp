@@ -12,12 +12,12 @@
 #include <tfpp/impl/check/testing/tested_value.hpp>
 #include <tfpp/impl/document/model/path_step.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
-#include <tfpp/impl/language/diagnostic/secrets.hpp>
+#include <tfpp/impl/language/credentials/secret_lines.hpp>
+#include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/language/grammar/default_switches.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/language/syntax/parser.hpp>
 #include <tfpp/impl/meaning/compare/change_listener.hpp>
-#include <tfpp/impl/meaning/compare/secret_lines.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/impl/meaning/evaluate/text_parts.hpp>
 

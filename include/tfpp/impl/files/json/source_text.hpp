@@ -6,7 +6,7 @@
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/base/utf8.hpp>
 #include <tfpp/impl/files/json/lexer.hpp>
-#include <tfpp/impl/language/hcl/excerpt_screen.hpp>
+#include <tfpp/impl/language/credentials/excerpt_screen.hpp>
 
 #include <cstddef>
 #include <string>

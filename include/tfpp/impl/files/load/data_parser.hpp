@@ -7,8 +7,8 @@
 #include <tfpp/impl/files/json/scanner.hpp>
 #include <tfpp/impl/files/load/data_builder.hpp>
 #include <tfpp/impl/files/load/hcl_constants.hpp>
+#include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
-#include <tfpp/impl/language/diagnostic/secrets.hpp>
 #include <tfpp/impl/language/hcl/body_parser.hpp>
 
 #include <cstddef>

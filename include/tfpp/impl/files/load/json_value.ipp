@@ -6,7 +6,7 @@
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 #include <tfpp/impl/files/json/saved_output.hpp>
 #include <tfpp/impl/files/load/parse_value.hpp>
-#include <tfpp/impl/language/hcl/excerpt_screen.hpp>
+#include <tfpp/impl/language/credentials/excerpt_screen.hpp>
 #include <tfpp/load/json_value.hpp>
 
 #include <string>

@@ -7,7 +7,7 @@
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
-#include <tfpp/impl/language/hcl/excerpt_screen.hpp>
+#include <tfpp/impl/language/credentials/excerpt_screen.hpp>
 #include <tfpp/impl/meaning/compare/secrets.hpp>
 #include <tfpp/load.hpp>
 

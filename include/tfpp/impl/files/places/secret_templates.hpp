@@ -4,7 +4,7 @@
 #include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/system.hpp>
-#include <tfpp/impl/language/diagnostic/secrets.hpp>
+#include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/meaning/compare/secrets.hpp>
 
 #include <map>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/language/diagnostic/secrets.hpp>
+#include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/meaning/compare/sensitive_arguments.hpp>
 #include <tfpp/schema/item.hpp>
 

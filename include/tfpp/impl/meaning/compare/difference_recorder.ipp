@@ -3,9 +3,9 @@
 
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/json_string.hpp>
-#include <tfpp/impl/language/diagnostic/secrets.hpp>
+#include <tfpp/impl/language/credentials/secret_lines.hpp>
+#include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/meaning/compare/difference_recorder.hpp>
-#include <tfpp/impl/meaning/compare/secret_lines.hpp>
 
 #include <optional>
 #include <string>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/language/diagnostic/secret_wording.hpp>
-#include <tfpp/impl/language/diagnostic/secrets.hpp>
+#include <tfpp/impl/language/credentials/secret_text.hpp>
+#include <tfpp/impl/language/credentials/secret_wording.hpp>
 #include <tfpp/impl/meaning/compare/secrets.hpp>
 #include <tfpp/rules.hpp>
 

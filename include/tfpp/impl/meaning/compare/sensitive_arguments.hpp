@@ -3,7 +3,7 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
-#include <tfpp/impl/language/hcl/excerpt_screen.hpp>
+#include <tfpp/impl/language/credentials/excerpt_screen.hpp>
 
 #include <cstddef>
 #include <memory>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/evaluate/scope.hpp>
-#include <tfpp/impl/language/diagnostic/secret_wording.hpp>
+#include <tfpp/impl/language/credentials/secret_wording.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/impl/meaning/evaluate/syntax_place.hpp>
 

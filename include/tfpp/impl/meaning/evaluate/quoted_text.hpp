@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/evaluate/value.hpp>
-#include <tfpp/impl/language/diagnostic/secrets.hpp>
+#include <tfpp/impl/language/credentials/secret_text.hpp>
 
 #include <string>
 #include <string_view>

@@ -5,8 +5,8 @@
 #include <tfpp/impl/base/stack.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/document/view/text_role.hpp>
+#include <tfpp/impl/language/credentials/secret_wording.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
-#include <tfpp/impl/language/diagnostic/secret_wording.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/impl/meaning/evaluate/number_literal.hpp>
 #include <tfpp/impl/meaning/evaluate/quoted_text.hpp>

@@ -3,7 +3,7 @@
 
 #include <tfpp/impl/base/text/ascii_case.hpp>
 #include <tfpp/impl/check/module/json_parts.hpp>
-#include <tfpp/impl/language/hcl/excerpt_screen.hpp>
+#include <tfpp/impl/language/credentials/excerpt_screen.hpp>
 #include <tfpp/impl/project/plan/aws_iam_statement.hpp>
 
 #include <cstddef>

@@ -5,7 +5,7 @@
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/check/testing/narrowing.hpp>
 #include <tfpp/impl/check/testing/subject_search.hpp>
-#include <tfpp/impl/language/diagnostic/secrets.hpp>
+#include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/project/predicates/state_comparison.hpp>
 #include <tfpp/impl/project/predicates/subject_versions.hpp>
 #include <tfpp/predicates/moves.hpp>

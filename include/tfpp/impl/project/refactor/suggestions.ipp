@@ -4,7 +4,7 @@
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
 #include <tfpp/impl/base/printable.hpp>
-#include <tfpp/impl/language/diagnostic/secrets.hpp>
+#include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/refactor/suggestions.hpp>
 
 #include <source_location>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/printable.hpp>
-#include <tfpp/impl/language/diagnostic/secrets.hpp>
+#include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/project/save/history.hpp>
 #include <tfpp/project/report.hpp>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/text/line_diff.hpp>
-#include <tfpp/impl/meaning/compare/secret_lines.hpp>
+#include <tfpp/impl/language/credentials/secret_lines.hpp>
 #include <tfpp/impl/project/assembly.hpp>
 #include <tfpp/impl/project/copied_files.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>

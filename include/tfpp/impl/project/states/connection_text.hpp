@@ -5,7 +5,7 @@
 
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/text/ascii_case.hpp>
-#include <tfpp/impl/language/grammar/credential_names.hpp>
+#include <tfpp/impl/language/credentials/credential_names.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -6,7 +6,7 @@
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/impl/base/printable.hpp>
-#include <tfpp/impl/language/hcl/excerpt_screen.hpp>
+#include <tfpp/impl/language/credentials/excerpt_screen.hpp>
 #include <tfpp/impl/project/terraform/events.hpp>
 #include <tfpp/terraform/options.hpp>
 #include <tfpp/terraform/program.hpp>

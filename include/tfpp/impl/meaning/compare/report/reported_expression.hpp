@@ -4,11 +4,11 @@
 #include <tfpp/expr/native.hpp>
 #include <tfpp/expr/visit.hpp>
 #include <tfpp/impl/document/view/path.hpp>
+#include <tfpp/impl/language/credentials/secret_lines.hpp>
 #include <tfpp/impl/language/syntax/printer.hpp>
 #include <tfpp/impl/meaning/compare/canonical_form.hpp>
 #include <tfpp/impl/meaning/compare/report/json_source.hpp>
 #include <tfpp/impl/meaning/compare/report/reported_value.hpp>
-#include <tfpp/impl/meaning/compare/secret_lines.hpp>
 #include <tfpp/impl/meaning/compare/secret_nodes.hpp>
 
 #include <cstddef>

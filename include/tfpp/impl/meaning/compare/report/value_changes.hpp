@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/language/credentials/secret_lines.hpp>
 #include <tfpp/impl/meaning/compare/alike_siblings.hpp>
 #include <tfpp/impl/meaning/compare/report/report_text.hpp>
 #include <tfpp/impl/meaning/compare/report/reported_value.hpp>
 #include <tfpp/impl/meaning/compare/report/text_changes.hpp>
-#include <tfpp/impl/meaning/compare/secret_lines.hpp>
 
 #include <cstddef>
 #include <cstdint>

@@ -4,9 +4,9 @@
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/base/text/byte_encodings.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
+#include <tfpp/impl/language/credentials/credential_names.hpp>
+#include <tfpp/impl/language/credentials/password_settings.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
-#include <tfpp/impl/language/diagnostic/password_settings.hpp>
-#include <tfpp/impl/language/grammar/credential_names.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/text/identifier.hpp>
-#include <tfpp/impl/language/grammar/credential_names.hpp>
+#include <tfpp/impl/language/credentials/credential_names.hpp>
 
 #include <algorithm>
 #include <cstddef>

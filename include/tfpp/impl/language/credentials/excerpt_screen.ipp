@@ -5,8 +5,8 @@
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/trim.hpp>
-#include <tfpp/impl/language/diagnostic/secrets.hpp>
-#include <tfpp/impl/language/hcl/excerpt_screen.hpp>
+#include <tfpp/impl/language/credentials/excerpt_screen.hpp>
+#include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/rules.hpp>
 
 #include <algorithm>

@@ -47,5 +47,5 @@ class ExcerptScreen {
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION
-#include <tfpp/impl/language/hcl/excerpt_screen.ipp>
+#include <tfpp/impl/language/credentials/excerpt_screen.ipp>
 #endif

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/base/text/line_diff.hpp>
-#include <tfpp/impl/language/diagnostic/secrets.hpp>
+#include <tfpp/impl/language/credentials/secret_text.hpp>
 
 #include <algorithm>
 #include <cstddef>
