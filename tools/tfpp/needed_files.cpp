@@ -11,7 +11,7 @@
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
-#include <tfpp/impl/meaning/compare/secrets.hpp>
+#include <tfpp/impl/meaning/secrets/secret_walk.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
 #include <tfpp/impl/project/refactor/path_pattern.hpp>
 

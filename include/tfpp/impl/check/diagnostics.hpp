@@ -10,11 +10,11 @@
 #include <tfpp/impl/files/load/summaries.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
 #include <tfpp/impl/files/places/secret_excerpts.hpp>
-#include <tfpp/impl/files/places/secret_templates.hpp>
 #include <tfpp/impl/language/credentials/secret_wording.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
-#include <tfpp/impl/meaning/compare/message_secrets.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
+#include <tfpp/impl/meaning/secrets/message_secrets.hpp>
+#include <tfpp/impl/meaning/secrets/secret_templates.hpp>
 #include <tfpp/rules.hpp>
 
 #include <algorithm>

@@ -9,7 +9,7 @@
 #include <tfpp/impl/base/text/line_diff.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
 #include <tfpp/impl/meaning/compare/secret_changes.hpp>
-#include <tfpp/impl/meaning/compare/secrets.hpp>
+#include <tfpp/impl/meaning/secrets/secret_walk.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/testing/golden.hpp>
 

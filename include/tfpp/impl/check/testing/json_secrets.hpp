@@ -4,7 +4,7 @@
 #include <tfpp/blocks/locals.hpp>
 #include <tfpp/impl/check/testing/subject_secrets.hpp>
 #include <tfpp/impl/check/testing/tested_value.hpp>
-#include <tfpp/impl/meaning/compare/secret_expressions.hpp>
+#include <tfpp/impl/meaning/secrets/secret_expressions.hpp>
 
 #include <algorithm>
 #include <cstddef>

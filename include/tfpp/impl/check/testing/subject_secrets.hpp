@@ -4,8 +4,8 @@
 #include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/check/stamp.hpp>
 #include <tfpp/impl/check/testing/tested_secrets.hpp>
-#include <tfpp/impl/files/places/secret_templates.hpp>
-#include <tfpp/impl/meaning/compare/secrets.hpp>
+#include <tfpp/impl/meaning/secrets/secret_templates.hpp>
+#include <tfpp/impl/meaning/secrets/secret_walk.hpp>
 
 #include <algorithm>
 #include <cstddef>

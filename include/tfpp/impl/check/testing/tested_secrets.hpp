@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/meaning/compare/secret_nodes.hpp>
+#include <tfpp/impl/meaning/secrets/secret_nodes.hpp>
 
 #include <functional>
 #include <map>

@@ -8,7 +8,7 @@
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
 #include <tfpp/impl/language/credentials/excerpt_screen.hpp>
-#include <tfpp/impl/meaning/compare/secrets.hpp>
+#include <tfpp/impl/meaning/secrets/secret_walk.hpp>
 #include <tfpp/load.hpp>
 
 #include <algorithm>

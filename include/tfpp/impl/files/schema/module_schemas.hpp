@@ -4,7 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/language/syntax/version_constraint.hpp>
-#include <tfpp/impl/meaning/compare/sensitive_arguments.hpp>
+#include <tfpp/impl/meaning/secrets/sensitive_arguments.hpp>
 #include <tfpp/schema/built_in.hpp>
 #include <tfpp/schema/schemas.hpp>
 

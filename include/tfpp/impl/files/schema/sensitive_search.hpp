@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/impl/language/credentials/secret_text.hpp>
-#include <tfpp/impl/meaning/compare/sensitive_arguments.hpp>
+#include <tfpp/impl/meaning/secrets/sensitive_arguments.hpp>
 #include <tfpp/schema/item.hpp>
 
 #include <set>

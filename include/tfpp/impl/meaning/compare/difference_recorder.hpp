@@ -4,7 +4,7 @@
 #include <tfpp/compare/change.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/meaning/compare/change_listener.hpp>
-#include <tfpp/impl/meaning/compare/secret_nodes.hpp>
+#include <tfpp/impl/meaning/secrets/secret_nodes.hpp>
 
 #include <utility>
 #include <vector>

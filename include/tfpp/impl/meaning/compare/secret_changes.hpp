@@ -5,7 +5,7 @@
 #include <tfpp/document.hpp>
 #include <tfpp/impl/meaning/compare/compared_files.hpp>
 #include <tfpp/impl/meaning/compare/report/reported_file.hpp>
-#include <tfpp/impl/meaning/compare/secrets.hpp>
+#include <tfpp/impl/meaning/secrets/secret_walk.hpp>
 
 #include <string>
 #include <string_view>

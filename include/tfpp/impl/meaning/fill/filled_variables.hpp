@@ -3,9 +3,9 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
-#include <tfpp/impl/meaning/fill/template_secrets.hpp>
 #include <tfpp/impl/meaning/fill/typed_spelling.hpp>
 #include <tfpp/impl/meaning/fill/yaml_strings.hpp>
+#include <tfpp/impl/meaning/secrets/template_secrets.hpp>
 
 #include <cstddef>
 #include <initializer_list>

@@ -3,10 +3,10 @@
 
 #include <tfpp/diff.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
-#include <tfpp/impl/files/places/secret_templates.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/meaning/compare/secret_changes.hpp>
+#include <tfpp/impl/meaning/secrets/secret_templates.hpp>
 #include <tfpp/impl/project/real_path.hpp>
 #include <tfpp/load.hpp>
 

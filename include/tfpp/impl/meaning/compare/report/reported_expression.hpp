@@ -9,7 +9,7 @@
 #include <tfpp/impl/meaning/compare/canonical_form.hpp>
 #include <tfpp/impl/meaning/compare/report/json_source.hpp>
 #include <tfpp/impl/meaning/compare/report/reported_value.hpp>
-#include <tfpp/impl/meaning/compare/secret_nodes.hpp>
+#include <tfpp/impl/meaning/secrets/secret_nodes.hpp>
 
 #include <cstddef>
 #include <string>

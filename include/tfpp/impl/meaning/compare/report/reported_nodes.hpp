@@ -6,7 +6,7 @@
 #include <tfpp/impl/language/grammar/readings.hpp>
 #include <tfpp/impl/meaning/compare/report/block_renames.hpp>
 #include <tfpp/impl/meaning/compare/report/reported_expression.hpp>
-#include <tfpp/impl/meaning/compare/secret_nodes.hpp>
+#include <tfpp/impl/meaning/secrets/secret_nodes.hpp>
 
 #include <string>
 #include <string_view>

@@ -5,7 +5,7 @@
 #include <tfpp/grammar/address_words.hpp>
 #include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
-#include <tfpp/impl/meaning/compare/secret_graph.hpp>
+#include <tfpp/impl/meaning/secrets/secret_graph.hpp>
 #include <tfpp/syntax/tree.hpp>
 
 #include <cstddef>

@@ -5,7 +5,7 @@
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
-#include <tfpp/impl/meaning/compare/secrets.hpp>
+#include <tfpp/impl/meaning/secrets/secret_walk.hpp>
 
 #include <map>
 #include <string>

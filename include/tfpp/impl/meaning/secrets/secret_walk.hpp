@@ -9,10 +9,10 @@
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/language/grammar/provider_habits.hpp>
 #include <tfpp/impl/language/syntax/parser.hpp>
-#include <tfpp/impl/meaning/compare/guessed_secrets.hpp>
-#include <tfpp/impl/meaning/compare/secret_expressions.hpp>
-#include <tfpp/impl/meaning/compare/secret_nodes.hpp>
-#include <tfpp/impl/meaning/compare/sensitive_arguments.hpp>
+#include <tfpp/impl/meaning/secrets/guessed_secrets.hpp>
+#include <tfpp/impl/meaning/secrets/secret_expressions.hpp>
+#include <tfpp/impl/meaning/secrets/secret_nodes.hpp>
+#include <tfpp/impl/meaning/secrets/sensitive_arguments.hpp>
 
 #include <cstddef>
 #include <cstdint>

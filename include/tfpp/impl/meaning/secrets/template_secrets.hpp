@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/meaning/compare/message_secrets.hpp>
+#include <tfpp/impl/meaning/secrets/message_secrets.hpp>
 
 #include <string>
 #include <vector>

@@ -3,7 +3,7 @@
 
 #include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/language/credentials/secret_wording.hpp>
-#include <tfpp/impl/meaning/compare/secrets.hpp>
+#include <tfpp/impl/meaning/secrets/secret_walk.hpp>
 #include <tfpp/rules.hpp>
 
 #include <map>
