@@ -269,12 +269,12 @@ BOOST_AUTO_TEST_CASE(a_secret_that_moves_to_a_harmless_member_stays_hidden) {
 
 BOOST_AUTO_TEST_CASE(an_added_secret_does_not_hide_the_values_that_name_it) {
   const std::string report =
-      diff(in_syntax("locals { env = \"dev\" }", false),
-           in_syntax(
-               "locals { env = \"prod\" }\nresource a_secret a { name = \"${local.env}-hunter\" }",
-               false))
+      diff(
+          in_syntax("locals { env = \"dev\" }", false),
+          in_syntax("locals { env = \"prod\" }\nresource a_secret a { name = \"${local.env}-db\" }",
+                    false))
           .text();
-  BOOST_TEST((has(report, R"("dev" -> "prod")") && !has(report, "hunter")), report);
+  BOOST_TEST((has(report, R"("dev" -> "prod")") && has(report, "-db")), report);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

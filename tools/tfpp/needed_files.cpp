@@ -11,7 +11,7 @@
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>
-#include <tfpp/impl/meaning/secrets/secret_walk.hpp>
+#include <tfpp/impl/meaning/secrets/secret_index.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
 #include <tfpp/impl/project/refactor/path_pattern.hpp>
 
@@ -209,13 +209,10 @@ class PathSearch {
     if (!secret_) {
       const tfpp::detail::ModuleSchemas sensitive(*module_, schemas_, std::nullopt,
                                                   tfpp::detail::ModuleSchemas::Versions::ignored);
-      tfpp::detail::Secrets secrets;
-      std::vector<tfpp::detail::Secrets::Candidates> of_files;
+      tfpp::detail::SecretIndex index;
       for (const tfpp::LoadedFile& file : module_.files())
-        of_files.push_back(secrets.add(file.document, &sensitive));
-      secret_.emplace();
-      for (const auto& candidates : of_files)
-        *secret_ = secrets.among(candidates, std::move(*secret_));
+        index.add(file.document, {.schemas = &sensitive});
+      secret_ = index.nodes();
     }
     return secret_->are_in(part_.node);
   }

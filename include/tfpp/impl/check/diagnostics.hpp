@@ -13,8 +13,7 @@
 #include <tfpp/impl/language/credentials/secret_wording.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
-#include <tfpp/impl/meaning/secrets/message_secrets.hpp>
-#include <tfpp/impl/meaning/secrets/secret_templates.hpp>
+#include <tfpp/impl/meaning/secrets/secret_index.hpp>
 #include <tfpp/rules.hpp>
 
 #include <algorithm>
@@ -68,7 +67,7 @@ class CheckDiagnostics {
  public:
   /// @param schemas May be null, and must outlive this object.
   CheckDiagnostics(const std::vector<const Document*>& documents, const SensitiveArguments* schemas)
-      : all_(documents), unread_(documents), schemas_(schemas) {
+      : unread_(documents), schemas_(schemas) {
     for (const Document* document : documents) documents_.add(*document);
   }
 
@@ -220,8 +219,9 @@ class CheckDiagnostics {
       return screen_excerpt(diagnostic, problem.hides_source);
     if (!unread_.empty()) find_secrets();
     if (quotes_secret_value(problem)) SecretWording::of(problem).hide_in(diagnostic.detail);
-    const bool may_be_misnamed = (has_marks_ && problem.violates(rules::unknown_module_argument)) ||
-                                 (lacks_local_ && problem.violates(rules::unused_local));
+    const bool may_be_misnamed =
+        (secrets_.all().has_marks() && problem.violates(rules::unknown_module_argument)) ||
+        (lacks_local_ && problem.violates(rules::unused_local));
     const DocumentPlaces& places = places_.at(document);
     screen_excerpt(diagnostic,
                    problem.hides_source || may_be_misnamed ||
@@ -234,7 +234,7 @@ class CheckDiagnostics {
     const SecretWording wording = SecretWording::of(problem);
     if (wording.shown == wording.hidden) return false;
     const NodeRef value = problem.part.node;
-    MessageSecrets& secrets = message_secrets();
+    MessageSecrets& secrets = secrets_.messages();
     // A type error quotes only keys. The rule is another one if a plan reports the problem.
     if (problem.summary == rules::invalid_variable_value.summary ||
         problem.summary == rules::invalid_default.summary)
@@ -246,25 +246,11 @@ class CheckDiagnostics {
     return secrets.are_in_result(problem.error_message, message);
   }
 
-  MessageSecrets& message_secrets() {
-    if (message_secrets_) return *message_secrets_;
-    Secrets& secrets = message_secrets_.emplace().secrets();
-    SecretTemplates templates;
-    for (const Document* document : all_)
-      templates.add_to(secrets, DocumentAccess::source(*document).name, *document, schemas_);
-    return *message_secrets_;
-  }
-
   void find_secrets() {
-    Secrets secrets;
-    SecretTemplates templates;
-    std::vector<Secrets::Candidates> all;
     for (const Document* document : std::exchange(unread_, {}))
-      all.push_back(
-          templates.add_to(secrets, DocumentAccess::source(*document).name, *document, schemas_));
-    for (const Secrets::Candidates& own : all) secret_ = secrets.among(own, std::move(secret_));
-    has_marks_ = secrets.has_marks();
-    lacks_local_ = secrets.lacks_local();
+      secrets_.add(*document, {DocumentAccess::source(*document).name, schemas_});
+    secret_ = secrets_.nodes();
+    lacks_local_ = secrets_.all().lacks_local();
   }
 
   static bool quotes_only_header(const Diagnostic& diagnostic) {
@@ -330,15 +316,12 @@ class CheckDiagnostics {
   }
 
   DocumentIndex documents_{};
-  std::vector<const Document*> all_;
   /// The documents that `find_secrets` has not read yet.
   std::vector<const Document*> unread_;
   const SensitiveArguments* schemas_;
+  SecretIndex secrets_{};
+  /// The answers of `secrets_` that take long.
   SecretNodes secret_{};
-  /// Is empty until a detail quotes a value.
-  std::optional<MessageSecrets> message_secrets_{};
-  /// The answers of `Secrets`.
-  bool has_marks_ = false;
   bool lacks_local_ = false;
   std::unordered_map<const Document*, DocumentPlaces> places_{};
   /// The rules that comments silence, by block.

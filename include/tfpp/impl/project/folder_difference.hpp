@@ -41,10 +41,12 @@ struct ComparedFolder {
 inline ReportedChanges changes_between(const ComparedFolder& before, const ComparedFolder& after,
                                        DiffOptions options) {
   options.schemas = before.assembly.schemas_for(after.assembly.schemas_for(options.schemas.get()));
-  Secrets secrets;
+  SecretIndex index;
   const auto compare = [&](const Document& a, const Document& b, bool with_comments) {
-    return screened_changes({{{&a, &b}}}, {.with_comments = with_comments}, secrets,
-                            {secrets.add(a), secrets.add(b)});
+    index.forget_shown();
+    index.add(a);
+    index.add(b);
+    return screened_changes({{{&a, &b}}}, {.with_comments = with_comments}, index);
   };
   ReportedChanges all = with_conformed(before.configuration, after.configuration, options, compare);
   const auto add = [&](const Change& change) {

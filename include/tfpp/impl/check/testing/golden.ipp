@@ -9,7 +9,7 @@
 #include <tfpp/impl/base/text/line_diff.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
 #include <tfpp/impl/meaning/compare/secret_changes.hpp>
-#include <tfpp/impl/meaning/secrets/secret_walk.hpp>
+#include <tfpp/impl/meaning/secrets/secret_index.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/testing/golden.hpp>
 
@@ -73,11 +73,12 @@ class GoldenFile {
       const std::string changes = with_conformed(*golden, document, {.schemas = schemas}, report);
       if (!changes.empty()) return std::string(text::without_newline(changes));
     }
-    Secrets secrets;
     bool has_secret = !golden && mentions_secret(expected_);
     for (const Document* one : {&*golden, &document})
       has_secret = has_secret || schemas.with(*one, [&](const Document& described) {
-        return !secrets.among(secrets.add(described)).nodes.empty();
+        SecretIndex index;
+        index.add(described);
+        return !index.nodes().nodes.empty();
       });
     return joined({golden ? "the meaning is the same; " : "the file does not load; ",
                    different_line(text, has_secret)});

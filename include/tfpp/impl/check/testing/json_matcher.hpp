@@ -104,8 +104,9 @@ class JsonRule final : public MatcherRule {
                             !root.empty() && !root.expands();
     if (!is_encoded) return record.reject(description(), place);
     const Value content(SyntaxValue{*root.begin(), tree});
+    const ParsedSyntax source = parse_for_secrets(place.reader().node());
     match_content(TestedValue(content.node(), grammar::Reading::expression),
-                  JsonSecrets::of_call(place, root, content.node()), record);
+                  JsonSecrets::of_call(place, source, content.node()), record);
   }
 
   /// Without `secrets`, the caller hides all that is recorded about a sensitive string.
@@ -115,9 +116,9 @@ class JsonRule final : public MatcherRule {
     MatchRecord own = record.attempt();
     content_.match(content.screened(*secrets), own);
     // The matcher or another member may repeat a secret.
-    SecretStrings strings;
-    for (const NodeRef node : secrets->nodes) strings.add(ValueReader(node.as_value(), {}));
-    own.screen([&](std::string_view text) { return strings.appear_in(text); });
+    SecretFilter filter;
+    for (const NodeRef node : secrets->nodes) add_strings(node.as_value(), filter);
+    own.screen([&](std::string_view text) { return filter.has_quoted_copy(text); });
     record.take(std::move(own));
   }
 

@@ -2,9 +2,10 @@
 #pragma once
 
 #include <tfpp/blocks/locals.hpp>
+#include <tfpp/expr/visit.hpp>
 #include <tfpp/impl/check/testing/subject_secrets.hpp>
 #include <tfpp/impl/check/testing/tested_value.hpp>
-#include <tfpp/impl/meaning/secrets/secret_expressions.hpp>
+#include <tfpp/impl/meaning/secrets/secret_walk.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -31,7 +32,8 @@ class JsonSecrets {
     if (place.secrets() == nullptr || !content.node().is_compound()) return std::nullopt;
     if (place.is_sensitive() && !place.has_only_password()) return std::nullopt;
     JsonSecrets search;
-    search.found_.is_copy = place.secrets()->is_copy;
+    search.found_.filters = place.secrets()->filters;
+    search.is_in_plan_ = place.is_in_plan();
     for (const std::string_view password : PasswordSettings::in(text))
       search.passwords_.insert(password);
     try {
@@ -48,40 +50,32 @@ class JsonSecrets {
     return std::move(search.found_);
   }
 
-  /// @param call the `jsonencode` call at `place`
+  /// @param source the `jsonencode` call at `place`, from `parse_for_secrets`
   /// @param content its argument as a value
-  static std::optional<TestedSecrets> of_call(const TestedValue& place, const SyntaxNode& call,
+  static std::optional<TestedSecrets> of_call(const TestedValue& place, const ParsedSyntax& source,
                                               ValueRef content) {
-    if (place.secret_literals() == nullptr) return std::nullopt;
-    const Literals all = literals_in(call);
-    const std::vector<bool>& flags = *place.secret_literals();
-    // The flags of the passwords come before those of the literals.
-    const std::size_t first = all.passwords;
-    if (flags.size() != first + all.count) return std::nullopt;
+    if (!place.has_only_secret_pieces() || !source.ok()) return std::nullopt;
+    const TestedSecrets& outer = *place.secrets();
+    const auto inner = outer.origins.find(place.reader().node());
+    const TestedSecrets::Origin call =
+        inner != outer.origins.end()
+            ? inner->second
+            : TestedSecrets::Origin{place.reader().node(), source.tree().root(), &outer};
+    if (call.part.kind() != SyntaxKind::call || call.part.empty()) return std::nullopt;
     JsonSecrets search;
-    search.next_ = flags.begin() + static_cast<std::ptrdiff_t>(first);
-    search.add_argument(content, *call.begin());
+    search.found_.filters = outer.filters;
+    search.add_argument(content, {call.value, *call.part.begin(), call.secret});
     // If the whole call is secret, so is each literal that it encodes.
     if (!search.has_public_literal_) return std::nullopt;
     return std::move(search.found_);
   }
 
  private:
-  struct Literals {
-    std::size_t count = 0;
-    std::size_t passwords = 0;
-  };
+  using Origin = TestedSecrets::Origin;
 
-  /// Counts the strings and numbers of an expression as `Secrets` does.
-  static Literals literals_in(const SyntaxNode& node) {
-    SecretGraph graph;
-    SecretExpressions::Context context;
-    SecretExpressions(graph).add(node, context);
-    return {context.literals.size(), context.passwords.size()};
-  }
-
+  /// A plan has no secret nodes, so only the text of a value tells that it is secret.
   [[nodiscard]] bool is_copy(std::string_view text) const {
-    return found_.is_copy && found_.is_copy(text);
+    return is_in_plan_ && found_.any(&SecretFilter::is_copy, text);
   }
 
   /// Gives each part of `value` the secrecy that it has in `copy`.
@@ -105,39 +99,36 @@ class JsonSecrets {
       if (found_.nodes.contains(key)) found_.hide_wholly(value);
   }
 
-  /// @param node the source of `value`
-  void add_argument(ValueRef value, const SyntaxNode& node) {
-    if (!value.is_compound()) return add_leaf(value, node);
+  void add_argument(ValueRef value, const Origin& origin) {
+    if (!value.is_compound()) return add_leaf(value, origin);
+    const SyntaxNode& node = origin.part;
     std::size_t children = 0;
     for (SyntaxNode::Iterator child = node.begin(); child != node.end(); ++child) ++children;
-    // A repeated key may have replaced a member, so the flags would not line up.
-    if (children != value.parts().size()) {
-      next_ += static_cast<std::ptrdiff_t>(literals_in(node).count);
-      return found_.hide_wholly(value);
-    }
+    // A repeated key may have replaced a member, so the parts would not line up.
+    if (children != value.parts().size()) return found_.hide_wholly(value);
     SyntaxNode::Iterator at = node.begin();
     for (const ValueRef element : value.elements()) {
-      add_argument(element, *at);
+      add_argument(element, {origin.value, *at, origin.secret});
       ++at;
     }
     for (const auto [key, member] : value.members()) {
-      add_argument(member, *++at);
+      add_argument(member, {origin.value, *++at, origin.secret});
       ++at;
-      // Keys are not among the literals.
+      // Keys are not among the pieces.
       if (member.is_compound() && names_credential(key.text())) found_.hide_wholly(member);
       if (has_password(key.text())) found_.hide_wholly(value);
     }
   }
 
-  void add_leaf(ValueRef value, const SyntaxNode& node) {
-    const Literals own = literals_in(node);
-    std::vector<bool> flags(own.passwords, true);
-    const auto first = std::exchange(next_, next_ + static_cast<std::ptrdiff_t>(own.count));
-    flags.insert(flags.end(), first, next_);
-    if (std::ranges::count(flags, true) != 0) {
-      found_.hide_wholly(value);
-      found_.literals[value] = std::move(flags);
-    } else if (own.count != 0 && is_literal_or_has_text(node)) {
+  void add_leaf(ValueRef value, const Origin& origin) {
+    bool is_secret = false;
+    visit(origin.part, [&](const SyntaxNode& node) {
+      is_secret = is_secret || origin.secret->pieces.contains({origin.value, node.index()});
+    });
+    if (is_secret) {
+      found_.hide_wholly(value, origin.part.index());
+      found_.origins.emplace(value, origin);
+    } else if (is_literal_or_has_text(origin.part)) {
       has_public_literal_ = true;
     }
   }
@@ -145,7 +136,8 @@ class JsonSecrets {
   /// Any other literal may be in a condition, which a secret result does not make secret.
   static bool is_literal_or_has_text(const SyntaxNode& node) {
     if (node.kind() != SyntaxKind::template_text)
-      return node.kind() == SyntaxKind::text || node.kind() == SyntaxKind::number;
+      return (node.kind() == SyntaxKind::text || node.kind() == SyntaxKind::number) &&
+             !node.text().empty();
     for (const SyntaxNode piece : node)
       if (piece.kind() == SyntaxKind::text && !piece.text().empty()) return true;
     return false;
@@ -154,8 +146,7 @@ class JsonSecrets {
   TestedSecrets found_{};
   /// What the whole text assigns to credentials.
   std::set<std::string_view> passwords_{};
-  /// The flag of the next literal in a call.
-  std::vector<bool>::const_iterator next_{};
+  bool is_in_plan_ = false;
   bool has_public_literal_ = false;
 };
 

@@ -49,7 +49,7 @@ class SubjectSearch {
                        });
     search.leave_out(left_out_);
     search.hide([this]() -> const TestedSecrets& { return secrets().nodes; },
-                [this](std::string_view text) { return secrets().strings.appear_in(text); });
+                [this](std::string_view text) { return secrets().texts.has_quoted_copy(text); });
     Judgment judgment{search.judge(quantifier, count, check_)};
     if (judgment.verdict && !has_found)
       judgment = conclude_empty(std::move(judgment), !tested.empty());

@@ -3,7 +3,6 @@
 
 #include <tfpp/impl/meaning/secrets/secret_nodes.hpp>
 
-#include <functional>
 #include <map>
 #include <string_view>
 #include <vector>
@@ -14,11 +13,26 @@ namespace detail {
 
 /// What the messages of a verdict must not show.
 struct TestedSecrets : SecretNodes {
-  /// For a secret expression, which of its strings and numbers are secret, in source order. They
-  /// follow one element for each string that has a password in its text.
-  std::map<NodeRef, std::vector<bool>> literals{};
-  /// Returns whether a string or number of a plan is a copy of a secret. May be empty.
-  std::function<bool(std::string_view)> is_copy{};
+  /// Where a member of a `jsonencode` call is written.
+  struct Origin {
+    /// The argument's value, and the part of its tree. Their pieces are in `secret`.
+    NodeRef value;
+    SyntaxNode part;
+    const SecretNodes* secret;
+  };
+
+  /// For the secret members of a call, which may be such calls again.
+  std::map<NodeRef, Origin> origins{};
+  /// The texts of the secrets. The filters must outlive this object.
+  std::vector<const SecretFilter*> filters{};
+
+  /// Returns whether any of the filters says yes to a question, such as `&SecretFilter::has_copy`.
+  [[nodiscard]] bool any(bool (SecretFilter::*question)(std::string_view) const,
+                         std::string_view text) const {
+    for (const SecretFilter* const filter : filters)
+      if ((filter->*question)(text)) return true;
+    return false;
+  }
 };
 
 }  // namespace detail

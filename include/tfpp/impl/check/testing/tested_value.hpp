@@ -151,10 +151,8 @@ class TestedValue {
   [[nodiscard]] bool is_sensitive() const noexcept { return is_sensitive_; }
   /// Returns true if it is sensitive only because a password is written in its text.
   [[nodiscard]] bool has_only_password() const noexcept { return has_password_; }
-  /// Returns its entry in `TestedSecrets::literals`, or null if it is sensitive for another reason.
-  [[nodiscard]] const std::vector<bool>* secret_literals() const noexcept {
-    return secret_literals_;
-  }
+  /// Returns true if it is sensitive only because some literals in its expression are.
+  [[nodiscard]] bool has_only_secret_pieces() const noexcept { return has_secret_pieces_; }
 
   /// Follows one path step. The result is unknown if the step does not fit. Linear.
   [[nodiscard]] TestedValue at(const PathStep& step) const;
@@ -241,7 +239,7 @@ class TestedValue {
 
   /// Whether it is sensitive only because some of its lines have a password.
   bool has_password_ = false;
-  const std::vector<bool>* secret_literals_ = nullptr;
+  bool has_secret_pieces_ = false;
 
   // Parts inherit these.
 

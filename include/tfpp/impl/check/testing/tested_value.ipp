@@ -20,6 +20,7 @@
 #include <tfpp/impl/meaning/compare/change_listener.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/impl/meaning/evaluate/text_parts.hpp>
+#include <tfpp/impl/meaning/secrets/filtered_values.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -503,9 +504,8 @@ TFPP_INLINE void TestedValue::screen_value() {
   if (!is_in_plan()) {
     is_sensitive_ = secrets_->nodes.contains(value_);
     has_password_ = secrets_->with_password.contains(value_);
-    const auto literals = secrets_->literals.find(value_);
-    if (literals != secrets_->literals.end() && !item_.is_sensitive())
-      secret_literals_ = &literals->second;
+    has_secret_pieces_ = secrets_->is_wholly_secret(value_) && !item_.is_sensitive() &&
+                         !secrets_->pieces.contains({value_, no_node});
   } else if (secrets_->is_wholly_secret(value_)) {
     is_sensitive_ = true;
   } else if (value_.is_text()) {
@@ -563,6 +563,21 @@ TFPP_INLINE bool TestedValue::has_sensitive_part() const {
   return next != marks_->sensitive.end() && value_.contains(*next);
 }
 
+/// @param secrets May be null.
+inline bool has_copy(std::string_view text, const TestedSecrets* secrets) {
+  return secrets != nullptr && secrets->any(&SecretFilter::has_copy, text);
+}
+
+/// Returns whether a string in a value or a block has a copy of a secret.
+inline bool has_copy_in(NodeRef node, const TestedSecrets* secrets) {
+  bool found = false;
+  if (!node || secrets == nullptr) return false;
+  FilteredValues::for_each_value(node, [&](ValueRef part) {
+    found = found || ((part.is_text() || part.is_expression()) && has_copy(part.text(), secrets));
+  });
+  return found;
+}
+
 /// Returns the body of a block as an object, even if a schema has the block written in a list.
 inline std::string compact_body(BlockRef block) {
   Tape copy;
@@ -577,18 +592,21 @@ TFPP_INLINE std::string TestedValue::text() const {
   if (has_password_) {
     const std::string whole = decode_json_string(
         CompactText::of({.kind = Fragment::Kind::value, .reading = reading_, .at = value_}));
-    if (SecretLines lines(whole); lines.with_suspects().is_partial())
+    SecretLines lines(whole);
+    if (lines.with_suspects().is_partial() && !has_copy(lines.hidden(), secrets_))
       return shortened(CompactText::quoted(lines.hidden()));
   }
   if (is_sensitive_) return std::string(sensitive_text);
   if (has_sensitive_part()) return shortened(text_of_parts());
+  if (has_copy_in(value_, secrets_)) return std::string(sensitive_text);
   if (value_)
     return shortened(
         CompactText::of({.kind = Fragment::Kind::value, .reading = reading_, .at = value_}));
   std::string out;
   for (const BlockView& block : blocks_) {
     out += out.empty() ? "" : ", ";
-    out += is_declared_sensitive(block) ? std::string(sensitive_text) : compact_body(block.node());
+    const bool is_hidden = is_declared_sensitive(block) || has_copy_in(block.node(), secrets_);
+    out += is_hidden ? std::string(sensitive_text) : compact_body(block.node());
     if (out.size() > 200) break;
   }
   return shortened(blocks_.size() == 1 ? out : joined({"[", out, "]"}));

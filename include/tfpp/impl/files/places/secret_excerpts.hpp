@@ -8,7 +8,7 @@
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
 #include <tfpp/impl/language/credentials/excerpt_screen.hpp>
-#include <tfpp/impl/meaning/secrets/secret_walk.hpp>
+#include <tfpp/impl/meaning/secrets/secret_index.hpp>
 #include <tfpp/load.hpp>
 
 #include <algorithm>
@@ -59,8 +59,9 @@ inline Diagnostics without_secret_excerpts(const Diagnostics& diagnostics,
                                    : std::string();
     const Loaded loaded = load(source, {.name = file});
     const ExcerptScreen screen(source, file_syntax(file) == Syntax::native);
-    Secrets secrets;
-    const SecretNodes secret = secrets.among(secrets.add(*loaded));
+    SecretIndex index;
+    index.add(*loaded);
+    const SecretNodes secret = index.nodes();
     std::optional<DocumentPlaces> places;
     if (loaded) places.emplace(*loaded);
     for (Diagnostic* each : in_file) {

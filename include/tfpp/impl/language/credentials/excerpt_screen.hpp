@@ -17,7 +17,7 @@ namespace detail {
 void screen_excerpt(Diagnostic& diagnostic, bool is_secret = false);
 
 /// Decides from a file's text alone which lines the loader's diagnostics may quote. For a file that
-/// has loaded, `Secrets` knows more.
+/// has loaded, `SecretIndex` knows more.
 ///
 /// An error quotes no line of a file that `mentions_secret`. It does not quote a value that goes to
 /// another file or to a provider either, because tfpp cannot follow that value.

@@ -7,7 +7,6 @@
 #include <algorithm>
 #include <cstddef>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -20,15 +19,24 @@ namespace detail {
 /// The lines of a text that have a password, or are part of one. It refers to the text.
 class SecretLines {
  public:
-  explicit SecretLines(std::string_view text) : text_(text), lines_(text::lines_of(text)) {
+  /// @param copies If not null, the lines that have a copy of these secrets are hidden too.
+  explicit SecretLines(std::string_view text, const SecretFilter* copies = nullptr)
+      : text_(text), lines_(text::lines_of(text)) {
     is_secret_.resize(lines_.size());
-    add_passwords(text, PasswordSettings::in(text));
+    for (const std::string_view password : passwords_in(text)) {
+      hide(text, password);
+      for_each_form(password, [&](std::string_view form) { passwords_.add(form); });
+    }
+    for (std::size_t i = 0; i < lines_.size(); ++i) {
+      if (passwords_.has_copy(lines_[i]) || (copies != nullptr && copies->has_copy(lines_[i])))
+        is_secret_[i] = true;
+    }
   }
 
   /// Also hides the lines that may have a secret of another kind, and reads the text as a template.
   SecretLines& with_suspects() {
     const std::string plain = without_interpolations(text_);
-    add_passwords(plain, PasswordSettings::in(plain));
+    for (const std::string_view password : passwords_in(plain)) hide(plain, password);
     for (const std::string_view value : PasswordSettings::suspected_in(plain)) hide(plain, value);
     return *this;
   }
@@ -36,8 +44,9 @@ class SecretLines {
   /// Also hides the lines that repeat a password of `other`, whose name may have changed.
   void add_copies_from(const SecretLines& other) {
     for (std::size_t i = 0; i < lines_.size(); ++i) {
+      if (other.passwords_.has_copy(lines_[i])) is_secret_[i] = true;
       for (const std::string_view word : words_in(lines_[i]))
-        if (other.words_.contains(word)) is_secret_[i] = true;
+        if (word.size() > 2 && other.passwords_.is_copy(word)) is_secret_[i] = true;
     }
   }
 
@@ -95,22 +104,7 @@ class SecretLines {
     return words;
   }
 
-  /// @param text This object's text, or one like it. The `values` are views of it.
-  void add_passwords(std::string_view text, PasswordSettings::Values values) {
-    for (const std::string_view line : text::lines_of(text)) {
-      for (const std::string_view login : {password_in_url(line), password_for_driver(line)})
-        if (!login.empty()) values.push_back(login.substr(login.find_first_of(":=") + 1));
-    }
-    for (const std::string_view value : values) {
-      hide(text, value);
-      if (text.data() != text_.data()) continue;
-      // The other words of a value may be ordinary ones.
-      for (const std::string_view line : text::lines_of(value))
-        if (const auto words = words_in(line); words.size() == 1 && words.front().size() > 2)
-          words_.insert(words.front());
-    }
-  }
-
+  /// @param text This object's text, or one like it. The `value` is a view of it.
   void hide(std::string_view text, std::string_view value) {
     const char* const begin = text_.data() + (value.data() - text.data());
     values_.emplace_back(begin, value.size());
@@ -128,16 +122,17 @@ class SecretLines {
   text::Lines lines_;
   std::vector<bool> is_secret_{};
   std::vector<std::string_view> values_{};
-  std::set<std::string_view> words_{};
+  SecretFilter passwords_{};
 };
 
 /// Returns two versions of a text without their secret lines. Returns nothing if one that has a
 /// password must be hidden whole.
 /// @param has_password Whether each of them has one.
 inline std::optional<std::pair<std::string, std::string>> without_secret_lines(
-    std::string_view before, std::string_view after, std::pair<bool, bool> has_password) {
-  SecretLines old_lines(before);
-  SecretLines new_lines(after);
+    std::string_view before, std::string_view after, std::pair<bool, bool> has_password,
+    const SecretFilter* copies = nullptr) {
+  SecretLines old_lines(before, copies);
+  SecretLines new_lines(after, copies);
   const std::pair is_partial(old_lines.with_suspects().is_partial(),
                              new_lines.with_suspects().is_partial());
   if ((has_password.first && !is_partial.first) || (has_password.second && !is_partial.second))

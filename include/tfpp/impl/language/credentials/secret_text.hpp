@@ -4,8 +4,11 @@
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/base/text/byte_encodings.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
+#include <tfpp/impl/base/text/lines.hpp>
+#include <tfpp/impl/base/text/trim.hpp>
 #include <tfpp/impl/language/credentials/credential_names.hpp>
 #include <tfpp/impl/language/credentials/password_settings.hpp>
+#include <tfpp/impl/language/credentials/secret_filter.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 
 #include <algorithm>
@@ -73,6 +76,36 @@ inline std::string_view password_for_driver(std::string_view source) noexcept {
 inline bool has_password(std::string_view source) {
   return !password_in_url(source).empty() || !password_for_driver(source).empty() ||
          !PasswordSettings::in(source).empty();
+}
+
+/// Returns where `text` has passwords, as views of it. One may have several lines.
+inline PasswordSettings::Values passwords_in(std::string_view text) {
+  PasswordSettings::Values passwords = PasswordSettings::in(text);
+  for (const std::string_view line : text::lines_of(text)) {
+    for (const auto search : {password_in_url, password_for_driver}) {
+      for (std::string_view rest = line, found; !(found = search(rest)).empty();) {
+        rest = text_after(found, rest);
+        passwords.push_back(found.substr(found.find_first_of(":=") + 1));
+      }
+    }
+  }
+  return passwords;
+}
+
+/// Calls `found` with each form in which a result of `passwords_in` may be copied.
+inline void for_each_form(std::string_view password, FunctionRef<void(std::string_view)> found) {
+  const text::Lines lines = text::lines_of(password);
+  for (const std::string_view whole : lines) {
+    std::string_view line = trimmed(whole);
+    // A value without quotes runs on into the punctuation after it.
+    line = line.substr(0, line.find_last_not_of(",)]}") + 1);
+    // The other lines of a heredoc or a block may be ordinary ones.
+    if (lines.size() > 1 && line.find(' ') != std::string_view::npos) continue;
+    if (line != "Bearer") found(line);
+    // As in `Bearer x`, `name:x` and Oracle's `name/x`.
+    const std::string_view last = line.substr(line.find_last_of(" :/") + 1);
+    if (last != line && last.size() >= SecretFilter::shortest_part) found(last);
+  }
 }
 
 /// Returns whether a word of `text` is a secret in Base64. Compressed data counts as one.

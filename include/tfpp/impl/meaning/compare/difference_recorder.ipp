@@ -23,9 +23,11 @@ TFPP_INLINE void DifferenceRecorder::found(Change change, const Fragment* before
     found_complete(std::move(change));
   };
   const auto is_secret = [&](const Fragment* one) {
-    return one != nullptr &&
-           (one->kind == Fragment::Kind::comments ? secret_.commented.contains(address())
-                                                  : secret_.are_in(one->at));
+    if (one == nullptr) return false;
+    if (one->kind != Fragment::Kind::comments) return secret_.are_in(one->at);
+    for (const CommentLines::Line& line : one->comments->lines())
+      if (secret_.hides(line)) return true;
+    return false;
   };
   const auto json_of = [](const Fragment* one) {
     return one == nullptr ? std::string() : CompactText::of(*one);

@@ -5,7 +5,7 @@
 #include <tfpp/document.hpp>
 #include <tfpp/impl/meaning/compare/compared_files.hpp>
 #include <tfpp/impl/meaning/compare/report/reported_file.hpp>
-#include <tfpp/impl/meaning/secrets/secret_walk.hpp>
+#include <tfpp/impl/meaning/secrets/secret_index.hpp>
 
 #include <string>
 #include <string_view>
@@ -29,10 +29,9 @@ ReportedChanges unscreened_changes(const Document& before, const Document& after
                                    const ReportOptions& options);
 
 /// Returns the changes in some files of a module without their secrets.
-/// @param own What `secrets` returned for the old versions, and for the new ones.
+/// @pre `index` shows both versions of each file.
 ReportedChanges screened_changes(const ComparedFiles& compared, const ReportOptions& options,
-                                 Secrets& secrets,
-                                 const std::pair<Secrets::Candidates, Secrets::Candidates>& own);
+                                 const SecretIndex& index);
 
 /// Like `screened_changes`, for documents whose secrets no other file decides.
 ReportedChanges screened_changes(const Document& before, const Document& after,

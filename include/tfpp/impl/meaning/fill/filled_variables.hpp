@@ -5,10 +5,11 @@
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/meaning/fill/typed_spelling.hpp>
 #include <tfpp/impl/meaning/fill/yaml_strings.hpp>
-#include <tfpp/impl/meaning/secrets/template_secrets.hpp>
+#include <tfpp/impl/meaning/secrets/secret_index.hpp>
 
 #include <cstddef>
 #include <initializer_list>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -136,18 +137,19 @@ class FilledVariables final : public EvaluationScope {
   [[nodiscard]] const Document& document() const noexcept { return document_; }
 
   /// Searches the document and the values for secrets. Call it only to report an error.
-  [[nodiscard]] TemplateSecrets secrets() const {
-    std::vector<ArgumentView> values;
+  [[nodiscard]] std::unique_ptr<SecretIndex> secrets() const {
+    auto index = std::make_unique<SecretIndex>();
+    index->add(document_);
     for (const FilledVariable* const variable : in_order_) {
       if (variable->given.node() != variable->declaration.get("default").node())
-        values.push_back({variable->declaration.label(0), variable->given});
+        index->add_given({variable->declaration.label(0), variable->given});
     }
-    return {document_, values};
+    return index;
   }
 
   /// Returns whether an error may quote `text`, the result of the `error_message` at `source`.
   [[nodiscard]] bool may_show(ValueRef source, std::string_view text) const {
-    return !may_refer_to_anything(source) || !secrets().found().are_in_result(source, text);
+    return !may_refer_to_anything(source) || !secrets()->messages().are_in_result(source, text);
   }
 
   /// Has the local values evaluated anew when they are next read.
@@ -275,7 +277,7 @@ class FilledVariables final : public EvaluationScope {
 
   [[nodiscard]] std::string detail_of(const EvaluatedArgument& failed) const {
     const ValueProblem& problem = failed.problems.front();
-    return secrets().detail_of(problem, problem.at.node());
+    return secrets()->messages().detail_of(problem, problem.at.node());
   }
 
   [[nodiscard]] EvaluatedValue converted(const FilledVariable& variable,
@@ -287,7 +289,8 @@ class FilledVariables final : public EvaluationScope {
     const Converted result = variable.constraint.convert(evaluated.value);
     if (result.problem) {
       // The message quotes the keys that lead to the problem, unless the value has a mark.
-      if (!secrets().found().are_in_keys(value.node())) variable.reject({result.problem->text()});
+      if (!secrets()->messages().are_in_keys(value.node()))
+        variable.reject({result.problem->text()});
       const Converted hidden =
           variable.constraint.convert(evaluated.value.with_marks(EvaluatedMarks::sensitive));
       variable.reject({hidden.problem ? hidden.problem->text() : "the value has the wrong type"});
@@ -321,7 +324,7 @@ class FilledVariables final : public EvaluationScope {
   }
 
   [[nodiscard]] std::string subject_of(const BlockView& validation) const {
-    if (secrets().are_written_in(validation.at("condition").node())) return "a validation";
+    if (secrets()->nodes().are_in(validation.at("condition").node())) return "a validation";
     const Expr condition = to_expr(syntax(validation.at("condition").as_expr()), false);
     return joined({"the validation `", to_native(condition), "`"});
   }

@@ -78,13 +78,17 @@ inline bool may_store_secret(const BlockView& block) {
 
 /// Returns whether an argument of such a block usually names or describes the secret. Other blocks
 /// often share its value, as in `tags = local.tags`.
-inline bool describes_secret(std::string_view name) {
-  return name.ends_with("name") || name.ends_with("_id") || name.ends_with("_arn") ||
+inline bool describes_secret(std::string_view type, std::string_view name) {
+  // The ID of an AppRole secret in Vault is the credential itself.
+  if (name == "secret_id" && type.ends_with(name)) return false;
+  const std::string_view last_word = name.substr(name.rfind('_') + 1);
+  return grammar::has_word("arn arns date days id ids policy type version", last_word) ||
+         name.ends_with("name") ||
          grammar::has_word(
-             "annotations count depends_on description environment labels location metadata "
-             "mount name_prefix namespace path policy project provider recovery_window_in_days "
-             "region replica "
-             "replication repository tags",
+             "annotations comment condition count depends_on description environment labels "
+             "lifecycle location member members metadata mount name_prefix namespace path "
+             "policy_data project provider region replica replication repository role rotation "
+             "rotation_rules tags timeouts ttl version_stages visibility",
              name);
 }
 

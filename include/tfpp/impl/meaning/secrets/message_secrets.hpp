@@ -17,12 +17,10 @@ namespace detail {
 /// Decides whether a message about an evaluated expression would show a secret. A function may
 /// change a secret beyond recognition, so this follows what the expression reads:
 /// `upper(var.db.password)` is secret, and `var.db.port` is not.
-///
-/// Adding a document takes linear time, so create this object only to report an error.
 class MessageSecrets {
  public:
   /// Add all documents and values to the result before the first question.
-  [[nodiscard]] Secrets& secrets() noexcept { return secrets_; }
+  [[nodiscard]] SecretWalk& walk() noexcept { return walk_; }
 
   /// Returns whether `node` is an added value, or contains one.
   [[nodiscard]] bool knows(NodeRef node) const {
@@ -38,7 +36,7 @@ class MessageSecrets {
 
   /// Returns whether a key in `value` is secret, as those of a map called `credentials` are.
   bool are_in_keys(NodeRef value) {
-    return any_in(value, [&](NodeRef node, const Secrets::Trace& trace) {
+    return any_in(value, [&](NodeRef node, const SecretWalk::Trace& trace) {
       return (node == value || node.as_value().is_object()) &&
              is_secret(trace.result, {SecretGraph::own_keys});
     });
@@ -49,10 +47,17 @@ class MessageSecrets {
     if (has_written_password(SecretWording::of(error).shown)) return true;
     // This error quotes only the index, so the collection may hold secrets.
     const bool is_about_index = error.summary == rules::invalid_index.summary;
-    return any_in(value, [&](NodeRef /*node*/, const Secrets::Trace& trace) {
+    return any_in(value, [&](NodeRef /*node*/, const SecretWalk::Trace& trace) {
       if (has_secret(trace.selectors.indexes)) return true;
       return !is_about_index && (is_secret(trace.result) || has_secret(trace.selectors.others));
     });
+  }
+
+  /// Returns the detail of an error in the evaluation of `value`, without secrets.
+  std::string detail_of(const Finding& error, NodeRef value) {
+    std::string detail = error.detail;
+    if (!knows(value) || are_in_error(value, error)) SecretWording::of(error).hide_in(detail);
+    return detail;
   }
 
  private:
@@ -63,7 +68,7 @@ class MessageSecrets {
   }
 
   [[nodiscard]] bool any_in(NodeRef outer,
-                            FunctionRef<bool(NodeRef, const Secrets::Trace&)> test) const {
+                            FunctionRef<bool(NodeRef, const SecretWalk::Trace&)> test) const {
     if (!outer) return false;
     for (auto at = traces_.lower_bound(outer); at != traces_.end() && outer.contains(at->first);
          ++at)
@@ -72,7 +77,7 @@ class MessageSecrets {
   }
 
   bool is_secret(SecretGraph::Part part, const SecretGraph::Path& path = {}) {
-    return secrets_.graph().has_secret_source(part, path, harmless_);
+    return walk_.graph().has_secret_source(part, path, harmless_);
   }
 
   bool has_secret(const std::vector<SecretGraph::Part>& parts) {
@@ -83,15 +88,15 @@ class MessageSecrets {
 
   struct Recorder {
     MessageSecrets* owner;
-    void operator()(NodeRef node, const Secrets::Trace& trace) const {
+    void operator()(NodeRef node, const SecretWalk::Trace& trace) const {
       owner->traces_[node] = trace;
     }
   };
 
-  std::map<NodeRef, Secrets::Trace> traces_{};
+  std::map<NodeRef, SecretWalk::Trace> traces_{};
   Recorder recorder_{this};
-  Secrets::TraceSink sink_{recorder_};
-  Secrets secrets_{&sink_};
+  SecretWalk::TraceSink sink_{recorder_};
+  SecretWalk walk_{&sink_};
   SecretGraph::Harmless harmless_{};
 };
 

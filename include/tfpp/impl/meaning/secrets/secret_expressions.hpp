@@ -52,14 +52,12 @@ class SecretExpressions {
     PlainArray<Piece> literals{};
     /// Gets the objects, whose keys are secret if the whole object is.
     PlainArray<Piece> objects{};
-    /// Gets the strings that have a password in their text.
-    PlainArray<SyntaxIndex> passwords{};
+    /// Gets the passwords inside strings, each with the index of its string.
+    PlainArray<Piece> passwords{};
     /// The names that the block's provider probably keeps secret, with spaces between them.
     std::string guessed_names{};
     /// Whether the block itself has made any value secret.
     bool has_marks = false;
-    /// If not null, gets each whole string.
-    std::vector<std::pair<Part, std::string>>* strings = nullptr;
     /// If not null, gets the selectors. The graph then also follows the keys of objects.
     Selectors* selectors = nullptr;
   };
@@ -94,15 +92,26 @@ class SecretExpressions {
   /// Returns a part for the keys of a collection. A set or a list is its own keys.
   Part keys_of(Part collection) { return wrap(Role::source, collection, {SecretGraph::own_keys}); }
 
-  /// Adds a string or a number, and notes whether it has a password.
+  /// Adds a string, and notes whether it has a password.
   Part add_literal(std::string_view text, Context& context, SyntaxIndex index = no_node) {
-    const Part part = add_piece(text, index, context);
-    if (context.strings != nullptr) context.strings->emplace_back(part, text);
-    if (has_password(text)) {
-      context.passwords.push_back(index);
-      context.has_marks = true;
-      graph_.note_login(part);
-    }
+    const Part part = graph_.add_text(text, /*is_whole=*/true);
+    if (!text.empty()) context.literals.push_back({part, index});
+    if (!has_password(text)) return part;
+    add_password({}, index, context);
+    for (const std::string_view password : passwords_in(text))
+      add_password(password, index, context);
+    for (const std::string_view suspect : PasswordSettings::suspected_in(text))
+      add_password(suspect, index, context, /*is_certain=*/false);
+    context.has_marks = true;
+    graph_.note_login(part);
+    return part;
+  }
+
+  /// Adds a number, or a text that is only a part of a string. A short one is no sign of a copy.
+  Part add_piece(std::string_view text, SyntaxIndex index, Context& context) {
+    const bool is_long = text.size() >= SecretFilter::shortest_part;
+    const Part part = graph_.add_text(is_long ? text : "", /*is_whole=*/false);
+    if (!text.empty()) context.literals.push_back({part, index});
     return part;
   }
 
@@ -139,8 +148,9 @@ class SecretExpressions {
   Part add(const SyntaxNode& node, Context& context) {
     switch (node.kind()) {
       case SyntaxKind::text:
-      case SyntaxKind::number:
         return add_literal(node.text(), context, node.index());
+      case SyntaxKind::number:
+        return add_piece(node.text(), node.index(), context);
       case SyntaxKind::reference:
         return with_steps(add_reference(node, context), node, context);
       case SyntaxKind::postfix:
@@ -163,10 +173,15 @@ class SecretExpressions {
   }
 
  private:
-  Part add_piece(std::string_view text, SyntaxIndex index, Context& context) {
-    const Part part = graph_.add();
-    if (!text.empty()) context.literals.push_back({part, index});
-    return part;
+  /// Notes that the string at `index` has a password. Without a text, it only notes that.
+  void add_password(std::string_view password, SyntaxIndex index, Context& context,
+                    bool is_certain = true) {
+    const auto add_form = [&](std::string_view form) {
+      context.passwords.push_back({graph_.add_text(form, is_certain), index});
+      graph_.mark(context.passwords.back().part);
+    };
+    if (password.empty()) add_form({});
+    for_each_form(password, add_form);
   }
 
   static std::string key_of(const SyntaxNode& key) {
@@ -312,24 +327,19 @@ class SecretExpressions {
       text += is_text ? piece.text() : "x";
       while (owners.size() < text.size()) owners.push_back(is_text ? part : own);
     }
-    PasswordSettings::Values passwords = PasswordSettings::in(text);
-    for (const auto search : {password_in_url, password_for_driver}) {
-      for (std::string_view rest = text, found; !(found = search(rest)).empty();) {
-        rest = text_after(found, rest);
-        passwords.push_back(found.substr(found.find_first_of(":=") + 1));
-      }
-    }
-    bool has_literal_password = false;
-    for (const std::string_view password : passwords) {
+    for (const std::string_view password : passwords_in(text)) {
+      std::size_t literal_size = 0;
       for (const char& c : password) {
         const Part owner = owners[static_cast<std::size_t>(&c - text.data())];
         if (owner != part) graph_.mark(owner);
-        has_literal_password = has_literal_password || owner == part;
+        if (owner == part) ++literal_size;
         context.has_marks = true;
       }
       if (password != "x") graph_.note_login(part);
+      if (literal_size == 0) continue;
+      add_password({}, pieces.index(), context);
+      if (literal_size == password.size()) add_password(password, pieces.index(), context);
     }
-    if (has_literal_password) context.passwords.push_back(pieces.index());
     return part;
   }
 

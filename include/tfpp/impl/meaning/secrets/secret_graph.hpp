@@ -2,12 +2,14 @@
 #pragma once
 
 #include <tfpp/impl/base/plain_array.hpp>
+#include <tfpp/impl/language/credentials/secret_filter.hpp>
 
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <unordered_map>
 #include <utility>
 #include <vector>
@@ -45,6 +47,25 @@ class SecretGraph {
   [[nodiscard]] Part add() {
     parts_.emplace_back();
     return parts_.size() - 1;
+  }
+
+  /// Adds a part that is written as `text`.
+  /// @param is_whole False for a piece of a template, which may well appear in other blocks too.
+  [[nodiscard]] Part add_text(std::string_view text, bool is_whole) {
+    Node& node = parts_.emplace_back();
+    node.text = text.substr(0, SecretFilter::longest);
+    node.is_whole_text = is_whole;
+    return parts_.size() - 1;
+  }
+  [[nodiscard]] const std::string& text_of(Part part) const noexcept { return parts_[part].text; }
+
+  /// Returns the whole texts that are secret so far.
+  [[nodiscard]] const SecretFilter& texts(Marks marks) const noexcept {
+    return texts_[static_cast<std::size_t>(marks)].all;
+  }
+  /// Likewise, but without those that are a plain word, as a weak password is.
+  [[nodiscard]] const SecretFilter& unusual_texts(Marks marks) const noexcept {
+    return texts_[static_cast<std::size_t>(marks)].unusual;
   }
 
   void link(Part user, Role role, Part used, Path path = {}) {
@@ -126,10 +147,16 @@ class SecretGraph {
     PlainArray<Part> users{};
     /// For each kind of `Marks`.
     std::vector<Path> secret_paths[2]{};
+    std::string text{};
+    bool is_whole_text = false;
     bool is_login = false;
     /// Whether the part is a login, or one flows into it.
     bool has_login = false;
     bool fills_placeholders = false;
+  };
+  struct Texts {
+    SecretFilter all{};
+    SecretFilter unusual{};
   };
   struct Mark {
     Part part;
@@ -182,6 +209,14 @@ class SecretGraph {
     return path;
   }
 
+  void note_text(const Mark& mark) {
+    const std::string& text = parts_[mark.part].text;
+    Texts& texts = texts_[static_cast<std::size_t>(mark.marks)];
+    texts.all.add(text);
+    if (text.find_first_not_of("abcdefghijklmnopqrstuvwxyz", 1) != std::string::npos)
+      texts.unusual.add(text);
+  }
+
   void spread() {
     while (!pending_.empty()) {
       Mark next = std::move(pending_.back());
@@ -189,6 +224,7 @@ class SecretGraph {
       std::vector<Path>& known =
           parts_[next.part].secret_paths[static_cast<std::size_t>(next.marks)];
       if (is_secret(next.part, next.marks) || std::ranges::count(known, next.path) != 0) continue;
+      if (known.empty() && parts_[next.part].is_whole_text) note_text(next);
       known.push_back(known.size() == most_paths ? Path() : std::move(next.path));
       for (const Link& each : parts_[next.part].links) follow(each, known.back(), next.marks);
     }
@@ -196,6 +232,8 @@ class SecretGraph {
 
   std::vector<Node> parts_{};
   std::vector<Mark> pending_{};
+  /// For each kind of `Marks`.
+  Texts texts_[2]{};
 };
 
 }  // namespace detail

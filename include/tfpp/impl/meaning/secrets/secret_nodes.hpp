@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/document/model/comment_lines.hpp>
 #include <tfpp/impl/document/tape/cursor.hpp>
+#include <tfpp/impl/language/credentials/secret_filter.hpp>
 #include <tfpp/syntax/tree.hpp>
 
+#include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <utility>
@@ -17,14 +21,14 @@ struct SecretNodes {
   /// Strings, numbers, expressions that hold such a literal, objects with secret keys, and
   /// comments.
   std::set<NodeRef> nodes{};
-  /// Those of `nodes` that are secret only because a password is written in their text.
+  /// Those of `nodes` that are secret only because a password or a copy is written in their text.
   std::set<NodeRef> with_password{};
-  /// The addresses of the blocks that have such a comment. The empty one stands for the file.
-  std::set<std::string> commented{};
-  /// The lines of those comments.
-  std::set<std::string> comment_lines{};
   /// The secret literals and objects inside expressions. `no_node` stands for a whole node.
   std::set<std::pair<NodeRef, SyntaxIndex>> pieces{};
+  /// The secrets that are written in each of `nodes`, as far as a `SecretFilter` reads them.
+  std::multimap<NodeRef, std::string> texts{};
+  /// For those of `with_password` that have a copy of a secret, what finds the lines with it.
+  std::map<NodeRef, std::shared_ptr<const SecretFilter>> copies{};
 
   [[nodiscard]] bool is_wholly_secret(NodeRef node) const {
     return nodes.contains(node) && !with_password.contains(node);
@@ -35,6 +39,16 @@ struct SecretNodes {
     with_password.erase(node);
     pieces.emplace(node, piece);
   }
+  /// Returns the entry in `copies`, or null.
+  [[nodiscard]] const SecretFilter* copies_in(NodeRef node) const {
+    const auto found = copies.find(node);
+    return found == copies.end() ? nullptr : found->second.get();
+  }
+
+  [[nodiscard]] bool hides(const CommentLines::Line& line) const {
+    return nodes.contains(line.source) || are_in(line.value);
+  }
+
   [[nodiscard]] bool has_pieces_in(NodeRef node) const {
     const auto next = pieces.lower_bound({node, no_node});
     return next != pieces.end() && next->first == node;

@@ -5,7 +5,6 @@
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
-#include <tfpp/impl/meaning/secrets/secret_walk.hpp>
 
 #include <map>
 #include <string>
@@ -15,7 +14,7 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Tells `Secrets` which template files put their variables into a secret, as `${sensitive(pin)}`
+/// Knows which template files put their variables into a secret, as `${sensitive(pin)}`
 /// and `pg://app:${pin}@db` do. It reads each file once.
 class SecretTemplates {
  public:
@@ -24,14 +23,13 @@ class SecretTemplates {
     if (may_mark(text)) marks_[normal(path)] = true;
   }
 
-  /// Calls `secrets.add` for the document that is stored at `path`.
-  Secrets::Candidates add_to(Secrets& secrets, const std::string& path, const Document& document,
-                             const SensitiveArguments* schemas) {
-    const auto is_secret = [&](const std::string& name) {
-      return name.empty() || marks(joined({path, "/../", name}));
-    };
-    const SecretExpressions::TemplateTest test(is_secret);
-    return secrets.add(document, schemas, &test);
+  bool marks(const std::string& path) {
+    const auto [known, is_new] = marks_.try_emplace(normal(path));
+    if (is_new && system::type_of(known->first) == system::FileType::regular) {
+      int error = 0;
+      known->second = may_mark(read_file(known->first, error, Content::text)) || error != 0;
+    }
+    return known->second;
   }
 
  private:
@@ -45,15 +43,6 @@ class SecretTemplates {
     };
     return has_name(text, is_call) || !password_in_url(text).empty() ||
            !password_for_driver(text).empty();
-  }
-
-  bool marks(const std::string& path) {
-    const auto [known, is_new] = marks_.try_emplace(normal(path));
-    if (is_new && system::type_of(known->first) == system::FileType::regular) {
-      int error = 0;
-      known->second = may_mark(read_file(known->first, error, Content::text)) || error != 0;
-    }
-    return known->second;
   }
 
   std::map<std::string, bool> marks_{};

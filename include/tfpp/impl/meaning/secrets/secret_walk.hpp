@@ -3,15 +3,13 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/grammar/built_ins.hpp>
-#include <tfpp/impl/base/text/trim.hpp>
-#include <tfpp/impl/document/model/comment_lines.hpp>
 #include <tfpp/impl/document/model/generated_content.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/language/grammar/provider_habits.hpp>
 #include <tfpp/impl/language/syntax/parser.hpp>
 #include <tfpp/impl/meaning/secrets/guessed_secrets.hpp>
+#include <tfpp/impl/meaning/secrets/secret_comments.hpp>
 #include <tfpp/impl/meaning/secrets/secret_expressions.hpp>
-#include <tfpp/impl/meaning/secrets/secret_nodes.hpp>
 #include <tfpp/impl/meaning/secrets/sensitive_arguments.hpp>
 
 #include <cstddef>
@@ -26,32 +24,49 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Finds the secrets of some documents in one pass; docs/reference/redaction.md states the rule. A
-/// name such as `var.password` counts in all the documents, whichever module each belongs to.
-///
-///     Secrets secrets;
-///     const Secrets::Candidates own = secrets.add(main_file);
-///     secrets.add(other_file);
-///     secrets.among(own).are_in(block.node())
-class Secrets {
+/// Parses a string or an expression. The indexes in `SecretNodes::pieces` are those of this tree.
+inline ParsedSyntax parse_for_secrets(ValueRef node) {
+  const bool is_template = node.is_text() || node.is_template();
+  return is_template ? parse_template(node.text()) : parse_expression(node.text());
+}
+
+/// What besides its own text may make the values of a document secret.
+struct SecretSources {
+  /// A path in the folder of its templates. Without one, no template is read.
+  std::optional<std::string> path{};
+  /// If null, those that the document was loaded or conformed with.
+  const SensitiveArguments* schemas = nullptr;
+  /// Whether a block that has a schema is guessed at too.
+  bool keeps_guesses = false;
+};
+
+/// Puts documents into a `SecretGraph`, and marks what docs/reference/redaction.md calls secret. A
+/// name such as `var.password` counts in all the documents, whichever module each belongs to. Other
+/// code asks `SecretIndex`.
+class SecretWalk {
  public:
-  /// A value or a comment of a document, which is secret if `part` is.
+  /// A value of a document, which is secret if `part` is.
   struct Candidate {
-    NodeRef node;
-    SecretGraph::Part part;
-    /// The top-level block around it, or null in a file of values.
-    BlockRef block;
-    bool is_comment;
-    /// For a comment, the innermost block around it.
-    BlockRef body{};
-    /// Whether this stands only for the passwords in a text.
-    bool is_for_passwords = false;
+    enum class Kind : std::uint8_t {
+      literal,
+      /// An object inside an expression.
+      object,
+      /// A password in a text whose lines can be hidden singly.
+      password,
+    };
+
+    NodeRef node{};
+    SecretGraph::Part part = 0;
+    Kind kind = Kind::literal;
     /// The literal or object that this stands for, if the node is an expression.
     SyntaxIndex piece = no_node;
-    bool is_object_piece = false;
   };
-  /// They are valid as long as their document is. This object does not refer to the document.
-  using Candidates = PlainArray<Candidate>;
+
+  /// What a document may have to hide. It is valid as long as the document is.
+  struct Candidates {
+    PlainArray<Candidate> values{};
+    std::vector<SecretComments::Comment> comments{};
+  };
 
   /// What a value or a key is computed from.
   struct Trace {
@@ -60,47 +75,48 @@ class Secrets {
   };
   using TraceSink = FunctionRef<void(NodeRef, const Trace&)>;
 
-  /// @param keeps_strings Whether `strings` will be called.
-  explicit Secrets(bool keeps_strings = false) : keeps_strings_(keeps_strings) {
-    graph_.mark(always_);
-  }
-  /// @param traces Is called for each value. It must outlive this object.
-  explicit Secrets(const TraceSink* traces) : Secrets() { traces_ = traces; }
-  Secrets(const Secrets&) = delete;
-  Secrets& operator=(const Secrets&) = delete;
+  /// @param traces If not null, it is called for each value, and must outlive this object.
+  explicit SecretWalk(const TraceSink* traces = nullptr) : traces_(traces) { graph_.mark(always_); }
+  SecretWalk(const SecretWalk&) = delete;
+  SecretWalk& operator=(const SecretWalk&) = delete;
 
-  /// @param schemas If null, those that the document was loaded or conformed with.
-  Candidates add(const Document& document, const SensitiveArguments* schemas = nullptr,
-                 const SecretExpressions::TemplateTest* is_secret_template = nullptr) {
+  Candidates add(const Document& document, const SecretSources& sources,
+                 const SecretExpressions::TemplateTest* is_secret_template) {
     const Source& source = DocumentAccess::source(document);
-    if (schemas == nullptr) schemas = SensitiveArguments::of(source);
+    const SensitiveArguments* const schemas =
+        sources.schemas != nullptr ? sources.schemas : SensitiveArguments::of(source);
     for (const BlockView& block : document.blocks()) {
       start_block(block.node(), is_secret_template);
       if (schemas != nullptr)
         schemas->for_each_in(block,
                              [&](const ValueReader& value) { sensitive_.insert(value.node()); });
       context_.guessed_names = usually_sensitive_names(block);
-      if (may_store_secret(block) && (schemas == nullptr || !schemas->has_schema(block)))
-        stored_ = stored_in(block.address());
+      stores_secret_ = may_store_secret(block) &&
+                       (sources.keeps_guesses || schemas == nullptr || !schemas->has_schema(block));
       add_block(block);
       // A declaration that has not loaded whole may have lost its flag.
       if (block.row() == grammar::variable_block && !source.has_errors)
         declared_.insert(block.address());
-      finish_block();
+      has_marks_ = has_marks_ || context_.has_marks;
     }
     start_block({}, nullptr);
-    for (const ArgumentView& value : DocumentAccess::header(document).arguments())
-      add_candidate(value.value.node(), add_input(value, /*is_declared_here=*/true));
-    for (const CommentRef comment : document.header().items().comments()) add_comment(comment);
+    SecretComments::Body file{.holds_values = holds_values(document.kind())};
+    for (const ArgumentView& value : DocumentAccess::header(document).arguments()) {
+      const Part part = add_input(value, /*is_declared_here=*/true);
+      add_candidate(value.value.node(), part);
+      file.arguments.emplace(value.name, SecretComments::Argument{value.value.node(), part});
+    }
+    has_marks_ = has_marks_ || context_.has_marks;
+    std::vector<NodeRef> run;
+    for (const CommentRef comment : document.header().items().comments()) run.push_back(comment);
+    add_comments(std::exchange(run, {}), file);
     document.tree().for_each(
-        [&](std::size_t at) { add_comment(document.tape().cursor<ItemRef>(at)); },
-        [](std::uint32_t /*entry*/) {});
-    if (holds_values(document.kind())) graph_.mark(comments_);
-    finish_block();
+        [&](std::size_t at) { run.push_back(document.tape().cursor<ItemRef>(at)); },
+        [&](std::uint32_t /*entry*/) { add_comments(std::exchange(run, {}), file); });
+    add_comments(run, file);
     return std::exchange(candidates_, {});
   }
 
-  /// Adds a value that a program gives to a variable.
   void add_given(const ArgumentView& value) {
     start_block({}, nullptr);
     add_input(value, /*is_declared_here=*/false);
@@ -117,45 +133,8 @@ class Secrets {
     inputs_.clear();
   }
 
-  /// Says that a report may print all of this block. If the block has no schema, and its type
-  /// suggests that it stores a secret, all its values are then guessed to be secret.
-  void expect_whole_block(const std::string& address) { graph_.guess(stored_in(address)); }
-
-  /// Adds the candidates that are secret to `found`.
-  [[nodiscard]] SecretNodes among(const Candidates& candidates, SecretNodes found = {},
-                                  SecretGraph::Marks marks = SecretGraph::Marks::certain) const {
-    for (const Candidate& one : candidates) {
-      // One secret member does not make the keys of its object secret, and neither does a guess.
-      const bool is_compound =
-          one.is_object_piece || (!one.is_comment && one.node.as_value().is_compound());
-      if (!(is_compound ? graph_.is_secret(one.part) : graph_.is_reached(one.part, marks)))
-        continue;
-      if (one.is_object_piece) {
-        found.pieces.emplace(one.node, one.piece);
-      } else if (!one.is_for_passwords) {
-        found.hide_wholly(one.node, one.piece);
-      } else if (found.nodes.insert(one.node).second) {
-        found.with_password.insert(one.node);
-      }
-    }
-    for (const Candidate& one : candidates) {
-      if (!one.is_comment || (!found.nodes.contains(one.node) && !found.are_in(one.body))) continue;
-      add_secret_comment(one.node, found);
-      found.commented.insert(one.block ? BlockView(one.block).address() : std::string());
-    }
-    return found;
-  }
-
-  /// Returns the strings that are secret as a whole. They are valid until the next `add`.
-  [[nodiscard]] std::vector<std::string_view> strings() const {
-    std::vector<std::string_view> out;
-    for (const auto& [part, text] : strings_)
-      if (graph_.is_reached(part)) out.emplace_back(text);
-    return out;
-  }
-
   /// Returns whether any block marks a value, even one that is not a literal.
-  [[nodiscard]] bool has_marks() const { return graph_.is_secret(quoting_comments_); }
+  [[nodiscard]] bool has_marks() const noexcept { return has_marks_; }
   /// Returns whether a data file flows into a secret, as in `token = file("token.txt")`.
   [[nodiscard]] bool has_secret_file() const { return graph_.is_reached(expressions_.files()); }
   [[nodiscard]] bool has_secret_variable(std::string_view name) const {
@@ -174,61 +153,33 @@ class Secrets {
   using Part = SecretGraph::Part;
   using Role = SecretGraph::Role;
 
-  static void add_secret_comment(NodeRef comment, SecretNodes& found) {
-    found.nodes.insert(comment);
-    CommentLines lines;
-    if (comment.as_comment()) {
-      lines.add_item(comment.as_comment());
-    } else {
-      lines.add_value(comment.as_value());
-    }
-    for (const CommentLines::Line& line : lines.lines()) {
-      if (line.value) found.nodes.insert(line.value);
-      if (!line.text.empty()) found.comment_lines.emplace(line.text);
-    }
-  }
-
   void start_block(BlockRef block, const SecretExpressions::TemplateTest* is_secret_template) {
-    block_ = body_ = block;
+    block_ = block;
     context_ = {.is_secret_template = is_secret_template,
-                .strings = keeps_strings_ ? &strings_ : nullptr,
                 .selectors = traces_ != nullptr ? &selectors_ : nullptr};
-    comments_ = graph_.add();
     sensitive_.clear();
-    stored_.reset();
+    stores_secret_ = is_in_stored_ = false;
   }
 
-  /// Returns the part that leads to what a block stores, if its type suggests a secret.
-  Part stored_in(const std::string& address) { return expressions_.named("stored in " + address); }
-
-  /// Notes that the block may store this argument or nested block, and so all that flows into it.
-  void link_stored(const BlockView& body, std::string_view name, Part value) {
-    if (stored_ && body.node() == block_ && !describes_secret(name))
-      graph_.link(*stored_, Role::operand, value);
+  /// Adds an argument or a nested block. In a block whose type suggests a secret, each one is
+  /// guessed to hold the secret, unless its name says that it only describes it.
+  Part add_item(const BlockView& body, std::string_view name, FunctionRef<Part()> add) {
+    const bool is_stored =
+        stores_secret_ && body.node() == block_ && !describes_secret(body.label(0), name);
+    if (!is_stored) return add();
+    is_in_stored_ = true;
+    const Part part = add();
+    is_in_stored_ = false;
+    graph_.guess(part);
+    return part;
   }
 
-  void finish_block() {
-    if (!context_.has_marks) return;
-    graph_.mark(comments_);
-    graph_.mark(quoting_comments_);
-  }
+  void add_candidate(NodeRef node, Part part) { candidates_.values.push_back({node, part}); }
 
-  void add_candidate(NodeRef node, Part part) {
-    candidates_.push_back({node, part, block_, false});
-  }
-
-  /// People comment out an old secret, or note it beside the new one.
-  void add_comment(NodeRef comment) {
-    const Part part = graph_.add();
-    candidates_.push_back({comment, part, block_, true, body_});
-    graph_.link(comments_, Role::operand, part);
-    const CommentRef own = comment.as_comment();
-    const ValueRef value = own ? own.value() : comment.as_value();
-    const std::string_view text = !value ? own.own_text() : value.is_text() ? value.text() : "";
-    const bool has_string = text.find('"', text.find_first_of("=[(")) != std::string_view::npos ||
-                            trimmed(text).starts_with('"');
-    if (has_string) graph_.link(quoting_comments_, Role::operand, part);
-    if (has_string ? mentions_secret(text) : has_password(text)) graph_.mark(part);
+  /// No error quotes a comment, so the graph for errors has none.
+  void add_comments(const std::vector<NodeRef>& comments, const SecretComments::Body& body) {
+    if (traces_ == nullptr && !comments.empty())
+      SecretComments(graph_, expressions_, context_).add(comments, body, candidates_.comments);
   }
 
   /// Says that `value` is one of the values that `address` may have.
@@ -277,7 +228,7 @@ class Secrets {
   /// Adds a variable or an output.
   void add_declaration(const BlockView& block) {
     const bool is_output = block.row() == grammar::output_block;
-    const Part body = add_body(block, {});
+    const Part body = add_body(block, {}, expressions_.named(block.address()));
     const Part name = define(
         block.address(), expressions_.wrap(Role::source, body, {is_output ? "value" : "default"}));
     if (is_output)
@@ -308,8 +259,15 @@ class Secrets {
     context_.names.emplace_back(iterator, pair);
   }
 
-  Part add_body(const BlockView& body, std::string_view iterator) {
+  /// @param declared The variable or the output that the body declares.
+  Part add_body(const BlockView& body, std::string_view iterator,
+                std::optional<Part> declared = std::nullopt) {
     const Part part = graph_.add();
+    SecretComments::Body around{.block = body.node(),
+                                .holds_values = body.row() == grammar::locals_block,
+                                .declared = declared,
+                                .stores_secret = stores_secret_};
+    std::vector<NodeRef> comments = std::exchange(comments_in_values_, {});
     const bool repeats =
         body.get("for_each") && grammar::find_argument(body.row(), "for_each") != nullptr;
     if (repeats) bind(iterator, body.get("for_each"));
@@ -321,45 +279,38 @@ class Secrets {
         body.type(), is_credential_pair([&](std::string_view label) { return body.get(label); })};
     for (const ArgumentView& argument : body.arguments()) {
       if (repeats && argument.name == "for_each") continue;
-      if (is_call ? grammar::find_argument(body.row(), argument.name) == nullptr
-                  : body.type() == "variables") {
-        add_input(argument, is_local_call);
-        continue;
-      }
-      const Part value = add_value(argument.name, argument.value);
+      const bool is_input = is_call ? grammar::find_argument(body.row(), argument.name) == nullptr
+                                    : body.type() == "variables";
+      const Part value = add_item(body, argument.name, [&] {
+        return is_input ? add_input(argument, is_local_call)
+                        : add_value(argument.name, argument.value);
+      });
+      around.arguments.emplace(argument.name,
+                               SecretComments::Argument{argument.value.node(), value});
+      if (is_input) continue;
       expressions_.add_member(part, argument.name, value, holder, context_);
-      link_stored(body, argument.name, value);
       if (body.row() == grammar::locals_block) define(joined({"local.", argument.name}), value);
     }
     for (const BlockView& nested : body.blocks()) {
       const bool is_dynamic = nested.row() == grammar::dynamic_block;
-      Part own = add_nested(nested, is_dynamic ? iterator_of(nested.node()) : "each");
+      const std::string type(is_dynamic ? nested.label(0) : nested.type());
+      Part own = add_item(body, type, [&] {
+        return add_body(nested, is_dynamic ? iterator_of(nested.node()) : "each");
+      });
       if (is_dynamic)
         own = expressions_.wrap(Role::source, own,
                                 {std::string(grammar::dynamic_content_block.name)});
-      const std::string type(is_dynamic ? nested.label(0) : nested.type());
       graph_.link(part, Role::member, expressions_.wrap(Role::element, own), {type});
       expressions_.mark_environment(type, own, context_);
-      link_stored(body, type, own);
       // As in `secret { name = "db"  value = "x" }`.
       if (names_credential(type)) graph_.guess(expressions_.wrap(Role::source, own, {"value"}));
       if (names_credential_block(type, context_.scope)) expressions_.mark(own, context_);
     }
-    for (const CommentRef comment : body.node().items().comments()) add_comment(comment);
+    // Those of the outer block are waiting in `comments`.
+    comments.swap(comments_in_values_);
+    for (const CommentRef comment : body.node().items().comments()) comments.push_back(comment);
+    add_comments(comments, around);
     if (repeats) context_.names.pop_back();
-    return part;
-  }
-
-  /// Adds a nested block. A secret outside it does not hide its comments.
-  Part add_nested(const BlockView& nested, std::string_view iterator) {
-    const BlockRef outer = std::exchange(body_, nested.node());
-    const Part outer_comments = std::exchange(comments_, graph_.add());
-    const bool had_marks = std::exchange(context_.has_marks, false);
-    const Part part = add_body(nested, iterator);
-    finish_block();
-    body_ = outer;
-    comments_ = outer_comments;
-    context_.has_marks |= had_marks;
     return part;
   }
 
@@ -406,7 +357,7 @@ class Secrets {
     const SecretExpressions::Holder holder{
         name, is_credential_pair([&](std::string_view label) { return value[label]; })};
     for (const ObjectMember& member : value.members()) {
-      if (member.name == comment_property) add_comment(member.value.node());
+      if (member.name == comment_property) comments_in_values_.push_back(member.value.node());
       if (repeats && member.name == "for_each") continue;
       expressions_.add_member(part, member.key.is_expr() ? SecretGraph::any_key : member.name,
                               add_value(member.name, member.value), holder, context_);
@@ -420,12 +371,11 @@ class Secrets {
 
   Part add_scalar(const ValueReader& value) {
     const ValueRef node = value.node();
-    if (value.is_expr())
-      return add_parsed(node, node.is_text() || node.is_template() ? parse_template(node.text())
-                                                                   : parse_expression(node.text()));
+    if (value.is_expr()) return add_parsed(node, parse_for_secrets(node));
+    const bool is_number = value.kind() == ValueKind::number;
     return with_literals(node, /*is_text=*/true,
-                         expressions_.add_literal(
-                             value.kind() == ValueKind::number ? "0" : text_of(value), context_));
+                         is_number ? expressions_.add_piece(node.text(), no_node, context_)
+                                   : expressions_.add_literal(text_of(value), context_));
   }
 
   Part add_parsed(ValueRef node, const ParsedSyntax& parsed) {
@@ -440,32 +390,30 @@ class Secrets {
   }
 
   /// Notes that the literals since the last call are written in `node`, and returns `part`.
-  /// `JsonSecrets` relies on the order of the candidates: passwords first, then literals as
-  /// written.
   /// @param is_text Whether its lines are those of its value, so that they can be hidden singly.
   Part with_literals(ValueRef node, bool is_text, Part part) {
-    for (const SyntaxIndex index : context_.passwords)
-      candidates_.push_back({node, always_, block_, false, {}, is_text, index});
-    for (const SecretExpressions::Piece& literal : context_.literals) {
-      candidates_.push_back({node, literal.part, block_, false, {}, false, literal.index});
-      if (stored_) graph_.link(*stored_, Role::operand, literal.part);
+    using Kind = Candidate::Kind;
+    for (const auto& [password, index] : context_.passwords)
+      candidates_.values.push_back(
+          {node, password, is_text ? Kind::password : Kind::literal, index});
+    for (const auto& [literal, index] : context_.literals) {
+      candidates_.values.push_back({node, literal, Kind::literal, index});
+      // A condition does not flow into its result, but may compare with the secret.
+      if (is_in_stored_) graph_.guess(literal);
     }
-    for (const SecretExpressions::Piece& object : context_.objects)
-      candidates_.push_back({node, object.part, block_, false, {}, false, object.index, true});
+    for (const auto& [object, index] : context_.objects)
+      candidates_.values.push_back({node, object, Kind::object, index});
     context_.passwords.clear();
     context_.literals.clear();
     context_.objects.clear();
     return part;
   }
 
-  bool keeps_strings_;
-  std::vector<std::pair<Part, std::string>> strings_{};
   SecretGraph graph_{};
   SecretExpressions expressions_{graph_};
   /// A part that is secret from the start.
   Part always_ = graph_.add();
-  /// Leads to the comments that look like code with a string, such as `# pin = "1234"`.
-  Part quoting_comments_ = graph_.add();
+  bool has_marks_ = false;
   /// The addresses of the declared variables, and of those that get a value and should be declared.
   std::set<std::string> declared_{};
   std::set<std::string> inputs_{};
@@ -473,15 +421,14 @@ class Secrets {
   // The document and the top-level block that `add` is reading.
   Candidates candidates_{};
   BlockRef block_{};
-  /// That block, or the nested one that is being read.
-  BlockRef body_{};
   SecretExpressions::Context context_{};
-  /// Leads to the comments of `body_`.
-  Part comments_ = 0;
+  /// The `"//"` members in the values of the innermost block.
+  std::vector<NodeRef> comments_in_values_{};
   /// The values of the block that its schema calls sensitive.
   std::set<NodeRef> sensitive_{};
-  /// See `stored_in`. It is empty for other blocks.
-  std::optional<Part> stored_{};
+  /// Whether the block's type suggests a secret, and whether the current item may hold that.
+  bool stores_secret_ = false;
+  bool is_in_stored_ = false;
   /// May be null.
   const TraceSink* traces_ = nullptr;
   /// Those of the value that is being read.

@@ -28,30 +28,17 @@ class PlanSecrets {
     search.hide(
         [this]() -> const TestedSecrets& {
           for (const auto& [root, plan] : plans_.all()) add(*plan);
-          no_nodes_.is_copy = [this](std::string_view text) { return has(text); };
           return no_nodes_;
         },
         [this](std::string_view text) {
-          return appear_in(text) || is_encoded_secret(text, [this](std::string_view decoded) {
-                   std::string shown;
-                   text::append_quoted(shown, decoded);
-                   return appear_in(shown);
+          return no_nodes_.any(&SecretFilter::has_quoted_copy, text) ||
+                 is_encoded_secret(text, [this](std::string_view decoded) {
+                   return no_nodes_.any(&SecretFilter::has_copy, decoded);
                  });
         });
   }
 
  private:
-  [[nodiscard]] bool has(std::string_view text) const {
-    return marked_.has(text) ||
-           std::ranges::any_of(written_, [&](const auto& one) { return one->strings.has(text); });
-  }
-
-  [[nodiscard]] bool appear_in(std::string_view text) const {
-    return marked_.appear_in(text) || std::ranges::any_of(written_, [&](const auto& one) {
-             return one->strings.appear_in(text);
-           });
-  }
-
   /// The secrets in what one root was planned from.
   struct Written {
     explicit Written(const PlanOrigin& origin) {
@@ -61,33 +48,37 @@ class PlanSecrets {
       SubjectSecrets::Files files{{&static_cast<const Document&>(values), ""}};
       for (const Document& file : origin.files)
         files.emplace_back(&file, DocumentAccess::source(file).name);
-      strings = SubjectSecrets(files).strings;
+      texts = SubjectSecrets(files).texts;
     }
 
-    SecretStrings strings{};
+    SecretFilter texts{};
   };
 
   void add(const Plan& plan) {
-    const auto keep = [&](const ValueReader& part) { marked_.add(part); };
+    const auto keep = [&](const ValueReader& part) {
+      if (part) add_strings(part.node(), marked_);
+    };
     for (const auto* changes : {&plan.changes, &plan.reads, &plan.providers}) {
       for (const ResourceChange& change : *changes) {
         for_each_marked(change.before, change.before_sensitive, keep);
         for_each_marked(change.after, change.after_sensitive, keep);
       }
     }
-    for (const auto& [name, value] : plan.read_secrets) marked_.add(value);
+    for (const auto& [name, value] : plan.read_secrets) keep(value);
     for (const OutputChange& output : plan.outputs) {
       if (!output.sensitive) continue;
-      marked_.add(output.before);
-      marked_.add(output.after);
+      keep(output.before);
+      keep(output.after);
     }
-    for (const Shared<PlanOrigin>& origin : plan.origins)
+    for (const Shared<PlanOrigin>& origin : plan.origins) {
       written_.push_back(recall<Written>(origin->memo, Stamp(), *origin));
+      no_nodes_.filters.push_back(&written_.back()->texts);
+    }
   }
 
   const TestedPlans& plans_;
-  TestedSecrets no_nodes_{};
-  SecretStrings marked_{};
+  SecretFilter marked_{};
+  TestedSecrets no_nodes_{{}, {}, {&marked_}};
   std::vector<std::shared_ptr<const Written>> written_{};
 };
 

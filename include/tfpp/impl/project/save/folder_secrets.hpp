@@ -6,7 +6,7 @@
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/meaning/compare/secret_changes.hpp>
-#include <tfpp/impl/meaning/secrets/secret_templates.hpp>
+#include <tfpp/impl/meaning/secrets/secret_index.hpp>
 #include <tfpp/impl/project/real_path.hpp>
 #include <tfpp/load.hpp>
 
@@ -39,20 +39,11 @@ class FolderSecrets {
       : schemas_(schemas), undeclared_(undeclared) {}
 
   /// Adds a file that is about to be written, which may be a template.
-  void add_data(const std::string& path, std::string_view text) { templates_.add_file(path, text); }
+  void add_data(const std::string& path, std::string_view text) { index_.add_template(path, text); }
 
-  /// Adds a file, and the modules that it calls from `path`.
-  Secrets::Candidates add_file(const std::string& path, const Document& file) {
-    std::vector<BlockView> calls = file.blocks(grammar::module_block.name);
-    for (const BlockView& run : file.blocks(grammar::run_block.name))
-      calls.push_back(run.block(grammar::module_block.name));
-    for (const BlockView& call : calls) {
-      if (const std::string_view source = text_in(call.get("source")); is_local_source(source))
-        add_folder(filesystem_path(path).parent_path() /
-                   filesystem_path(local_source_path(source)));
-    }
-    const ModuleSchemas described(file, schemas_, {});
-    return templates_.add_to(secrets_, path, file, schemas_ == nullptr ? nullptr : &described);
+  /// Adds a file that no message shows.
+  void add_file(const std::string& path, const Document& file) {
+    add(path, file, /*is_shown=*/false);
   }
 
   /// Adds the module that a file belongs to. Values and tests may be in a folder below it.
@@ -78,36 +69,52 @@ class FolderSecrets {
   /// Likewise for several files of one folder.
   /// @param path That of any file in the folder.
   Report report(const std::string& path, const ComparedFiles& compared, bool with_comments) {
-    std::pair<Secrets::Candidates, Secrets::Candidates> own;
-    const auto add = [&](const Document& version, Secrets::Candidates& all) {
-      const Secrets::Candidates found = add_file(path, version);
-      all.append(found.data(), found.size());
-    };
+    index_.forget_shown();
     for (const ComparedFile& file : compared.files) {
-      add(*file.before, own.first);
-      add(*file.after, own.second);
+      add(path, *file.before, /*is_shown=*/true);
+      add(path, *file.after, /*is_shown=*/true);
     }
-    return screened_changes(compared, {.with_comments = with_comments}, secrets(), own).report;
+    return screened_changes(compared, {.with_comments = with_comments}, index()).report;
   }
 
   /// Returns whether a message may show the lines of a Terraform file as they are written.
   bool may_show(const std::string& path, const Loaded& file) {
-    const Secrets::Candidates own = add_file(path, *file);
-    return file && secrets().among(own).nodes.empty() &&
-           (file->locals().empty() || !secrets().lacks_local());
+    index_.forget_shown();
+    add(path, *file, /*is_shown=*/true);
+    return file && index().nodes().nodes.empty() &&
+           (file->locals().empty() || !index().all().lacks_local());
   }
 
   /// Returns whether a message may show a line of any other file, such as a script.
   bool may_show(std::string_view line) {
     const auto is_secret = [&](std::string_view name) {
-      return names_secret_in_script(name) || secrets_.has_secret_variable(name);
+      return names_secret_in_script(name) || index_.all().has_secret_variable(name);
     };
-    return !secrets().has_secret_file() && !mentions_secret(line) && !has_name(line, is_secret);
+    return !index().all().has_secret_file() && !mentions_secret(line) && !has_name(line, is_secret);
   }
 
  private:
+  /// Adds a file, and the modules that it calls from `path`.
+  void add(const std::string& path, const Document& file, bool is_shown) {
+    std::vector<BlockView> calls = file.blocks(grammar::module_block.name);
+    for (const BlockView& run : file.blocks(grammar::run_block.name))
+      calls.push_back(run.block(grammar::module_block.name));
+    for (const BlockView& call : calls) {
+      if (const std::string_view source = text_in(call.get("source")); is_local_source(source))
+        add_folder(filesystem_path(path).parent_path() /
+                   filesystem_path(local_source_path(source)));
+    }
+    const ModuleSchemas described(file, schemas_, {});
+    const SecretSources sources{path, schemas_ == nullptr ? nullptr : &described};
+    if (is_shown) {
+      index_.add(file, sources);
+    } else {
+      index_.add_unshown(file, sources);
+    }
+  }
+
   /// Reads the folders that have been added.
-  Secrets& secrets() {
+  const SecretIndex& index() {
     while (!pending_.empty()) {
       const std::string folder = std::move(pending_.back());
       pending_.pop_back();
@@ -116,14 +123,13 @@ class FolderSecrets {
         if (FileName(name).is_configuration()) add_file(path, *load_file(path));
       });
     }
-    if (undeclared_ == UndeclaredInputs::hidden) secrets_.hide_undeclared_inputs();
-    return secrets_;
+    if (undeclared_ == UndeclaredInputs::hidden) index_.hide_undeclared_inputs();
+    return index_;
   }
 
   const Schemas* schemas_;
   UndeclaredInputs undeclared_;
-  Secrets secrets_{};
-  SecretTemplates templates_{};
+  SecretIndex index_{};
   std::set<std::string> seen_{};
   std::vector<std::string> pending_{};
 };

@@ -75,7 +75,9 @@ class CommentChanges {
     std::string text{};
     /// What JSON has under `"//"` besides strings.
     ReportedValue values{.kind = ReportedValue::Kind::list};
-    bool is_secret = false;
+    /// `text` with `hidden_text` in place of each secret line, and those lines.
+    std::string shown{};
+    std::string secret_lines{};
   };
 
   struct Item {
@@ -115,8 +117,8 @@ class CommentChanges {
       const auto old = unpaired.lower_bound(key);
       if (item.after.text.empty() || old == unpaired.end() || old->first != key) continue;
       shifted.push_back({std::string(old->second->path), std::string(item.path)});
-      old->second->before.text.clear();
-      item.after.text.clear();
+      old->second->before = {.values = std::move(old->second->before.values)};
+      item.after = {.values = std::move(item.after.values)};
       unpaired.erase(old);
     }
     return shifted;
@@ -131,13 +133,18 @@ class CommentChanges {
   Comment take(const Lines& lines, std::size_t& at, std::string_view path) const {
     Comment comment;
     for (; at < lines.size() && lines[at].path == path; ++at) {
-      comment.is_secret = comment.is_secret || nodes_.is_secret(lines[at]);
+      const bool is_secret = nodes_.is_secret(lines[at]);
+      std::string line = joined({lines[at].text, "\n"});
       if (lines[at].value) {
-        comment.values.parts.push_back(
-            nodes_.value(lines[at].value, grammar::Reading::literal_data));
+        ReportedValue value = nodes_.value(lines[at].value, grammar::Reading::literal_data);
+        line = std::to_string(value.hash) + '\n';
+        if (is_secret) value.hide();
+        comment.values.parts.push_back(std::move(value));
       } else {
-        (comment.text += lines[at].text) += '\n';
+        comment.text += line;
+        comment.shown += is_secret ? joined({hidden_text, "\n"}) : line;
       }
+      if (is_secret) comment.secret_lines += line;
     }
     hash_parts(comment.values);
     return comment;
@@ -148,15 +155,16 @@ class CommentChanges {
     out_.add({indentation_, joined({sign, subject, ":"})}, content);
   }
 
-  /// A secret in either version hides both, because the other may hold it too.
+  /// A changed secret hides both versions, because the other may hold it too.
   void print_item(std::string_view path, const Comment& before, const Comment& after) {
     if (before.text == after.text && before.values.hash == after.values.hash) return;
-    const bool is_secret = before.is_secret || after.is_secret;
+    const bool has_secret = !before.secret_lines.empty() || !after.secret_lines.empty();
     const std::string subject =
-        comment_subject(body_path_, is_secret ? commented_argument(path) : path);
-    if (is_secret) return print_line(sign_between(before.text, after.text), subject, hidden_text);
+        comment_subject(body_path_, has_secret ? commented_argument(path) : path);
+    if (before.secret_lines != after.secret_lines || (has_secret && before.shown == after.shown))
+      return print_line(sign_between(before.text, after.text), subject, hidden_text);
     if (before.text != after.text)
-      print_comment_change(out_, indentation_, subject, before.text, after.text);
+      print_comment_change(out_, indentation_, subject, before.shown, after.shown);
     print_values(subject, before.values, after.values);
   }
 

@@ -8,6 +8,7 @@
 #include <tfpp/impl/meaning/compare/report/reported_file.hpp>
 #include <tfpp/impl/meaning/compare/report/stated_moves.hpp>
 #include <tfpp/impl/meaning/compare/report/text_replacement.hpp>
+#include <tfpp/impl/meaning/secrets/filtered_values.hpp>
 
 #include <cstddef>
 #include <map>
@@ -26,7 +27,7 @@ namespace detail {
 class ModuleReport {
  public:
   /// Returns one entry for each of `compared.files`, with only its sections filled in.
-  static Report of(const ComparedFiles& compared, const SecretNodes& secret,
+  static Report of(const ComparedFiles& compared, SecretNodes secret,
                    const ReportOptions& options) {
     return ModuleReport(compared, secret, options).write();
   }
@@ -39,8 +40,7 @@ class ModuleReport {
 
   static constexpr std::size_t indentation = ReportSections::indentation;
 
-  ModuleReport(const ComparedFiles& compared, const SecretNodes& secret,
-               const ReportOptions& options)
+  ModuleReport(const ComparedFiles& compared, SecretNodes& secret, const ReportOptions& options)
       : compared_(compared),
         secret_(secret),
         options_(options),
@@ -90,20 +90,14 @@ class ModuleReport {
     }
   }
 
-  [[nodiscard]] ReportedValue local_value(const BlockRenames::Block& local) const {
-    ReportedValue value = nodes_.value(local.node.as_value(), grammar::Reading::expression);
-    ReportedValue nothing;
-    SecretCopies::hide(nothing, value);
-    return value;
-  }
-
   void print_lone(Draft& draft, const BlockRenames::Block& own) const {
     draft.section.type = own.type;
     const BlockRef block = own.node.as_block();
     if (!block) {
       draft.section.has_address_line = false;
       return ValueChanges(draft.text)
-          .print_whole(own.is_added ? "+" : "-", {0, own.address}, local_value(own));
+          .print_whole(own.is_added ? "+" : "-", {0, own.address},
+                       nodes_.value(own.node.as_value(), grammar::Reading::expression));
     }
     if (!own.is_added) return;
     print_contents(draft.text, block);
@@ -115,9 +109,7 @@ class ModuleReport {
   void print_contents(ReportText& out, BlockRef added) const {
     constexpr std::size_t most_lines_of_value = 60;
     constexpr std::size_t most_lines = 120;
-    ReportedValue body = nodes_.body(added);
-    ReportedValue nothing;
-    SecretCopies::hide(nothing, body);
+    const ReportedValue body = nodes_.body(added);
     std::map<std::string, std::size_t> counts;
     for (const ReportedValue& item : body.parts) counts[item.key] += 1;
     std::map<std::string, std::size_t> next_indexes;
@@ -142,6 +134,7 @@ class ModuleReport {
   /// Returns what differs between the two, apart from their references to renamed blocks.
   std::vector<ReportItem> differences(const BlockRenames::Block& before,
                                       const BlockRenames::Block& after) {
+    FilteredValues::hide_copies_within({before.node, after.node}, secret_);
     ReportWriter writer(secret_, options_.with_comments, renames_);
     DocumentComparison<ChangeListener> comparison(options_.with_comments, writer);
     if (after.node.as_block()) {
@@ -240,7 +233,7 @@ class ModuleReport {
   }
 
   const ComparedFiles& compared_;
-  const SecretNodes& secret_;
+  SecretNodes& secret_;
   const ReportOptions& options_;
   ReportedNodes nodes_;
   StatedMoves moves_{};

@@ -6,7 +6,6 @@
 #include <tfpp/impl/meaning/compare/report/comment_changes.hpp>
 #include <tfpp/impl/meaning/compare/report/report_sections.hpp>
 #include <tfpp/impl/meaning/compare/report/reported_nodes.hpp>
-#include <tfpp/impl/meaning/compare/report/secret_copies.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -112,7 +111,6 @@ class ReportWriter final : public ChangeListener {
     forget_shifted_comments(old_value, new_value);
     if (is_in_rename() && change.kind == ChangeKind::changed && old_value.hash == new_value.hash)
       return;
-    SecretCopies::hide(old_value, new_value);
     const std::size_t from = sibling() ? sections_.below(change.address).size() : 0;
     sections_.add_value(change, old_value, new_value, reads_sets(any.reading));
     name_sibling(change, from);

@@ -40,10 +40,13 @@ class ReportedExpression {
       : tree_(tree), secret_(secret), node_(node) {}
 
   /// @param has_password Whether the expression is a text with a password.
-  [[nodiscard]] ReportedValue root(bool has_password = false) const {
+  /// @param copies If not null, the secrets of which that text has a copy.
+  [[nodiscard]] ReportedValue root(bool has_password = false,
+                                   const SecretFilter* copies = nullptr) const {
     const SyntaxNode node = tree_.root();
     if (!has_password) return of(node);
     ReportedValue value = as_a_whole(node);
+    value.copies = copies;
     if (!is_text(node) || has_secret(node)) {
       value.hide();
     } else if (!read_json_text(node, value, /*has_password=*/true)) {
@@ -154,7 +157,7 @@ class ReportedExpression {
   }
 
   static void hide_secret_lines(ReportedValue& value) {
-    auto lines = without_secret_lines({}, value.text, {false, true});
+    auto lines = without_secret_lines({}, value.text, {false, true}, value.copies);
     if (!lines || !value.is_script()) return value.hide();
     value.unscreened_text = std::exchange(value.text, std::move(lines->second));
     value.hcl = hidden_text;
@@ -173,7 +176,9 @@ class ReportedExpression {
 class ReportedExpression::JsonReader {
  public:
   /// @param has_password Whether to search the text for secrets.
-  JsonReader(JsonSource& source, bool has_password) : source_(source) {
+  /// @param copies If not null, the strings that have a copy of these secrets are hidden too.
+  JsonReader(JsonSource& source, bool has_password, const SecretFilter* copies = nullptr)
+      : source_(source), copies_(copies) {
     if (!has_password) return;
     is_secret_.resize(source.source().size());
     SecretLines lines(source.source());
@@ -194,7 +199,11 @@ class ReportedExpression::JsonReader {
     if (is_secret_.empty()) return false;
     for (std::size_t at = token.begin; at < token.end; ++at)
       if (is_secret_[at]) return true;
-    return has_password(token.hcl);
+    if (has_password(token.hcl)) return true;
+    if (copies_ == nullptr) return false;
+    const std::string source = source_.source().substr(token.begin, token.end - token.begin);
+    return copies_->has_copy(source) ||
+           (token.kind == '"' && copies_->has_copy(decode_json_string(source)));
   }
 
   bool read(const Token& token, ReportedValue& value, std::size_t depth) {
@@ -264,6 +273,7 @@ class ReportedExpression::JsonReader {
   static bool is_literal(const ReportedValue& value) { return value.kind == Kind::text; }
 
   JsonSource& source_;
+  const SecretFilter* copies_;
   /// For each byte of the source. It is empty if the text has no password.
   std::vector<bool> is_secret_{};
 };
@@ -275,7 +285,7 @@ inline bool ReportedExpression::read_json_text(const SyntaxNode& node, ReportedV
     return false;
   JsonSource source(tree_, node);
   ReportedValue decoded;
-  if (!JsonReader(source, has_password).read_all(decoded)) return false;
+  if (!JsonReader(source, has_password, value.copies).read_all(decoded)) return false;
   // A short array such as "[1]" may not be meant as JSON, and is clear as it is.
   if (!has_password && value.text.find_first_of("\"\n") == std::string::npos) return false;
   if (has_password && !decoded.has_secret()) return false;

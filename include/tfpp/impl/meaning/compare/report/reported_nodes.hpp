@@ -16,12 +16,6 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns the argument with which the path of a comment starts. A report shows no more of the path
-/// of a secret comment, because the keys inside a secret value are secret too.
-constexpr std::string_view commented_argument(std::string_view path) noexcept {
-  return path.substr(0, path.find_first_of(".[", 1));
-}
-
 /// Converts the values and blocks of a document to `ReportedValue`s, without their secrets.
 class ReportedNodes {
  public:
@@ -59,10 +53,7 @@ class ReportedNodes {
   }
 
   /// Returns whether a line belongs to a secret comment.
-  [[nodiscard]] bool is_secret(const CommentLines::Line& line) const {
-    if (line.value) return secret_.are_in(line.value);
-    return secret_.comment_lines.contains(std::string(line.text));
-  }
+  [[nodiscard]] bool is_secret(const CommentLines::Line& line) const { return secret_.hides(line); }
 
  private:
   using Kind = ReportedValue::Kind;
@@ -82,6 +73,7 @@ class ReportedNodes {
       std::string text(is_hidden ? hidden_text : line.text);
       if (line.value && !is_hidden)
         text = value(line.value, grammar::Reading::literal_data).one_line();
+      // The keys inside a secret value are secret too.
       const std::string_view path = is_hidden ? commented_argument(line.path) : line.path;
       object.parts.push_back(
           {.kind = Kind::comment, .step = std::string(path), .hcl = std::move(text)});
@@ -133,13 +125,13 @@ class ReportedNodes {
       const bool is_template =
           node.is_text() ? role == TextRole::template_text : node.is_template();
       const ParsedSyntax parsed = parse_node(node, is_template);
-      // `Secrets` reads any other string as a literal, so its pieces are not those of this tree.
+      // `SecretWalk` reads any other string as a literal, so its pieces are not those of this tree.
       const bool has_same_tree = is_template || node.is_expression();
       if (parsed.ok()) {
         const SecretNodes* pieces =
             has_same_tree && secret_.has_pieces_in(node) ? &secret_ : nullptr;
         return ReportedExpression(parsed.tree(), pieces, node)
-            .root(secret_.with_password.contains(node));
+            .root(secret_.with_password.contains(node), secret_.copies_in(node));
       }
       if (node.is_expression()) return reported_word(node.text());
     }
@@ -151,8 +143,8 @@ class ReportedNodes {
   [[nodiscard]] ReportedValue parsed_source(std::string_view source, ValueRef node) const {
     const ParsedSyntax parsed = parse_expression(source);
     if (!parsed.ok()) return reported_word(source);
-    ReportedValue out =
-        ReportedExpression(parsed.tree()).root(secret_.with_password.contains(node));
+    ReportedValue out = ReportedExpression(parsed.tree())
+                            .root(secret_.with_password.contains(node), secret_.copies_in(node));
     if (secret_.has_pieces_in(node)) out.hide();
     return out;
   }

@@ -16,8 +16,8 @@ inline namespace v1 {
 namespace detail {
 
 /// A value as a report sees it, whether the document has it as data, as an expression or as JSON
-/// inside a string. It holds no secret, except in `unscreened_text` and `hidden_strings`, which
-/// are never printed.
+/// inside a string. It holds no secret, except in `unscreened_text` and `copies`, which are never
+/// printed.
 struct ReportedValue {
   enum class Kind : std::uint8_t {
     hidden,
@@ -48,8 +48,8 @@ struct ReportedValue {
   std::string text{};
   /// For a text that has a password, all its lines. `text` lacks the secret ones.
   std::string unscreened_text{};
-  /// For a hidden value, the strings that it held, each with a newline after it.
-  std::string hidden_strings{};
+  /// For such a text, the secrets of its block. It may be null.
+  const SecretFilter* copies = nullptr;
   std::vector<ReportedValue> parts{};
   /// Whether this is a call whose last argument is followed by `...`.
   bool expands = false;
@@ -89,7 +89,6 @@ struct ReportedValue {
   }
 
   void hide() {
-    if (kind != Kind::hidden) append_strings(hidden_strings);
     kind = Kind::hidden;
     hcl = hidden_text;
     text.clear();
@@ -106,12 +105,6 @@ struct ReportedValue {
   }
 
  private:
-  void append_strings(std::string& out) const {
-    if (kind == Kind::hidden) out += hidden_strings;
-    if (kind == Kind::text && !is_script()) (out += text::without_newline(text)) += '\n';
-    for (const ReportedValue& part : parts) part.append_strings(out);
-  }
-
   void append_to(std::string& out) const {
     if (kind == Kind::list) {
       append_parts(out, "[", "]");

@@ -180,7 +180,8 @@ class ValueChanges {
         return one.has_secret() ? one.unscreened_text : one.text;
       };
       auto screened = without_secret_lines(all_of(before), all_of(after),
-                                           {before.has_secret(), after.has_secret()});
+                                           {before.has_secret(), after.has_secret()},
+                                           before.copies != nullptr ? before.copies : after.copies);
       if (!screened) return print_both(place, before, after);
       texts = std::move(*screened);
     }

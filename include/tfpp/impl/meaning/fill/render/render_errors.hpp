@@ -6,6 +6,7 @@
 #include <tfpp/impl/meaning/fill/filled_variables.hpp>
 #include <tfpp/impl/meaning/fill/render/term.hpp>
 
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -28,10 +29,11 @@ class RenderErrors {
   void reject_failure(const Term& term) {
     if (!term.failure) return;
     visit(term.failure->at);
-    TemplateSecrets secrets = variables_.secrets();
+    const std::unique_ptr<SecretIndex> index = variables_.secrets();
+    MessageSecrets& secrets = index->messages();
     // The blocks that JSON writes as a value are rendered from a copy.
     NodeRef value = term.failure->at;
-    if (!secrets.found().knows(value)) value = current_;
+    if (!secrets.knows(value)) value = current_;
     fail({term.failure->problem.summary, ": ", secrets.detail_of(term.failure->problem, value)});
   }
 

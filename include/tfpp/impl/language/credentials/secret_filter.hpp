@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <functional>
+#include <set>
+#include <string>
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Knows the texts of some secrets, and recognizes their copies where nothing marks them.
+///
+/// A secret of fewer than six characters counts only as a whole string, because it could be a part
+/// of any word. Of a long secret, the start is enough, which keeps a search near linear.
+class SecretFilter {
+ public:
+  /// The filter ignores what a secret has beyond this size.
+  static constexpr std::size_t longest = 64;
+  static constexpr std::size_t shortest_part = 6;
+
+  void add(std::string_view secret) {
+    if (secret.ends_with('\n')) secret.remove_suffix(1);
+    if (secret.empty()) return;
+    wholes_.emplace(secret.substr(0, longest));
+    const std::string_view start = secret.substr(0, longest_start);
+    if (secret.size() < shortest_part || starts_with_secret(start)) return;
+    // No start begins with another one, so a single lookup decides each position.
+    auto next = starts_.lower_bound(start);
+    while (next != starts_.end() && next->starts_with(start)) next = starts_.erase(next);
+    starts_.emplace(start);
+    is_first_byte_[static_cast<unsigned char>(start[0])] = true;
+  }
+
+  [[nodiscard]] bool empty() const noexcept { return wholes_.empty(); }
+
+  /// Returns whether all of `text` is one of the secrets.
+  [[nodiscard]] bool is_copy(std::string_view text) const {
+    if (text.ends_with('\n')) text.remove_suffix(1);
+    return wholes_.contains(text.substr(0, longest));
+  }
+
+  /// Returns whether `text` is or contains one of the secrets. Call it with a whole value, before
+  /// that is escaped or cut.
+  [[nodiscard]] bool has_copy(std::string_view text) const {
+    for (std::size_t at = 0; !starts_.empty() && at < text.size(); ++at) {
+      if (is_first_byte_[static_cast<unsigned char>(text[at])] &&
+          starts_with_secret(text.substr(at, longest_start)))
+        return true;
+    }
+    return is_copy(text);
+  }
+
+  /// Like `has_copy`, for words that describe what a test expects. Their strings are quoted as in
+  /// JSON, and a final `...` may have cut off the last.
+  [[nodiscard]] bool has_quoted_copy(std::string_view words) const {
+    std::string plain;
+    std::size_t after_quote = 0;
+    for (std::size_t at = 0; at < words.size(); ++at) {
+      const std::string_view rest = words.substr(at);
+      if (rest[0] == '"' && after_quote != 0 &&
+          is_copy(std::string_view(plain).substr(after_quote)))
+        return true;
+      if (rest[0] == '"') after_quote = plain.size() + 1;
+      if (rest.starts_with("$${") || rest.starts_with("%%{")) continue;
+      plain += rest[0] == '\\' && rest.size() > 1 ? unescaped(words[++at]) : rest[0];
+    }
+    return has_copy(plain) || has_copy(words) || ends_with_cut_copy(plain);
+  }
+
+ private:
+  static constexpr std::size_t longest_start = 32;
+
+  static char unescaped(char letter) noexcept {
+    const std::size_t at = std::string_view("nrt").find(letter);
+    return at == std::string_view::npos ? letter : "\n\r\t"[at];
+  }
+
+  [[nodiscard]] bool starts_with_secret(std::string_view text) const {
+    auto next = starts_.upper_bound(text);
+    return next != starts_.begin() && text.starts_with(*--next);
+  }
+
+  [[nodiscard]] bool ends_with_cut_copy(std::string_view text) const {
+    constexpr std::string_view cut = "...";
+    constexpr std::size_t shortest_rest = 3;
+    if (!text.ends_with(cut)) return false;
+    text.remove_suffix(cut.size());
+    for (std::size_t size = shortest_rest; size < longest && size <= text.size(); ++size) {
+      const std::string_view rest = text.substr(text.size() - size);
+      const auto next = wholes_.lower_bound(rest);
+      if (next != wholes_.end() && next->starts_with(rest)) return true;
+    }
+    return false;
+  }
+
+  std::set<std::string, std::less<>> wholes_{};
+  std::set<std::string, std::less<>> starts_{};
+  std::array<bool, 256> is_first_byte_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/document.hpp>
+#include <tfpp/impl/document/view/block_address.hpp>
+#include <tfpp/impl/meaning/secrets/filtered_values.hpp>
+#include <tfpp/impl/meaning/secrets/secret_index.hpp>
+
+#include <map>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Adds what the comparison of two versions must hide, although neither version marks it.
+class ComparedSecrets {
+ public:
+  /// Adds both versions of a file. They must outlive this object.
+  void add(const Document& before, const Document& after) {
+    add_items(before, before_);
+    add_items(after, after_);
+  }
+
+  /// Returns what `Change` objects hide, or with guesses, what a report hides.
+  /// @pre `index` shows all the added files.
+  [[nodiscard]] SecretNodes nodes(const SecretIndex& index, SecretIndex::Marks marks) const {
+    SecretNodes secret = index.nodes(marks);
+    if (secret.nodes.empty()) return secret;
+    for (const auto& [from, to] : {std::pair(&before_, &after_), std::pair(&after_, &before_)}) {
+      hide_former_secrets(*from, *to, secret);
+      hide_renamed_locals(*from, *to, secret);
+    }
+    if (marks == SecretIndex::Marks::certain) return secret;
+    std::map<std::string, std::vector<NodeRef>> by_address;
+    for (const Items* const version : {&before_, &after_})
+      for (const auto& [address, item] : *version) by_address[address].push_back(item);
+    for (const auto& [address, items] : by_address)
+      FilteredValues::hide_copies_within(items, secret);
+    return secret;
+  }
+
+ private:
+  /// The blocks, the local values and the values of variables, by their addresses.
+  using Items = std::multimap<std::string, NodeRef>;
+
+  static void add_items(const Document& file, Items& items) {
+    for (const BlockView& block : file.blocks())
+      if (block.row() != grammar::locals_block) items.emplace(block.address(), block.node());
+    for (const ArgumentView& local : file.locals())
+      items.emplace(BlockAddress::of_local(local.name).text(), local.value.node());
+    for (const ArgumentView& value : DocumentAccess::header(file).arguments())
+      items.emplace(joined({"var.", value.name}), value.value.node());
+  }
+
+  static void for_each_string(const Items& items, FunctionRef<void(ValueRef)> found) {
+    for (const auto& [address, item] : items) {
+      FilteredValues::for_each_value(item, [&](ValueRef value) {
+        if (value.is_text()) found(value);
+      });
+    }
+  }
+
+  /// Hides the strings of `to` that equal a secret which only `from` has. A password may have moved
+  /// out of a sensitive variable and into a plain local value, for example.
+  static void hide_former_secrets(const Items& from, const Items& to, SecretNodes& secret) {
+    SecretFilter kept;
+    for_each_string(to, [&](ValueRef string) {
+      if (secret.is_wholly_secret(string)) kept.add(string.text());
+    });
+    SecretFilter former;
+    for_each_string(from, [&](ValueRef string) {
+      if (secret.is_wholly_secret(string) && !kept.is_copy(string.text()))
+        former.add(string.text());
+    });
+    for_each_string(to, [&](ValueRef string) {
+      if (former.is_copy(string.text())) secret.hide_wholly(string);
+    });
+  }
+
+  /// If a secret local value of `from` is missing in `to`, hides those that are new there. One of
+  /// them may be the secret under a new name that nothing reads yet.
+  static void hide_renamed_locals(const Items& from, const Items& to, SecretNodes& secret) {
+    const auto is_lone_local = [](const std::string& address, const Items& other) {
+      return (address.starts_with("local.") || address.starts_with("local[")) &&
+             !other.contains(address);
+    };
+    bool is_missing = false;
+    for (const auto& [address, value] : from)
+      is_missing = is_missing || (is_lone_local(address, to) && secret.nodes.contains(value));
+    for (const auto& [address, value] : to)
+      if (is_missing && is_lone_local(address, from)) secret.hide_wholly(value);
+  }
+
+  Items before_{};
+  Items after_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

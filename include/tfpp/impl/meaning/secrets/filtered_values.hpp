@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/expr/visit.hpp>
+#include <tfpp/impl/language/credentials/secret_filter.hpp>
+#include <tfpp/impl/meaning/secrets/secret_nodes.hpp>
+#include <tfpp/impl/meaning/secrets/secret_walk.hpp>
+
+#include <memory>
+#include <utility>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// Shows each whole value of some blocks to a `SecretFilter`, and adds those that have a copy to
+/// the secret nodes.
+class FilteredValues {
+ public:
+  /// Hides what repeats a secret of these blocks or values in any of them. A password may have
+  /// moved to a member with a harmless name, or be a part of a command next to it.
+  static void hide_copies_within(const std::vector<NodeRef>& items, SecretNodes& secret) {
+    const auto filter = std::make_shared<SecretFilter>();
+    for (const NodeRef item : items) {
+      for (auto at = secret.texts.lower_bound(item);
+           at != secret.texts.end() && item.contains(at->first); ++at)
+        filter->add(at->second);
+    }
+    if (filter->empty()) return;
+    for (const NodeRef item : items) FilteredValues(filter, secret).add(item);
+  }
+
+  /// Calls `found` with each value in a block or a value, the outer ones first.
+  static void for_each_value(NodeRef node, FunctionRef<void(ValueRef)> found) {
+    if (const BlockRef block = node.as_block()) {
+      for (const ArgumentRef argument : block.items().arguments())
+        for_each_value(argument.value(), found);
+      for (const BlockRef nested : block.items().blocks()) for_each_value(nested, found);
+      return;
+    }
+    found(node.as_value());
+    for (const ValueRef element : node.as_value().elements()) for_each_value(element, found);
+    for (const auto [key, member] : node.as_value().members()) for_each_value(member, found);
+  }
+
+ private:
+  FilteredValues(std::shared_ptr<const SecretFilter> filter, SecretNodes& secret) noexcept
+      : filter_(std::move(filter)), secret_(secret) {}
+
+  void add(NodeRef item) {
+    for_each_value(item, [&](ValueRef value) {
+      for (const auto [key, member] : value.members())
+        if (filter_->has_copy(key.text())) secret_.hide_wholly(value);
+      if (value.tag() == Tag::number && filter_->has_copy(value.text())) secret_.hide_wholly(value);
+      if (value.is_text() || value.is_expression()) add_source(value);
+    });
+  }
+
+  void add_source(ValueRef value) {
+    const ParsedSyntax parsed = parse_for_secrets(value);
+    if (value.is_text() && filter_->has_copy(value.text())) hide_lines(value);
+    if (!parsed.ok()) {
+      if (filter_->has_copy(value.text())) secret_.hide_wholly(value);
+      return;
+    }
+    const SyntaxNode root = parsed.tree().root();
+    if (root.kind() == SyntaxKind::text && filter_->has_copy(root.text())) hide_lines(value);
+    if (root.kind() == SyntaxKind::text) return;
+    if (root.kind() != SyntaxKind::template_text) return add_pieces(value, root);
+    for (const SyntaxNode piece : root) {
+      if (piece.kind() != SyntaxKind::text) {
+        add_pieces(value, piece);
+      } else if (filter_->has_copy(piece.text())) {
+        hide_lines(value);
+      }
+    }
+  }
+
+  void add_pieces(ValueRef value, const SyntaxNode& expression) {
+    const auto is_copy = [&](const SyntaxNode& node) {
+      return (node.kind() == SyntaxKind::text || node.kind() == SyntaxKind::number) &&
+             filter_->has_copy(node.text());
+    };
+    visit(expression, [&](const SyntaxNode& node) {
+      if (is_copy(node)) secret_.hide_wholly(value, node.index());
+      if (node.kind() != SyntaxKind::object) return;
+      // A report prints a key as a step of a path, so only hiding the object hides it.
+      for (SyntaxNode::Iterator key = node.begin(); key != node.end(); ++ ++key) {
+        visit(*key, [&](const SyntaxNode& part) {
+          if (is_copy(part)) secret_.hide_wholly(value, node.index());
+        });
+      }
+    });
+  }
+
+  void hide_lines(ValueRef text) {
+    if (secret_.nodes.insert(text).second) secret_.with_password.insert(text);
+    secret_.copies[text] = filter_;
+  }
+
+  std::shared_ptr<const SecretFilter> filter_;
+  SecretNodes& secret_;
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/document.hpp>
+#include <tfpp/impl/meaning/secrets/message_secrets.hpp>
+#include <tfpp/impl/meaning/secrets/secret_nodes.hpp>
+#include <tfpp/impl/meaning/secrets/secret_templates.hpp>
+#include <tfpp/impl/meaning/secrets/secret_walk.hpp>
+
+#include <optional>
+#include <string_view>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+namespace detail {
+
+/// The secrets of a set of files. Reports, verdicts and errors all ask it what to hide.
+///
+///     SecretIndex index;
+///     index.add(main_file);
+///     index.add_unshown(other_file);
+///     index.nodes().are_in(block.node())
+class SecretIndex {
+ public:
+  using Marks = SecretGraph::Marks;
+
+  /// Adds a file that a message may show. Takes linear time.
+  /// @param document Must outlive this object, or the next call of `forget_shown`.
+  void add(const Document& document, const SecretSources& sources = {}) {
+    shown_.push_back({&document, sources, add_to(walk_, document, sources)});
+  }
+
+  /// Adds a file that only says which values of the others are secret. It does not refer to it.
+  void add_unshown(const Document& document, const SecretSources& sources) {
+    add_to(walk_, document, sources);
+  }
+
+  /// Adds a value that a program gives to a variable. It must outlive this object.
+  void add_given(const ArgumentView& value) {
+    given_.push_back(value);
+    walk_.add_given(value);
+  }
+
+  /// Adds a template that is about to be written. It counts together with the one on the disk.
+  void add_template(const std::string& path, std::string_view text) {
+    templates_.add_file(path, text);
+  }
+
+  /// Treats the files of `add` as if `add_unshown` had added them.
+  void forget_shown() { shown_.clear(); }
+
+  /// See `SecretWalk::hide_undeclared_inputs`.
+  void hide_undeclared_inputs() { walk_.hide_undeclared_inputs(); }
+
+  /// Answers the questions about all files together.
+  [[nodiscard]] const SecretWalk& all() const noexcept { return walk_; }
+
+  /// Returns the texts of the secrets, also of the passwords inside scripts and URLs.
+  [[nodiscard]] const SecretFilter& texts() const noexcept {
+    return walk_.graph().texts(Marks::certain);
+  }
+
+  /// Returns the values and comments of the shown files that are secret. Takes O(n log n) time.
+  [[nodiscard]] SecretNodes nodes(Marks marks = Marks::certain) const {
+    SecretNodes found;
+    for (const Shown& file : shown_)
+      for (const SecretWalk::Candidate& one : file.candidates.values) add_value(one, marks, found);
+    // One secret comment does not hide the others of its block.
+    std::vector<NodeRef> comments;
+    for (const Shown& file : shown_) {
+      for (const SecretComments::Comment& one : file.candidates.comments) {
+        if (is_secret(one, marks, found))
+          comments.insert(comments.end(), one.nodes.begin(), one.nodes.end());
+      }
+    }
+    found.nodes.insert(comments.begin(), comments.end());
+    return found;
+  }
+
+  /// Answers the questions about evaluated expressions. The first call reads the shown files again.
+  /// @pre All files and values have been added.
+  [[nodiscard]] MessageSecrets& messages() {
+    if (messages_) return *messages_;
+    SecretWalk& walk = messages_.emplace().walk();
+    for (const Shown& file : shown_) add_to(walk, *file.document, file.sources);
+    for (const ArgumentView& value : given_) walk.add_given(value);
+    return *messages_;
+  }
+
+ private:
+  struct Shown {
+    const Document* document = nullptr;
+    SecretSources sources{};
+    SecretWalk::Candidates candidates{};
+  };
+
+  SecretWalk::Candidates add_to(SecretWalk& walk, const Document& document,
+                                const SecretSources& sources) {
+    const auto is_secret_template = [&](const std::string& name) {
+      return name.empty() || templates_.marks(joined({*sources.path, "/../", name}));
+    };
+    const SecretExpressions::TemplateTest test(is_secret_template);
+    return walk.add(document, sources, sources.path ? &test : nullptr);
+  }
+
+  void add_value(const SecretWalk::Candidate& one, Marks marks, SecretNodes& found) const {
+    using Kind = SecretWalk::Candidate::Kind;
+    const SecretGraph& graph = walk_.graph();
+    // One secret member does not make the keys of its object secret, and neither does a guess.
+    const bool is_compound = one.kind == Kind::object || one.node.as_value().is_compound();
+    if (!(is_compound ? graph.is_secret(one.part) : graph.is_reached(one.part, marks))) return;
+    if (one.kind == Kind::object) {
+      found.pieces.emplace(one.node, one.piece);
+    } else if (one.kind == Kind::literal) {
+      found.hide_wholly(one.node, one.piece);
+    } else if (found.nodes.insert(one.node).second) {
+      found.with_password.insert(one.node);
+    }
+    if (!graph.text_of(one.part).empty()) found.texts.emplace(one.node, graph.text_of(one.part));
+  }
+
+  [[nodiscard]] bool is_secret(const SecretComments::Comment& comment, Marks marks,
+                               const SecretNodes& values) const {
+    const SecretGraph& graph = walk_.graph();
+    const SecretFilter& copies =
+        comment.is_near_secret ? graph.texts(marks) : graph.unusual_texts(marks);
+    return values.are_in(comment.owner) || graph.is_reached(comment.part, marks) ||
+           copies.has_copy(comment.text);
+  }
+
+  SecretWalk walk_{};
+  SecretTemplates templates_{};
+  std::vector<Shown> shown_{};
+  std::vector<ArgumentView> given_{};
+  std::optional<MessageSecrets> messages_{};
+};
+
+}  // namespace detail
+}  // namespace v1
+}  // namespace tfpp
