@@ -277,6 +277,137 @@ BOOST_AUTO_TEST_CASE(an_added_secret_does_not_hide_the_values_that_name_it) {
   BOOST_TEST((has(report, R"("dev" -> "prod")") && has(report, "-db")), report);
 }
 
+/// Returns the reports on a text that is added, and on one in which `hunter` and `plain` change.
+std::string reports_on(const std::string& after) {
+  std::string before = after;
+  for (const std::string word : {"hunter", "plain"}) {
+    for (std::size_t at = 0; (at = before.find(word, at)) != std::string::npos; at += word.size())
+      before.insert(at + word.size(), "Z");
+  }
+  std::string all;
+  for (const bool is_json : {false, true})
+    for (const std::string& old : {std::string(), before})
+      all += diff(in_syntax(old, is_json), in_syntax(after, is_json)).text();
+  return all;
+}
+
+/// Expects that the reports hide each `hunter`, and show each `plain`.
+void expect_only_plain(const std::string& hcl) {
+  const std::string report = reports_on(hcl);
+  BOOST_TEST(!has(report, "hunt"), hcl << '\n' << report);
+  for (std::size_t at = 0; (at = hcl.find("plain", at)) != std::string::npos; ++at) {
+    BOOST_TEST(has(report, hcl.substr(at, 6)), hcl << '\n' << report);
+    BOOST_TEST(has(report, "plainZ" + hcl.substr(at + 5, 1)), hcl << '\n' << report);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_copy_of_a_password_in_its_block_is_hidden) {
+  for (const char* body :
+       {"a = <<E\nexport DB_PASSWORD=hunter22\necho root:hunter22 | chpasswd\nplainA\nE",
+        "a = [\"TOKEN=hunter22\"]\nb { c = [\"plainA\", \"-phunter22\"] }",
+        "a = \"pg://u:hunter22@${var.h}\"\nb = <<E\nplainA\nlogin hunter22 ${var.x}\nE",
+        "password = \"hunter22\"\nb = var.a != \"hunter22\"\nc = var.m[\"hunter22\"]",
+        "password = \"hunter22\"\nb = { hunter22 = 1 }\nc = f({ hunter22 = 1 })\nd = \"plainA\"",
+        R"(a = "{\"token\": \"hunter22\", \"b\": \"x hunter22\", \"c\": \"plainA\"}")",
+        R"(password = "hunt")"
+        "\n"
+        R"(b = "{\"b\": \"hunt\", \"c\": \"plainA\"}")",
+        R"(password = "hunter\"22")"
+        "\n"
+        R"(b = "{\"b\": \"hunter\\\"22\", \"c\": \"plainA\"}")"})
+    expect_only_plain(std::string("resource t a {\n") + body + "\n}\n");
+}
+
+BOOST_AUTO_TEST_CASE(a_renamed_block_hides_the_copies_from_both_of_its_versions) {
+  const auto block = [](const std::string& name, const std::string& password,
+                        const std::string& command) {
+    return in_syntax("resource t " + name +
+                         " {\nsize = 1\nzone = \"north\"\nrack = 7\npassword = \"" + password +
+                         "\"\ncommand = \"" + command + "\"\n}\n",
+                     false);
+  };
+  for (const char* password : {"hunter77", "other"}) {
+    const std::string report =
+        diff(block("a", "hunter77", "true"), block("b", password, "login hunter77")).text();
+    BOOST_TEST((has(report, "renamed") && !has(report, "hunter")), report);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_weak_password_hides_no_word_in_another_block) {
+  const std::string database = "resource t a { password = \"postgres\" }\n";
+  const std::string report =
+      diff(in_syntax(database, false),
+           in_syntax(database + "# Runs postgres.\nresource t b { engine = \"postgres\" }", false))
+          .text();
+  BOOST_TEST(report == "+ t.b\n    + comment: Runs postgres.\n    + engine: \"postgres\"\n");
+}
+
+BOOST_AUTO_TEST_CASE(a_quoted_password_may_start_with_any_sign) {
+  for (const char sign : std::string("$&(;[{`-")) {
+    const std::string password = sign + std::string("hunter22");
+    for (const std::string& line :
+         {R"({"password": ")" + password + R"("})", "password: '" + password + "'",
+          R"([{"name": "TOKEN", "value": ")" + password + R"("}])", "passwd: \"" + password + '"',
+          "export DB_PASSWORD='" + password + "'", "login --password '" + password + "'"})
+      expect_only_plain("resource t a {\na = <<E\n" + line + "\nE\n}\n");
+  }
+  expect_only_plain("resource t a {\na = <<E\nexport PASSWORD=\"$6$salt$hunter\"\nE\n}\n");
+}
+
+BOOST_AUTO_TEST_CASE(a_variable_or_a_placeholder_in_quotes_is_no_password) {
+  for (const char* line : {R"(export PASSWORD="$plainA")", R"x(TOKEN="$(cat plainA)")x",
+                           R"({"password": "{{ plainA }}"})", R"(password: '$${plainA}')"})
+    expect_only_plain(std::string("resource t a {\na = <<E\n") + line + "\nE\n}\n");
+}
+
+BOOST_AUTO_TEST_CASE(a_block_that_stores_a_secret_shows_only_what_describes_it) {
+  for (const char* hcl :
+       {"resource a_secret a {\nname = \"plainA\"\nvalue = \"hunter\"\nkey_vault_id = "
+        "\"plainB\"\n}",
+        "resource a_secret a {\ntype = \"plainA\"\nmetadata { name = \"plainB\" }\n"
+        "data = { name = \"hunter\" }\ntags = { a = \"plainC\" }\n}",
+        "resource a_secret_policy a {\npolicy = jsonencode({ Principal = \"plainA\" })\n"
+        "secret_arn = \"plainB\"\n}",
+        "resource a_secret_iam_member a { member = \"plainA\" }",
+        "resource vault_role_secret_id a {\nrole_name = \"plainA\"\nsecret_id = \"hunter\"\n}",
+        "locals { a = \"hunter\" }\nresource a_secret a { data_json = jsonencode({ a = local.a }) "
+        "}"})
+    expect_only_plain(hcl);
+  BOOST_TEST(has(reports_on("resource a_secret a { recovery_window_in_days = 7 }"), "days: 7"));
+}
+
+BOOST_AUTO_TEST_CASE(a_kubernetes_secret_in_a_local_value_is_hidden) {
+  for (const char* value :
+       {R"({ kind = "Secret", name = "plainA", stringData = { pin = "hunter" } })",
+        R"(merge(var.a, { kind = "Secret", data = { pin = "hunter" } }))",
+        "<<E\nkind: Secret\nstringData:\n  pin: hunter\nE",
+        "<<E\nkind: Secret\ndata:\n  pin: hunter${var.a}\nE",
+        "<<E\nrefs:\n  - kind: Secret\n    name: plainA\nE"})
+    expect_only_plain(std::string("locals {\na = ") + value +
+                      "\n}\nresource t a { manifest = local.a }");
+}
+
+BOOST_AUTO_TEST_CASE(a_comment_is_shown_unless_it_may_hold_a_secret) {
+  for (const char* hcl :
+       {"# lint:plainA\nresource t a {\npassword = var.p\n# plainB\nsize = 1\n}",
+        "resource t a {\npassword = var.p\n# size = \"plainA\"\nsize = 1\n}",
+        "locals {\ndb_password = \"x\" # hunter\n# plainA\nsize = 1\n}",
+        "# hunter\nresource t a { password = \"x\" }\n# plainA\nresource t b {}",
+        "resource t a { password = \"Zq7kwHx3\" }\n# hunter is Zq7kwHx3\nresource t b {}",
+        "resource t a {\npassword = var.p # was \"hunter\"\n}",
+        "variable a {\nsensitive = true\n# default = \"hunter\"\n}",
+        "variable pin { sensitive = true }\nmodule m {\nsource = \"a/b/c\"\n# pin = \"hunter\"\n}",
+        "resource a_secret a {\n# value = \"hunter\"\nname = \"plainA\"\n}"})
+    expect_only_plain(hcl);
+}
+
+BOOST_AUTO_TEST_CASE(a_hidden_comment_does_not_hide_the_same_words_elsewhere) {
+  const std::string database = "# lint:ignore\nresource t a { password = \"x\" }\n";
+  BOOST_TEST(diff(in_syntax(database + "resource t b {}", false),
+                  in_syntax(database + "# lint:ignore\nresource t b {}", false))
+                 .text() == "~ t.b\n    + comment: lint:ignore\n");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace laws_reports_tests

@@ -5,6 +5,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace tfpp {
 inline namespace v1 {
@@ -32,6 +33,9 @@ class ModuleManifest {
   /// @param constraint the call's `version`, or ""
   [[nodiscard]] Found find(const std::string& key, std::string_view source,
                            std::string_view constraint) const;
+
+  /// Returns the directories of all installed modules, absolute or relative to the root module.
+  [[nodiscard]] std::vector<std::string> directories() const;
 
   /// Returns whether any key starts with `prefix`.
   [[nodiscard]] bool has_entry_below(const std::string& prefix) const;

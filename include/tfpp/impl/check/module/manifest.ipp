@@ -57,6 +57,13 @@ TFPP_INLINE std::string ModuleManifest::read(const std::string& path) {
   return {};
 }
 
+TFPP_INLINE std::vector<std::string> ModuleManifest::directories() const {
+  std::vector<std::string> all;
+  all.reserve(entries_.size());
+  for (const auto& [key, entry] : entries_) all.push_back(entry.directory);
+  return all;
+}
+
 TFPP_INLINE ModuleManifest::Found ModuleManifest::find(const std::string& key,
                                                        std::string_view source,
                                                        std::string_view constraint) const {

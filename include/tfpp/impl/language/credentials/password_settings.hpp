@@ -121,8 +121,9 @@ class PasswordSettings {
       start = end_of("\"' \t\n", start);
     }
     setting.sign = text_.substr(end, start - end);
+    const bool is_quoted = setting.sign == " '" || setting.sign == " \"";
     const bool is_word =
-        start != end && text_.substr(start).substr(0, 1).find_first_of("-|<>]") != 0;
+        start != end && (is_quoted || text_.substr(start).substr(0, 1).find_first_of("-|<>]") != 0);
     return is_word && has_value(setting) ? add(setting) : 0;
   }
 
@@ -143,8 +144,33 @@ class PasswordSettings {
     return is_suspicious_ || has_value(value) ? add(value) : 0;
   }
 
+  /// Returns whether a value is in quotes, within which its first character has no meaning.
+  [[nodiscard]] bool is_quoted_text(const Setting& setting) const {
+    constexpr std::size_t longest = 256;
+    const std::string_view sign = setting.sign;
+    if (!sign.ends_with('"') && !sign.ends_with('\'')) return false;
+    std::string_view rest = text_.substr(setting.start(), longest);
+    rest = rest.substr(0, rest.find('\n'));
+    // The quote may instead close a string that ends with the name, or an empty value.
+    const std::size_t assignment = sign.find_first_of("=:");
+    if (assignment != npos && sign.find(sign.back(), assignment) != sign.size() - 1) return false;
+    if (rest.find(sign.back()) == npos) return false;
+    for (const std::string_view placeholder : {"${", "$${", "{{", "$("}) {
+      if (rest.starts_with(placeholder) && rest.find(placeholder == "$(" ? ')' : '}') != npos)
+        return false;
+    }
+    // A shell expands variables and commands in double quotes. A hash starts like `$6$`.
+    const bool may_be_shell =
+        sign.back() == '"' && sign.find(':') == npos && !sign.starts_with(" =");
+    const bool is_hash =
+        rest.size() > 2 && rest[1] >= '0' && rest[1] <= '9' && rest.find('$', 2) < 4;
+    return !may_be_shell || rest.find_first_of("$`") != 0 || is_hash;
+  }
+
   [[nodiscard]] bool has_value(const Setting& setting) const {
     const std::string_view start = word_at(setting.start(), 2);
+    if (text_.substr(setting.start(), 1).find_first_of("$&(;[{`") == 0 && is_quoted_text(setting))
+      return true;
     if (start.empty() || text_.substr(setting.start()).starts_with("Bearer $")) return false;
     if (start.find_first_of("$({[`") != 0) return !is_keyword(setting);
     return start.find_first_of("${") == 0 && start.find_first_of("({", 1) == npos &&

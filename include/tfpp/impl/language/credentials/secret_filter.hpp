@@ -54,8 +54,8 @@ class SecretFilter {
     return is_copy(text);
   }
 
-  /// Like `has_copy`, for words that describe what a test expects. Their strings are quoted as in
-  /// JSON, and a final `...` may have cut off the last.
+  /// Like `has_copy`, for a text whose strings are quoted as in JSON. In the description of what a
+  /// test expects, a final `...` may have cut off the last string.
   [[nodiscard]] bool has_quoted_copy(std::string_view words) const {
     std::string plain;
     std::size_t after_quote = 0;

@@ -68,6 +68,8 @@ TFPP_INLINE void add_file_report(Report& all, std::string_view name, Report own)
                    .indentation = ReportSections::indentation,
                    .replaces_file_line = true,
                    .sections = std::move(file.sections)});
+    for (const std::string_view line : text::lines_of(file.text))
+      if (line != "~ file\n") all.back().text.append(ReportSections::indentation, ' ').append(line);
   }
 }
 

@@ -57,21 +57,27 @@ class FilteredValues {
     });
   }
 
+  /// A string of JSON has its own strings in quotes, and escaped.
+  [[nodiscard]] bool has_copy_in_text(std::string_view text) const {
+    return filter_->has_copy(text) ||
+           (text.find('"') != std::string_view::npos && filter_->has_quoted_copy(text));
+  }
+
   void add_source(ValueRef value) {
     const ParsedSyntax parsed = parse_for_secrets(value);
-    if (value.is_text() && filter_->has_copy(value.text())) hide_lines(value);
+    if (value.is_text() && has_copy_in_text(value.text())) hide_lines(value);
     if (!parsed.ok()) {
       if (filter_->has_copy(value.text())) secret_.hide_wholly(value);
       return;
     }
     const SyntaxNode root = parsed.tree().root();
-    if (root.kind() == SyntaxKind::text && filter_->has_copy(root.text())) hide_lines(value);
+    if (root.kind() == SyntaxKind::text && has_copy_in_text(root.text())) hide_lines(value);
     if (root.kind() == SyntaxKind::text) return;
     if (root.kind() != SyntaxKind::template_text) return add_pieces(value, root);
     for (const SyntaxNode piece : root) {
       if (piece.kind() != SyntaxKind::text) {
         add_pieces(value, piece);
-      } else if (filter_->has_copy(piece.text())) {
+      } else if (has_copy_in_text(piece.text())) {
         hide_lines(value);
       }
     }
@@ -80,7 +86,7 @@ class FilteredValues {
   void add_pieces(ValueRef value, const SyntaxNode& expression) {
     const auto is_copy = [&](const SyntaxNode& node) {
       return (node.kind() == SyntaxKind::text || node.kind() == SyntaxKind::number) &&
-             filter_->has_copy(node.text());
+             has_copy_in_text(node.text());
     };
     visit(expression, [&](const SyntaxNode& node) {
       if (is_copy(node)) secret_.hide_wholly(value, node.index());

@@ -92,11 +92,9 @@ inline bool describes_secret(std::string_view type, std::string_view name) {
              name);
 }
 
-/// Returns whether a string or an expression has `kind: Secret`, in YAML, JSON or HCL.
-inline bool spells_secret_kind(const ValueReader& value) {
-  if (!value || !(value.node().is_text() || value.node().is_expression())) return false;
+/// Returns whether a text has `kind: Secret`, in YAML, JSON or HCL.
+inline bool spells_secret_kind(std::string_view text) {
   constexpr std::string_view kind = "Secret";
-  const std::string_view text = value.node().text();
   for (std::size_t at = 0; (at = text.find(kind, at)) != std::string_view::npos;
        at += kind.size()) {
     const std::string_view before = text.substr(0, at);
@@ -104,6 +102,19 @@ inline bool spells_secret_kind(const ValueReader& value) {
     if (key.ends_with("kind") && text::identifier_end(text, at) == at + kind.size()) return true;
   }
   return false;
+}
+
+inline bool spells_secret_kind(const ValueReader& value) {
+  return value && (value.node().is_text() || value.node().is_expression()) &&
+         spells_secret_kind(value.node().text());
+}
+
+/// Returns whether a text is a Kubernetes secret, and does not only refer to one.
+inline bool spells_secret_with_data(std::string_view text) {
+  bool has_data = false;
+  for (const std::string_view key : {"data:", "data\"", "stringData"})
+    has_data = has_data || text.find(key) != std::string_view::npos;
+  return has_data && spells_secret_kind(text);
 }
 
 inline bool is_text_among(const ValueReader& value, std::string_view words) {
@@ -120,7 +131,6 @@ inline std::string usually_sensitive_names(const BlockView& block) {
       block.label(0) == "aws_ssm_parameter" && !is_text_among(type, "String StringList");
   if (may_be_secure || is_text_among(type, "SecureString")) names = "value value_wo ";
   if (!has_provider_type(block) && block.row() != grammar::provider_block) return names;
-  if (is_text_among(block.get("manifest")["kind"], "Secret")) names += "data stringData ";
   if (spells_secret_kind(block.get("manifest")) || spells_secret_kind(block.get("yaml_body")))
     names += "manifest yaml_body ";
   for (const std::string_view flag : {"masked", "secret", "secured", "sensitive"})

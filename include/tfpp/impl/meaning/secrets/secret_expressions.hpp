@@ -5,6 +5,7 @@
 #include <tfpp/grammar/address_words.hpp>
 #include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
+#include <tfpp/impl/meaning/secrets/guessed_secrets.hpp>
 #include <tfpp/impl/meaning/secrets/secret_graph.hpp>
 #include <tfpp/syntax/tree.hpp>
 
@@ -56,6 +57,8 @@ class SecretExpressions {
     PlainArray<Piece> passwords{};
     /// The names that the block's provider probably keeps secret, with spaces between them.
     std::string guessed_names{};
+    /// Whether the values are only stored for other blocks, as those of `locals` are.
+    bool is_shared = false;
     /// Whether the block itself has made any value secret.
     bool has_marks = false;
     /// If not null, gets the selectors. The graph then also follows the keys of objects.
@@ -96,6 +99,7 @@ class SecretExpressions {
   Part add_literal(std::string_view text, Context& context, SyntaxIndex index = no_node) {
     const Part part = graph_.add_text(text, /*is_whole=*/true);
     if (!text.empty()) context.literals.push_back({part, index});
+    guess_manifest(part, text, context);
     if (!has_password(text)) return part;
     add_password({}, index, context);
     for (const std::string_view password : passwords_in(text))
@@ -121,6 +125,8 @@ class SecretExpressions {
     std::string_view name{};
     /// Whether another member names a credential, as in `{ name = "API_KEY", value = "x" }`.
     bool is_credential_pair = false;
+    /// Whether it has `kind = "Secret"`.
+    bool is_kubernetes_secret = false;
   };
 
   /// Links a member to its object, and marks it if it is a credential.
@@ -129,6 +135,7 @@ class SecretExpressions {
     graph_.link(object, Role::member, value, {std::string(key)});
     mark_environment(key, value, context);
     guess_by_name(key, value, context);
+    if (holder.is_kubernetes_secret && (key == "data" || key == "stringData")) graph_.guess(value);
     if (!is_among(harmless_members_of(holder.name), key) &&
         (is_pair_value(key) ? holder.is_credential_pair : names_credential(key, context.scope)))
       mark(value, context);
@@ -173,6 +180,11 @@ class SecretExpressions {
   }
 
  private:
+  /// In a resource, the name of the argument says whether a text is a manifest.
+  void guess_manifest(Part part, std::string_view text, const Context& context) {
+    if (context.is_shared && spells_secret_with_data(text)) graph_.guess(part);
+  }
+
   /// Notes that the string at `index` has a password. Without a text, it only notes that.
   void add_password(std::string_view password, SyntaxIndex index, Context& context,
                     bool is_certain = true) {
@@ -278,6 +290,7 @@ class SecretExpressions {
     for (SyntaxNode::Iterator at = node.begin(); at != node.end(); ++at) {
       const std::string key = key_of(*at);
       const SyntaxNode value = *++at;
+      if (key == "kind" && value.text() == "Secret") holder.is_kubernetes_secret = true;
       if (!is_pair_label(key)) continue;
       std::string_view ending = value.text();
       if (value.kind() == SyntaxKind::template_text)
@@ -327,6 +340,7 @@ class SecretExpressions {
       text += is_text ? piece.text() : "x";
       while (owners.size() < text.size()) owners.push_back(is_text ? part : own);
     }
+    guess_manifest(part, text, context);
     for (const std::string_view password : passwords_in(text)) {
       std::size_t literal_size = 0;
       for (const char& c : password) {

@@ -204,6 +204,8 @@ class SecretWalk {
     if (block.type() == grammar::provider_block.name) context_.scope = CredentialScope::provider;
     if (block.row() == grammar::terraform_block || block.label(0) == grammar::remote_state_type)
       context_.scope = CredentialScope::login;
+    context_.is_shared =
+        block.row() == grammar::locals_block || block.row() == grammar::variable_block;
     if (block.row() == grammar::variable_block || block.row() == grammar::output_block)
       return add_declaration(block);
     const Part self = graph_.add();
@@ -355,7 +357,8 @@ class SecretWalk {
     const bool repeats = value["for_each"] && value[grammar::dynamic_content_block.name];
     if (repeats) bind(iterator_of(value.node(), name), value["for_each"]);
     const SecretExpressions::Holder holder{
-        name, is_credential_pair([&](std::string_view label) { return value[label]; })};
+        name, is_credential_pair([&](std::string_view label) { return value[label]; }),
+        text_of(value["kind"]) == "Secret"};
     for (const ObjectMember& member : value.members()) {
       if (member.name == comment_property) comments_in_values_.push_back(member.value.node());
       if (repeats && member.name == "for_each") continue;

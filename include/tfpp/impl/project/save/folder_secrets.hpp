@@ -3,6 +3,7 @@
 
 #include <tfpp/diff.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
+#include <tfpp/impl/check/module/manifest.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/meaning/compare/secret_changes.hpp>
@@ -26,8 +27,8 @@ namespace detail {
 inline constexpr std::string_view lines_not_shown =
     "its lines are not shown, because they may hold a sensitive value\n";
 
-/// The secrets of some files, of their folders, and of the local modules that they call at any
-/// depth. It reads the folders only once there is something to show.
+/// The secrets of some files, of their folders, and of the local and installed modules that they
+/// call at any depth. It reads the folders only once there is something to show.
 class FolderSecrets {
  public:
   /// What becomes of the values of variables whose declarations are missing.
@@ -37,6 +38,9 @@ class FolderSecrets {
   explicit FolderSecrets(const Schemas* schemas,
                          UndeclaredInputs undeclared = UndeclaredInputs::hidden)
       : schemas_(schemas), undeclared_(undeclared) {}
+
+  /// Says that nobody has chosen the schemas for these files. They then hide more, but never less.
+  void distrust_schemas() noexcept { may_not_fit_ = true; }
 
   /// Adds a file that is about to be written, which may be a template.
   void add_data(const std::string& path, std::string_view text) { index_.add_template(path, text); }
@@ -104,13 +108,22 @@ class FolderSecrets {
         add_folder(filesystem_path(path).parent_path() /
                    filesystem_path(local_source_path(source)));
     }
-    const ModuleSchemas described(file, schemas_, {});
-    const SecretSources sources{path, schemas_ == nullptr ? nullptr : &described};
+    if (!calls.empty()) add_installed_modules(filesystem_path(path).parent_path() / ".");
+    const ModuleSchemas described(
+        file, schemas_, {},
+        may_not_fit_ ? ModuleSchemas::Versions::ignored : ModuleSchemas::Versions::enforced);
+    const SecretSources sources{path, schemas_ == nullptr ? nullptr : &described, may_not_fit_};
     if (is_shown) {
       index_.add(file, sources);
     } else {
       index_.add_unshown(file, sources);
     }
+  }
+
+  void add_installed_modules(const std::filesystem::path& root) {
+    if (!roots_.insert(PathText(root.lexically_normal())).second) return;
+    for (const std::string& directory : ModuleManifest(PathText(root)).directories())
+      add_folder(root / filesystem_path(directory));
   }
 
   /// Reads the folders that have been added.
@@ -129,7 +142,10 @@ class FolderSecrets {
 
   const Schemas* schemas_;
   UndeclaredInputs undeclared_;
+  bool may_not_fit_ = false;
   SecretIndex index_{};
+  /// The folders whose installed modules have been added.
+  std::set<std::string> roots_{};
   std::set<std::string> seen_{};
   std::vector<std::string> pending_{};
 };
