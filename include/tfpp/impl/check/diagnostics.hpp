@@ -10,6 +10,7 @@
 #include <tfpp/impl/files/load/summaries.hpp>
 #include <tfpp/impl/files/places/document_places.hpp>
 #include <tfpp/impl/files/places/secret_excerpts.hpp>
+#include <tfpp/impl/files/places/secret_templates.hpp>
 #include <tfpp/impl/language/credentials/secret_wording.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
@@ -248,7 +249,8 @@ class CheckDiagnostics {
 
   void find_secrets() {
     for (const Document* document : std::exchange(unread_, {}))
-      secrets_.add(*document, {DocumentAccess::source(*document).name, schemas_});
+      secrets_.add(*document,
+                   {templates_.test_for(DocumentAccess::source(*document).name), schemas_});
     secret_ = secrets_.nodes();
     lacks_local_ = secrets_.all().lacks_local();
   }
@@ -319,6 +321,7 @@ class CheckDiagnostics {
   /// The documents that `find_secrets` has not read yet.
   std::vector<const Document*> unread_;
   const SensitiveArguments* schemas_;
+  SecretTemplates templates_{};
   SecretIndex secrets_{};
   /// The answers of `secrets_` that take long.
   SecretNodes secret_{};

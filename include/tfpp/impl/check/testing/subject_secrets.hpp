@@ -4,6 +4,7 @@
 #include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/check/stamp.hpp>
 #include <tfpp/impl/check/testing/tested_secrets.hpp>
+#include <tfpp/impl/files/places/secret_templates.hpp>
 #include <tfpp/impl/meaning/secrets/filtered_values.hpp>
 #include <tfpp/impl/meaning/secrets/secret_index.hpp>
 
@@ -45,6 +46,7 @@ struct SubjectSecrets {
 
   /// @param held has the templates that are not on the disk, unless it is null
   explicit SubjectSecrets(const Files& files, const HeldFiles* held = nullptr) {
+    SecretTemplates templates;
     SecretIndex index;
     // A template that is kept by hand is only on the disk.
     const auto on_disk = [&](const std::string& path) {
@@ -54,9 +56,10 @@ struct SubjectSecrets {
                  : path;
     };
     if (held != nullptr)
-      for (const auto& [path, text] : held->texts) index.add_template(on_disk(path), text.str());
+      for (const auto& [path, text] : held->texts) templates.add_file(on_disk(path), text.str());
     for (const auto& [document, path] : files)
-      index.add(*document, path.empty() ? SecretSources() : SecretSources{on_disk(path)});
+      index.add(*document,
+                path.empty() ? SecretSources() : SecretSources{templates.test_for(on_disk(path))});
     const bool has_all_files = !files.back().second.empty();
     if (has_all_files) index.hide_undeclared_inputs();
     texts = index.texts();

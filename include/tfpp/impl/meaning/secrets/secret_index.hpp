@@ -4,7 +4,6 @@
 #include <tfpp/document.hpp>
 #include <tfpp/impl/meaning/secrets/message_secrets.hpp>
 #include <tfpp/impl/meaning/secrets/secret_nodes.hpp>
-#include <tfpp/impl/meaning/secrets/secret_templates.hpp>
 #include <tfpp/impl/meaning/secrets/secret_walk.hpp>
 
 #include <optional>
@@ -28,23 +27,18 @@ class SecretIndex {
   /// Adds a file that a message may show. Takes linear time.
   /// @param document Must outlive this object, or the next call of `forget_shown`.
   void add(const Document& document, const SecretSources& sources = {}) {
-    shown_.push_back({&document, sources, add_to(walk_, document, sources)});
+    shown_.push_back({&document, sources, walk_.add(document, sources)});
   }
 
   /// Adds a file that only says which values of the others are secret. It does not refer to it.
   void add_unshown(const Document& document, const SecretSources& sources) {
-    add_to(walk_, document, sources);
+    walk_.add(document, sources);
   }
 
   /// Adds a value that a program gives to a variable. It must outlive this object.
   void add_given(const ArgumentView& value) {
     given_.push_back(value);
     walk_.add_given(value);
-  }
-
-  /// Adds a template that is about to be written. It counts together with the one on the disk.
-  void add_template(const std::string& path, std::string_view text) {
-    templates_.add_file(path, text);
   }
 
   /// Treats the files of `add` as if `add_unshown` had added them.
@@ -83,7 +77,7 @@ class SecretIndex {
   [[nodiscard]] MessageSecrets& messages() {
     if (messages_) return *messages_;
     SecretWalk& walk = messages_.emplace().walk();
-    for (const Shown& file : shown_) add_to(walk, *file.document, file.sources);
+    for (const Shown& file : shown_) walk.add(*file.document, file.sources);
     for (const ArgumentView& value : given_) walk.add_given(value);
     return *messages_;
   }
@@ -94,15 +88,6 @@ class SecretIndex {
     SecretSources sources{};
     SecretWalk::Candidates candidates{};
   };
-
-  SecretWalk::Candidates add_to(SecretWalk& walk, const Document& document,
-                                const SecretSources& sources) {
-    const auto is_secret_template = [&](const std::string& name) {
-      return name.empty() || templates_.marks(joined({*sources.path, "/../", name}));
-    };
-    const SecretExpressions::TemplateTest test(is_secret_template);
-    return walk.add(document, sources, sources.path ? &test : nullptr);
-  }
 
   void add_value(const SecretWalk::Candidate& one, Marks marks, SecretNodes& found) const {
     using Kind = SecretWalk::Candidate::Kind;
@@ -130,7 +115,6 @@ class SecretIndex {
   }
 
   SecretWalk walk_{};
-  SecretTemplates templates_{};
   std::vector<Shown> shown_{};
   std::vector<ArgumentView> given_{};
   std::optional<MessageSecrets> messages_{};

@@ -14,6 +14,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -32,8 +33,8 @@ inline ParsedSyntax parse_for_secrets(ValueRef node) {
 
 /// What besides its own text may make the values of a document secret.
 struct SecretSources {
-  /// A path in the folder of its templates. Without one, no template is read.
-  std::optional<std::string> path{};
+  /// See `SecretExpressions::TemplateTest`. It may be empty.
+  std::function<bool(const std::string&)> is_secret_template{};
   /// If null, those that the document was loaded or conformed with.
   const SensitiveArguments* schemas = nullptr;
   /// Whether a block that has a schema is guessed at too.
@@ -80,13 +81,13 @@ class SecretWalk {
   SecretWalk(const SecretWalk&) = delete;
   SecretWalk& operator=(const SecretWalk&) = delete;
 
-  Candidates add(const Document& document, const SecretSources& sources,
-                 const SecretExpressions::TemplateTest* is_secret_template) {
+  Candidates add(const Document& document, const SecretSources& sources) {
+    const SecretExpressions::TemplateTest test(sources.is_secret_template);
     const Source& source = DocumentAccess::source(document);
     const SensitiveArguments* const schemas =
         sources.schemas != nullptr ? sources.schemas : SensitiveArguments::of(source);
     for (const BlockView& block : document.blocks()) {
-      start_block(block.node(), is_secret_template);
+      start_block(block.node(), sources.is_secret_template ? &test : nullptr);
       if (schemas != nullptr)
         schemas->for_each_in(block,
                              [&](const ValueReader& value) { sensitive_.insert(value.node()); });

@@ -4,6 +4,7 @@
 #include <tfpp/diff.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/check/module/manifest.hpp>
+#include <tfpp/impl/files/places/secret_templates.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/meaning/compare/secret_changes.hpp>
@@ -43,7 +44,7 @@ class FolderSecrets {
   void distrust_schemas() noexcept { may_not_fit_ = true; }
 
   /// Adds a file that is about to be written, which may be a template.
-  void add_data(const std::string& path, std::string_view text) { index_.add_template(path, text); }
+  void add_data(const std::string& path, std::string_view text) { templates_.add_file(path, text); }
 
   /// Adds a file that no message shows.
   void add_file(const std::string& path, const Document& file) {
@@ -112,7 +113,8 @@ class FolderSecrets {
     const ModuleSchemas described(
         file, schemas_, {},
         may_not_fit_ ? ModuleSchemas::Versions::ignored : ModuleSchemas::Versions::enforced);
-    const SecretSources sources{path, schemas_ == nullptr ? nullptr : &described, may_not_fit_};
+    const SecretSources sources{templates_.test_for(path),
+                                schemas_ == nullptr ? nullptr : &described, may_not_fit_};
     if (is_shown) {
       index_.add(file, sources);
     } else {
@@ -143,6 +145,7 @@ class FolderSecrets {
   const Schemas* schemas_;
   UndeclaredInputs undeclared_;
   bool may_not_fit_ = false;
+  SecretTemplates templates_{};
   SecretIndex index_{};
   /// The folders whose installed modules have been added.
   std::set<std::string> roots_{};

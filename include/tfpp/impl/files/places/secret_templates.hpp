@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/error.hpp>
 #include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
 
+#include <functional>
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace tfpp {
 inline namespace v1 {
@@ -23,13 +26,11 @@ class SecretTemplates {
     if (may_mark(text)) marks_[normal(path)] = true;
   }
 
-  bool marks(const std::string& path) {
-    const auto [known, is_new] = marks_.try_emplace(normal(path));
-    if (is_new && system::type_of(known->first) == system::FileType::regular) {
-      int error = 0;
-      known->second = may_mark(read_file(known->first, error, Content::text)) || error != 0;
-    }
-    return known->second;
+  /// Returns the test for the document that is stored at `path`. It refers to this object.
+  std::function<bool(const std::string&)> test_for(std::string path) {
+    return [this, file = std::move(path)](const std::string& name) {
+      return name.empty() || marks(joined({file, "/../", name}));
+    };
   }
 
  private:
@@ -43,6 +44,15 @@ class SecretTemplates {
     };
     return has_name(text, is_call) || !password_in_url(text).empty() ||
            !password_for_driver(text).empty();
+  }
+
+  bool marks(const std::string& path) {
+    const auto [known, is_new] = marks_.try_emplace(normal(path));
+    if (is_new && system::type_of(known->first) == system::FileType::regular) {
+      int error = 0;
+      known->second = may_mark(read_file(known->first, error, Content::text)) || error != 0;
+    }
+    return known->second;
   }
 
   std::map<std::string, bool> marks_{};
