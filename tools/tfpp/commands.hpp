@@ -107,6 +107,7 @@ struct DiffArguments {
   std::string after{};
   bool without_comments = false;
   bool shows_sensitive = false;
+  bool only_addresses = false;
   std::vector<std::string> schemas{};
   std::string target{};
 };
@@ -164,8 +165,11 @@ struct SchemaPackArguments {
 /// @throws CommandError after printing the diagnostics, if there are any.
 [[nodiscard]] tfpp::Schemas read_schemas(const std::vector<std::string>& paths);
 
-/// Loads the packed file that an earlier run left in `directory`, or else that of the project from
-/// `tfpp init` around it.
+/// Returns the path of the packed file that an earlier run left in `directory`, or else that of the
+/// project from `tfpp init` around it.
+[[nodiscard]] std::optional<std::string> kept_schemas_file(const std::string& directory);
+
+/// Loads that file.
 [[nodiscard]] std::optional<tfpp::Schemas> kept_schemas(const std::string& directory);
 
 /// Parses `terraform:1.9`, `opentofu:1.8`, or a product name alone, which means its latest version.

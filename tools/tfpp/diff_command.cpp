@@ -73,15 +73,15 @@ std::vector<std::string> comments_outside_blocks(const tfpp::Document& file) {
 }
 
 ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>& target,
-                     const tfpp::Schemas* schemas) {
+                     const tfpp::Schemas* schemas, ErrorText errors) {
   if (!is_directory_path(path)) {
-    ComparedSide file{.configuration = valid_file(path, target, schemas),
+    ComparedSide file{.configuration = valid_file(path, target, schemas, errors),
                       .directory = folder_of_file(path)};
     file.is_native = is_native(file.configuration);
     file.needed = needed_paths_of_file(path, file.configuration, schemas);
     return file;
   }
-  tfpp::LoadedDirectory loaded = valid_module(path, target, schemas);
+  tfpp::LoadedDirectory loaded = valid_module(path, target, schemas, errors);
   std::vector<NeededPath> needed = needed_paths_of_tree(loaded, schemas);
   std::set<std::string> read;
   bool has_native_file = false;
@@ -122,14 +122,60 @@ ComparedSide side_at(const std::string& path, const std::optional<tfpp::Target>&
 /// How to compare, and what to hide.
 struct Comparison : tfpp::DiffOptions {
   bool shows_secrets = false;
+  bool only_addresses = false;
+  /// They say which arguments are sensitive. Unlike `schemas`, they may be ones that were found.
+  const tfpp::Schemas* hiding_schemas = nullptr;
   /// A path in the directory of the later version. Modules and templates are relative to that.
   std::string path{};
-  tfpp::detail::FolderSecrets secrets{schemas.get()};
+  tfpp::detail::FolderSecrets secrets{hiding_schemas};
   /// Serves only to find out whether missing declarations have hidden a value.
   tfpp::detail::FolderSecrets declared_secrets{
-      schemas.get(), tfpp::detail::FolderSecrets::UndeclaredInputs::shown};
+      hiding_schemas, tfpp::detail::FolderSecrets::UndeclaredInputs::shown};
   bool hides_undeclared_inputs = false;
+
+  [[nodiscard]] ErrorText errors() const noexcept {
+    return only_addresses ? ErrorText::only_summary : ErrorText::whole;
+  }
 };
+
+/// Returns the schemas that `tfpp check` would use for either side.
+std::optional<tfpp::Schemas> found_schemas(const DiffArguments& arguments) {
+  std::set<std::string> files;
+  for (const std::string& path : {arguments.before, arguments.after}) {
+    if (auto file = kept_schemas_file(is_directory_path(path) ? path : folder_of_file(path)))
+      files.insert(std::move(*file));
+  }
+  std::optional<tfpp::Schemas> all;
+  for (const std::string& file : files) {
+    // Reading a pipe may never end.
+    if (tfpp::detail::system::type_of(file) == tfpp::detail::system::FileType::regular) {
+      if (const tfpp::LoadedSchemas loaded = tfpp::load_schemas(file)) {
+        (all ? *all : all.emplace()).add(*loaded);
+        continue;
+      }
+    }
+    print_line(std::cerr, "note: cannot read the schemas in " + file +
+                              ", so the report may show sensitive arguments; run `tfpp schema "
+                              "pack` again, or add --addresses-only");
+  }
+  return all;
+}
+
+/// Returns a line for each block that differs.
+std::string address_lines(const tfpp::Difference& difference) {
+  std::string lines;
+  std::string last;
+  for (const tfpp::Change& change : difference) {
+    std::string_view sign = "~ ";
+    if (change.path.empty() && change.kind == tfpp::ChangeKind::added) sign = "+ ";
+    if (change.path.empty() && change.kind == tfpp::ChangeKind::removed) sign = "- ";
+    std::string line = tfpp::detail::joined(
+        {sign, change.address.empty() ? "file" : tfpp::detail::text::printable(change.address)});
+    if (line != last) lines += line + '\n';
+    last = std::move(line);
+  }
+  return lines;
+}
 
 using tfpp::detail::Report;
 
@@ -140,6 +186,7 @@ Report changes_between(const tfpp::Document& before, const tfpp::Document& after
   if (equal(before, after, options) ||
       equal(with_comments_on_blocks(before), with_comments_on_blocks(after), options))
     return {};
+  if (options.only_addresses) return {{.text = address_lines(diff(before, after, options))}};
   const auto compare = [&](const tfpp::Document& a, const tfpp::Document& b, bool with_comments) {
     if (options.shows_secrets)
       return tfpp::detail::unscreened_changes(a, b, {.with_comments = with_comments}).report;
@@ -173,10 +220,12 @@ void add_changes(Report& report, const SeparateFile& before, const SeparateFile&
                  Comparison& options) {
   // A file that the module does not need may be invalid without harm.
   if (before.name == after.name && read_text(before.path) == read_text(after.path)) return;
-  const tfpp::Document old_file = valid_file(before.path, {}, options.schemas.get());
-  const tfpp::Document new_file = valid_file(after.path, {}, options.schemas.get());
+  const tfpp::Document old_file =
+      valid_file(before.path, {}, options.hiding_schemas, options.errors());
+  const tfpp::Document new_file =
+      valid_file(after.path, {}, options.hiding_schemas, options.errors());
   add_file_report(report, after.name, changes_between(old_file, new_file, options));
-  if (options.comments && is_native(old_file) && is_native(new_file))
+  if (options.comments && !options.only_addresses && is_native(old_file) && is_native(new_file))
     note_moved_comments(old_file, new_file);
 }
 
@@ -238,7 +287,8 @@ std::string state_of(const NeededPath& needed, const std::filesystem::path& befo
 }
 
 /// Names the modules and files that either side needs, which the result does not cover.
-void note_needed_paths(const ComparedSide& before, const ComparedSide& after) {
+/// @param only_places Whether to leave out their paths, which are values of arguments.
+void note_needed_paths(const ComparedSide& before, const ComparedSide& after, bool only_places) {
   std::set<std::pair<std::filesystem::path, std::string>> seen;
   std::string lines;
   std::size_t same = 0;
@@ -260,6 +310,8 @@ void note_needed_paths(const ComparedSide& before, const ComparedSide& after) {
                                     : state_of(needed, in(before), in(after));
       if (state.empty()) {
         ++same;
+      } else if (only_places) {
+        lines += "  the one that " + tfpp::detail::text::printable(needed.place) + " names\n";
       } else {
         lines += "  " +
                  tfpp::detail::printable_line(needed.description(side->directory) + ' ' + state) +
@@ -284,14 +336,22 @@ Exit diff(const DiffArguments& arguments) {
   const std::optional<tfpp::Target> target = parse_target(arguments.target);
   const tfpp::Schemas schemas = read_schemas(arguments.schemas);
   const tfpp::Schemas* const given = arguments.schemas.empty() ? nullptr : &schemas;
-  ComparedSide before = side_at(arguments.before, target, given);
-  ComparedSide after = side_at(arguments.after, target, given);
+  const std::optional<tfpp::Schemas> found =
+      given == nullptr && !arguments.only_addresses ? found_schemas(arguments) : std::nullopt;
+  Comparison options{{.comments = !arguments.without_comments, .schemas = given},
+                     arguments.shows_sensitive,
+                     arguments.only_addresses,
+                     found ? &*found : given};
+  if (found) {
+    options.secrets.distrust_schemas();
+    options.declared_secrets.distrust_schemas();
+  }
+  ComparedSide before = side_at(arguments.before, target, options.hiding_schemas, options.errors());
+  ComparedSide after = side_at(arguments.after, target, options.hiding_schemas, options.errors());
   if (!before.has_files && !after.has_files) {
     print_failure(CommandError(no_module_text(arguments.before)));
     throw CommandError(no_module_text(arguments.after));
   }
-  Comparison options{{.comments = !arguments.without_comments, .schemas = given},
-                     arguments.shows_sensitive};
   for (const std::string& path : {arguments.before, arguments.after}) {
     options.path = is_directory_path(path) ? path_below(path, "main.tf") : path;
     options.secrets.add_module_of(tfpp::detail::filesystem_path(options.path));
@@ -300,7 +360,7 @@ Exit diff(const DiffArguments& arguments) {
   Report report = changes_between(before.configuration, after.configuration, options);
   add_separate_files(report, before, after, options);
   print_changes(std::cout, report_lines(report));
-  if (options.comments && before.is_native && after.is_native)
+  if (options.comments && !options.only_addresses && before.is_native && after.is_native)
     note_moved_comments(before.configuration, after.configuration);
   if (options.comments && before.is_directory && after.is_directory) {
     note_lone_comments(before, after);
@@ -312,7 +372,7 @@ Exit diff(const DiffArguments& arguments) {
         "note: some values are hidden because a module, or a variable's declaration, is missing. "
         "The variables that receive them may be sensitive. To see them, add --show-sensitive.");
   }
-  note_needed_paths(before, after);
+  note_needed_paths(before, after, options.only_addresses);
   return report.empty() ? Exit::clean : Exit::found;
 }
 

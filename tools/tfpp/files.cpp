@@ -74,25 +74,42 @@ tfpp::Loaded load_path(const std::string& path, const std::optional<tfpp::Target
   return tfpp::load(std::move(text), options);
 }
 
+namespace {
+
+void print_errors(const tfpp::Diagnostics& diagnostics, ErrorText errors) {
+  if (errors == ErrorText::whole) return print(std::cerr, diagnostics);
+  for (const tfpp::Diagnostic& one : diagnostics) {
+    if (one.severity == tfpp::Severity::error)
+      print_line(std::cerr, one.range.file + ':' + std::to_string(one.range.start.line) +
+                                ": error: " + std::string(one.summary));
+  }
+}
+
+}  // namespace
+
 tfpp::Document valid_file(const std::string& path, const std::optional<tfpp::Target>& target,
-                          const tfpp::Schemas* schemas) {
+                          const tfpp::Schemas* schemas, ErrorText errors) {
   tfpp::Loaded loaded = load_path(path, target);
   if (loaded) return *std::move(loaded);
   const std::string& text = tfpp::detail::DocumentAccess::source(*loaded).text;
-  print(std::cerr, tfpp::detail::ModuleSchemas(*loaded, schemas, target)
-                       .screened(loaded.diagnostics(),
-                                 [&](const std::string&) { return std::string_view(text); }));
+  print_errors(tfpp::detail::ModuleSchemas(*loaded, schemas, target)
+                   .screened(loaded.diagnostics(),
+                             [&](const std::string&) { return std::string_view(text); }),
+               errors);
   throw CommandError(load_options(path, {}).name + " has errors");
 }
 
 tfpp::LoadedDirectory valid_module(const std::string& directory,
                                    const std::optional<tfpp::Target>& target,
-                                   const tfpp::Schemas* schemas) {
+                                   const tfpp::Schemas* schemas, ErrorText errors) {
   tfpp::LoadedDirectory loaded = tfpp::load_directory(directory, {.target = target});
   if (!loaded && schemas != nullptr)
     loaded = tfpp::load_directory(directory, {.target = target, .schemas = schemas});
-  print(std::cerr, loaded ? ignored_files(loaded.diagnostics()) : loaded.diagnostics());
-  if (!loaded) throw CommandError(directory + " has errors");
+  if (!loaded) {
+    print_errors(loaded.diagnostics(), errors);
+    throw CommandError(directory + " has errors");
+  }
+  print(std::cerr, ignored_files(loaded.diagnostics()));
   return loaded;
 }
 

@@ -4,6 +4,7 @@
 #include <tfpp/load.hpp>
 #include <tfpp/load_directory.hpp>
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -30,19 +31,24 @@ void write_text(const std::string& path, std::string_view text);
 [[nodiscard]] tfpp::Loaded load_path(const std::string& path,
                                      const std::optional<tfpp::Target>& target = {});
 
+/// How much to print of the errors in a file. Their details and excerpts may quote its values.
+enum class ErrorText : std::uint8_t { whole, only_summary };
+
 /// Loads a file or standard input that must have no errors.
 /// @throws CommandError after printing the diagnostics, if there are errors.
 /// @param schemas If not null, the errors do not quote what these call sensitive.
 [[nodiscard]] tfpp::Document valid_file(const std::string& path,
                                         const std::optional<tfpp::Target>& target,
-                                        const tfpp::Schemas* schemas = nullptr);
+                                        const tfpp::Schemas* schemas = nullptr,
+                                        ErrorText errors = ErrorText::whole);
 
 /// Loads a module that must have no errors, and prints a warning for each file that it leaves out.
 /// @throws CommandError after printing the diagnostics, if there are errors.
 /// @param schemas If not null, the errors do not quote what these call sensitive.
 [[nodiscard]] tfpp::LoadedDirectory valid_module(const std::string& directory,
                                                  const std::optional<tfpp::Target>& target,
-                                                 const tfpp::Schemas* schemas = nullptr);
+                                                 const tfpp::Schemas* schemas = nullptr,
+                                                 ErrorText errors = ErrorText::whole);
 
 /// Returns the warnings about files that were left out.
 [[nodiscard]] tfpp::Diagnostics ignored_files(const tfpp::Diagnostics& diagnostics);

@@ -301,7 +301,11 @@ struct CommandLine {
     diff->add_option("before", diff_arguments.before, "File or directory")->required();
     diff->add_option("after", diff_arguments.after, "File or directory")->required();
     diff->add_flag("--no-comments", diff_arguments.without_comments, "Ignore comments");
-    diff->add_flag("--show-sensitive", diff_arguments.shows_sensitive, "Show secrets too");
+    CLI::Option* const shows_sensitive =
+        diff->add_flag("--show-sensitive", diff_arguments.shows_sensitive, "Show secrets too");
+    diff->add_flag("--addresses-only", diff_arguments.only_addresses,
+                   "Print which blocks differ, but no value or comment")
+        ->excludes(shows_sensitive);
     add_schemas_option(*diff, diff_arguments.schemas);
     add_reading_target(*diff, diff_arguments.target);
   }

@@ -134,7 +134,7 @@ tfpp::Schemas read_schemas(const std::vector<std::string>& paths) {
   return out;
 }
 
-std::optional<tfpp::Schemas> kept_schemas(const std::string& directory) {
+std::optional<std::string> kept_schemas_file(const std::string& directory) {
   std::filesystem::path file = filesystem_path(directory) / tfpp::packed_schemas_suffix;
   std::error_code error;
   // The roots of a project are below its schemas, and in the same repository.
@@ -145,9 +145,15 @@ std::optional<tfpp::Schemas> kept_schemas(const std::string& directory) {
     if (std::filesystem::exists(at / ".git", error)) break;
   }
   if (!std::filesystem::exists(file, error)) return std::nullopt;
-  if (std::filesystem::is_other(file, error))
-    throw CommandError("cannot read " + file.string() + ": it is not a regular file; remove it");
-  return read_schemas({file.string()});
+  return file.string();
+}
+
+std::optional<tfpp::Schemas> kept_schemas(const std::string& directory) {
+  const std::optional<std::string> file = kept_schemas_file(directory);
+  if (!file) return std::nullopt;
+  if (std::error_code error; std::filesystem::is_other(filesystem_path(*file), error))
+    throw CommandError("cannot read " + *file + ": it is not a regular file; remove it");
+  return read_schemas({*file});
 }
 
 Exit show_schema(const SchemaShowArguments& arguments) {
