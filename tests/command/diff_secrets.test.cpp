@@ -36,11 +36,17 @@ BOOST_AUTO_TEST_CASE(the_sensitive_input_of_an_installed_module_is_hidden) {
        R"({"Modules": [{"Key": "door", "Source": "registry.terraform.io/acme/door/aws",
                         "Version": "1.0.0", "Dir": ".terraform/modules/door"}]})"},
       {"new/.terraform/modules/door/main.tf",
-       "variable pin { sensitive = true }\nvariable size {}\n"}});
+       "variable pin { sensitive = true }\nvariable size {}\nvariable extra {}\n"},
+      {"old/terraform.tfvars", "extra = 1\n"},
+      {"new/terraform.tfvars", "extra = \"hunter\"\n"}});
   for (const char* script : {"tfpp diff old new", "tfpp diff old/main.tf new/main.tf"}) {
     const std::string report = box.run(script).out;
     BOOST_TEST((has(report, "size: 3") && !has(report, "hunter")), report);
   }
+  const ProcessResult damaged =
+      box.run("echo { > new/.terraform/modules/modules.json; tfpp diff old new");
+  BOOST_TEST((has(damaged.out, "size: (sensitive value)") && !has(damaged.out, "hunter")),
+             damaged.out);
 }
 
 BOOST_AUTO_TEST_CASE(schemas_in_the_directory_only_hide_more) {
@@ -70,12 +76,14 @@ BOOST_AUTO_TEST_CASE(addresses_only_prints_no_value_and_no_comment) {
       {"old/terraform.tfvars", "v = \"hunter1\"\n"},
       {"new/main.tf",
        "locals { a = file(\"hunter.txt\") }\n# hunter\nresource t a {\nb = 2\nhunter = 3\n}\n"
+       "import {\nto = t.a[\"hunter\"]\nid = 1\n}\n"
        "resource t new { c = \"hunter\" }\n"},
       {"new/terraform.tfvars", "v = \"hunter2\"\n"},
       {"broken/main.tf", "resource t a { b = \"hunter\" hunter }\n"}});
   const ProcessResult result = box.run("tfpp diff --addresses-only old new");
   BOOST_TEST(result.status == 1);
-  BOOST_TEST(result.out == "~ local.a\n~ t.a\n- t.gone\n+ t.new\n~ file terraform.tfvars\n");
+  BOOST_TEST(result.out ==
+             "+ import.t.a[...]\n~ local.a\n~ t.a\n- t.gone\n+ t.new\n~ file terraform.tfvars\n");
   BOOST_TEST(!has(result.err, "hunter"), result.err);
   BOOST_TEST(box.run("tfpp diff --addresses-only old old").status == 0);
   for (const std::string broken : {"broken", "broken/main.tf"}) {

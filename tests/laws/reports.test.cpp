@@ -309,9 +309,13 @@ BOOST_AUTO_TEST_CASE(a_copy_of_a_password_in_its_block_is_hidden) {
         "password = \"hunter22\"\nb = var.a != \"hunter22\"\nc = var.m[\"hunter22\"]",
         "password = \"hunter22\"\nb = { hunter22 = 1 }\nc = f({ hunter22 = 1 })\nd = \"plainA\"",
         R"(a = "{\"token\": \"hunter22\", \"b\": \"x hunter22\", \"c\": \"plainA\"}")",
-        R"(password = "hunt")"
+        R"(a = "{\"token\": \"hunter\\u002622\"}")"
+        "\nb = \"login hunter&22\"",
+        R"(a = "{\"credentials\": {\"a\": \"hunter22\"}, \"b\": \"hunter22\", \"c\": \"plainA\"}")",
+        "token = <<E\nhunter11\nhunter22\nE\nb = <<E\ncat plainA\nhunter11\nhunter22\nE",
+        R"(password = "hunt2")"
         "\n"
-        R"(b = "{\"b\": \"hunt\", \"c\": \"plainA\"}")",
+        R"(b = "{\"b\": \"hunt2\", \"c\": \"plainA\"}")",
         R"(password = "hunter\"22")"
         "\n"
         R"(b = "{\"b\": \"hunter\\\"22\", \"c\": \"plainA\"}")"})
@@ -342,6 +346,21 @@ BOOST_AUTO_TEST_CASE(a_weak_password_hides_no_word_in_another_block) {
   BOOST_TEST(report == "+ t.b\n    + comment: Runs postgres.\n    + engine: \"postgres\"\n");
 }
 
+BOOST_AUTO_TEST_CASE(a_weak_password_hides_no_change_of_another_argument) {
+  for (const std::string secret : {"password = \"postgres\"", "env = [\"DB_PASSWORD=postgres\"]"}) {
+    const auto version = [&](const std::string& image) {
+      return in_syntax("resource t a {\n" + secret + "\nimage = \"" + image + "\"\n}\n", false);
+    };
+    BOOST_TEST(has(diff(version("postgres:15"), version("postgres:16")).text(), "postgres:16"));
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_secret_that_could_be_a_name_hides_no_key_and_no_distant_comment) {
+  expect_only_plain(R"(variable a { default = { db_password = "password", b = "plainA" } })");
+  expect_only_plain(R"(locals { a = f({ db_password = "password", b = "plainA" }) })");
+  expect_only_plain("resource t a { token = \"web-front\" }\n# web-front plainA\nresource t b {}");
+}
+
 BOOST_AUTO_TEST_CASE(a_quoted_password_may_start_with_any_sign) {
   for (const char sign : std::string("$&(;[{`-")) {
     const std::string password = sign + std::string("hunter22");
@@ -356,7 +375,8 @@ BOOST_AUTO_TEST_CASE(a_quoted_password_may_start_with_any_sign) {
 
 BOOST_AUTO_TEST_CASE(a_variable_or_a_placeholder_in_quotes_is_no_password) {
   for (const char* line : {R"(export PASSWORD="$plainA")", R"x(TOKEN="$(cat plainA)")x",
-                           R"({"password": "{{ plainA }}"})", R"(password: '$${plainA}')"})
+                           R"({"password": "{{ plainA }}"})", R"(password: '$${plainA}')",
+                           R"(grep '"token":"[^"]*"' plainA)"})
     expect_only_plain(std::string("resource t a {\na = <<E\n") + line + "\nE\n}\n");
 }
 
@@ -369,6 +389,8 @@ BOOST_AUTO_TEST_CASE(a_block_that_stores_a_secret_shows_only_what_describes_it) 
         "resource a_secret_policy a {\npolicy = jsonencode({ Principal = \"plainA\" })\n"
         "secret_arn = \"plainB\"\n}",
         "resource a_secret_iam_member a { member = \"plainA\" }",
+        "resource a_secret_role a {\npolicy_document = \"plainA\"\nmax_ttl = \"plainB\"\n}",
+        "resource a_secret a {\nfor_each = toset([\"hunter\"])\nvalue = each.key\n}",
         "resource vault_role_secret_id a {\nrole_name = \"plainA\"\nsecret_id = \"hunter\"\n}",
         "locals { a = \"hunter\" }\nresource a_secret a { data_json = jsonencode({ a = local.a }) "
         "}"})
@@ -395,6 +417,9 @@ BOOST_AUTO_TEST_CASE(a_comment_is_shown_unless_it_may_hold_a_secret) {
         "# hunter\nresource t a { password = \"x\" }\n# plainA\nresource t b {}",
         "resource t a { password = \"Zq7kwHx3\" }\n# hunter is Zq7kwHx3\nresource t b {}",
         "resource t a {\npassword = var.p # was \"hunter\"\n}",
+        "resource t a {\npassword = var.p # was hunter-7!X\n}",
+        "resource t a {\npassword = var.p\n# was hunter2X\nsize = 1\n}",
+        "resource t a {\n# the password was hunter22\nsize = 1\n}",
         "variable a {\nsensitive = true\n# default = \"hunter\"\n}",
         "variable pin { sensitive = true }\nmodule m {\nsource = \"a/b/c\"\n# pin = \"hunter\"\n}",
         "resource a_secret a {\n# value = \"hunter\"\nname = \"plainA\"\n}"})

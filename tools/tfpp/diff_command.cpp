@@ -161,6 +161,15 @@ std::optional<tfpp::Schemas> found_schemas(const DiffArguments& arguments) {
   return all;
 }
 
+/// The address of a `moved` or an `import` block may have the key of an instance, which is a value.
+std::string without_instance_key(const std::string& address) {
+  if (address.empty()) return "file";
+  const std::size_t key = address.find("[\"");
+  const bool has_key =
+      key != std::string::npos && (address.starts_with("moved.") || address.starts_with("import."));
+  return tfpp::detail::text::printable(has_key ? address.substr(0, key) + "[...]" : address);
+}
+
 /// Returns a line for each block that differs.
 std::string address_lines(const tfpp::Difference& difference) {
   std::string lines;
@@ -169,8 +178,7 @@ std::string address_lines(const tfpp::Difference& difference) {
     std::string_view sign = "~ ";
     if (change.path.empty() && change.kind == tfpp::ChangeKind::added) sign = "+ ";
     if (change.path.empty() && change.kind == tfpp::ChangeKind::removed) sign = "- ";
-    std::string line = tfpp::detail::joined(
-        {sign, change.address.empty() ? "file" : tfpp::detail::text::printable(change.address)});
+    std::string line = std::string(sign) + without_instance_key(change.address);
     if (line != last) lines += line + '\n';
     last = std::move(line);
   }
@@ -311,7 +319,8 @@ void note_needed_paths(const ComparedSide& before, const ComparedSide& after, bo
       if (state.empty()) {
         ++same;
       } else if (only_places) {
-        lines += "  the one that " + tfpp::detail::text::printable(needed.place) + " names\n";
+        lines += std::string(needed.is_module ? "  the module in " : "  the file in ") +
+                 tfpp::detail::text::printable(needed.place) + " differs or was not found\n";
       } else {
         lines += "  " +
                  tfpp::detail::printable_line(needed.description(side->directory) + ' ' + state) +
@@ -343,8 +352,8 @@ Exit diff(const DiffArguments& arguments) {
                      arguments.only_addresses,
                      found ? &*found : given};
   if (found) {
-    options.secrets.distrust_schemas();
-    options.declared_secrets.distrust_schemas();
+    options.secrets.keep_guesses();
+    options.declared_secrets.keep_guesses();
   }
   ComparedSide before = side_at(arguments.before, target, options.hiding_schemas, options.errors());
   ComparedSide after = side_at(arguments.after, target, options.hiding_schemas, options.errors());

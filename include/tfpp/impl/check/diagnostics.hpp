@@ -323,7 +323,7 @@ class CheckDiagnostics {
   const SensitiveArguments* schemas_;
   SecretTemplates templates_{};
   SecretIndex secrets_{};
-  /// The answers of `secrets_` that take long.
+  /// Computed once from `secrets_`.
   SecretNodes secret_{};
   bool lacks_local_ = false;
   std::unordered_map<const Document*, DocumentPlaces> places_{};

@@ -34,8 +34,10 @@ class ModuleManifest {
   [[nodiscard]] Found find(const std::string& key, std::string_view source,
                            std::string_view constraint) const;
 
-  /// Returns the directories of all installed modules, absolute or relative to the root module.
-  [[nodiscard]] std::vector<std::string> directories() const;
+  /// Returns where the modules with this source are installed, in any version and for any call.
+  [[nodiscard]] std::vector<std::string> directories_of(std::string_view source) const;
+
+  [[nodiscard]] bool is_damaged() const noexcept { return !damage_.empty(); }
 
   /// Returns whether any key starts with `prefix`.
   [[nodiscard]] bool has_entry_below(const std::string& prefix) const;

@@ -57,10 +57,12 @@ TFPP_INLINE std::string ModuleManifest::read(const std::string& path) {
   return {};
 }
 
-TFPP_INLINE std::vector<std::string> ModuleManifest::directories() const {
+TFPP_INLINE std::vector<std::string> ModuleManifest::directories_of(std::string_view source) const {
   std::vector<std::string> all;
-  all.reserve(entries_.size());
-  for (const auto& [key, entry] : entries_) all.push_back(entry.directory);
+  for (const auto& [key, entry] : entries_) {
+    if (entry.source == source || InstalledSource(entry.source) == InstalledSource(source))
+      all.push_back(entry.directory);
+  }
   return all;
 }
 

@@ -159,6 +159,8 @@ class PasswordSettings {
       if (rest.starts_with(placeholder) && rest.find(placeholder == "$(" ? ')' : '}') != npos)
         return false;
     }
+    // The path to a value in JSON, or a pattern that searches for the value.
+    if (rest.starts_with("$.") || rest.starts_with("[^") || rest.starts_with("([^")) return false;
     // A shell expands variables and commands in double quotes. A hash starts like `$6$`.
     const bool may_be_shell =
         sign.back() == '"' && sign.find(':') == npos && !sign.starts_with(" =");

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/base/text/json_string.hpp>
+#include <tfpp/impl/base/utf8.hpp>
+
 #include <array>
 #include <cstddef>
 #include <functional>
@@ -22,6 +25,36 @@ class SecretFilter {
   static constexpr std::size_t longest = 64;
   static constexpr std::size_t shortest_part = 6;
 
+  /// Returns whether a secret is a short word such as `postgres`, which other values have by
+  /// chance.
+  static bool is_weak(std::string_view secret) noexcept {
+    constexpr std::size_t longest_word = 9;
+    return secret.size() <= longest_word &&
+           secret.find_first_not_of("abcdefghijklmnopqrstuvwxyz", 1) == std::string_view::npos;
+  }
+
+  /// Returns whether a text could be a name, such as `web-front` or `DB_PASSWORD`.
+  static bool is_like_name(std::string_view text) noexcept {
+    return text.find_first_not_of("abcdefghijklmnopqrstuvwxyz-_.", 1) == std::string_view::npos ||
+           text.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ_") == std::string_view::npos;
+  }
+
+  /// Replaces the escapes of JSON and of templates.
+  static std::string unescaped(std::string_view text) {
+    std::string plain;
+    while (!text.empty()) {
+      std::size_t size = 1;
+      if (text[0] == '\\') {
+        const JsonCharacter escape = read_json_character(text);
+        if (escape.error == StringError::none) size = escape.size;
+        if (size != 1) text::encode_utf8(escape.code, [&](char byte) { plain += byte; });
+      }
+      if (size == 1 && !text.starts_with("$${") && !text.starts_with("%%{")) plain += text[0];
+      text.remove_prefix(size);
+    }
+    return plain;
+  }
+
   void add(std::string_view secret) {
     if (secret.ends_with('\n')) secret.remove_suffix(1);
     if (secret.empty()) return;
@@ -33,6 +66,13 @@ class SecretFilter {
     while (next != starts_.end() && next->starts_with(start)) next = starts_.erase(next);
     starts_.emplace(start);
     is_first_byte_[static_cast<unsigned char>(start[0])] = true;
+  }
+
+  /// Returns a filter for the secrets of both.
+  [[nodiscard]] SecretFilter with(const SecretFilter& other) const {
+    SecretFilter both = other;
+    for (const std::string& secret : wholes_) both.add(secret);
+    return both;
   }
 
   [[nodiscard]] bool empty() const noexcept { return wholes_.empty(); }
@@ -57,27 +97,16 @@ class SecretFilter {
   /// Like `has_copy`, for a text whose strings are quoted as in JSON. In the description of what a
   /// test expects, a final `...` may have cut off the last string.
   [[nodiscard]] bool has_quoted_copy(std::string_view words) const {
-    std::string plain;
-    std::size_t after_quote = 0;
-    for (std::size_t at = 0; at < words.size(); ++at) {
-      const std::string_view rest = words.substr(at);
-      if (rest[0] == '"' && after_quote != 0 &&
-          is_copy(std::string_view(plain).substr(after_quote)))
-        return true;
-      if (rest[0] == '"') after_quote = plain.size() + 1;
-      if (rest.starts_with("$${") || rest.starts_with("%%{")) continue;
-      plain += rest[0] == '\\' && rest.size() > 1 ? unescaped(words[++at]) : rest[0];
+    const std::string plain = unescaped(words);
+    for (std::size_t quote = plain.find('"'), next = 0; quote != std::string::npos; quote = next) {
+      next = plain.find('"', quote + 1);
+      if (is_copy(std::string_view(plain).substr(quote + 1, next - quote - 1))) return true;
     }
     return has_copy(plain) || has_copy(words) || ends_with_cut_copy(plain);
   }
 
  private:
   static constexpr std::size_t longest_start = 32;
-
-  static char unescaped(char letter) noexcept {
-    const std::size_t at = std::string_view("nrt").find(letter);
-    return at == std::string_view::npos ? letter : "\n\r\t"[at];
-  }
 
   [[nodiscard]] bool starts_with_secret(std::string_view text) const {
     auto next = starts_.upper_bound(text);

@@ -15,6 +15,7 @@
 #include <cstddef>
 #include <string>
 #include <string_view>
+#include <utility>
 
 /// Recognizes passwords inside strings, and signs of secrets in text that cannot be parsed.
 namespace tfpp {
@@ -92,6 +93,28 @@ inline PasswordSettings::Values passwords_in(std::string_view text) {
   return passwords;
 }
 
+/// Returns the strings that JSON has in a list or an object with the name of a credential.
+inline PasswordSettings::Values strings_under_credentials(std::string_view json) {
+  constexpr std::size_t npos = std::string_view::npos;
+  PasswordSettings::Values found;
+  std::size_t depth = 0;
+  bool is_after_name = false;
+  for (std::size_t at = 0; (at = json.find_first_of("\"{}[],", at)) != npos; ++at) {
+    const bool may_open = std::exchange(is_after_name, false) || depth != 0;
+    if ((json[at] == '{' || json[at] == '[') && may_open) ++depth;
+    if ((json[at] == '}' || json[at] == ']') && depth != 0) --depth;
+    if (json[at] != '"') continue;
+    const std::size_t begin = at + 1;
+    for (++at; at < json.size() && json[at] != '"'; ++at) at += json[at] == '\\' ? 1U : 0U;
+    if (at >= json.size()) break;
+    const std::size_t next = json.find_first_not_of(" \t\r\n", at + 1);
+    const bool is_key = next != npos && json[next] == ':';
+    if (!is_key && depth != 0) found.push_back(json.substr(begin, at - begin));
+    is_after_name = is_key && names_credential(json.substr(begin, at - begin));
+  }
+  return found;
+}
+
 /// Calls `found` with each form in which a result of `passwords_in` may be copied.
 inline void for_each_form(std::string_view password, FunctionRef<void(std::string_view)> found) {
   const text::Lines lines = text::lines_of(password);
@@ -101,7 +124,9 @@ inline void for_each_form(std::string_view password, FunctionRef<void(std::strin
     line = line.substr(0, line.find_last_not_of(",)]}") + 1);
     // The other lines of a heredoc or a block may be ordinary ones.
     if (lines.size() > 1 && line.find(' ') != std::string_view::npos) continue;
-    if (line != "Bearer") found(line);
+    if (line == "Bearer" || line.starts_with("${") || line.starts_with("$${")) continue;
+    found(line);
+    if (line.find('\\') != std::string_view::npos) found(SecretFilter::unescaped(line));
     // As in `Bearer x`, `name:x` and Oracle's `name/x`.
     const std::string_view last = line.substr(line.find_last_of(" :/") + 1);
     if (last != line && last.size() >= SecretFilter::shortest_part) found(last);

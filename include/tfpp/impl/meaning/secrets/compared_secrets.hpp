@@ -36,8 +36,13 @@ class ComparedSecrets {
     std::map<std::string, std::vector<NodeRef>> by_address;
     for (const Items* const version : {&before_, &after_})
       for (const auto& [address, item] : *version) by_address[address].push_back(item);
-    for (const auto& [address, items] : by_address)
-      FilteredValues::hide_copies_within(items, secret);
+    for (const auto& [address, items] : by_address) {
+      if (before_.contains(address) && after_.contains(address)) {
+        hide_copies_in_changed(items, secret);
+      } else {
+        FilteredValues::hide_copies_within(items, secret);
+      }
+    }
     return secret;
   }
 
@@ -52,6 +57,24 @@ class ComparedSecrets {
       items.emplace(BlockAddress::of_local(local.name).text(), local.value.node());
     for (const ArgumentView& value : DocumentAccess::header(file).arguments())
       items.emplace(joined({"var.", value.name}), value.value.node());
+  }
+
+  /// A weak password such as `postgres` counts only within its own argument, so that it does not
+  /// hide every later change of `image = "postgres:15"`.
+  static void hide_copies_in_changed(const std::vector<NodeRef>& versions, SecretNodes& secret) {
+    std::map<std::string_view, std::vector<NodeRef>> by_name;
+    for (const NodeRef version : versions) {
+      const BlockRef block = version.as_block();
+      if (!block) {
+        by_name[{}].push_back(version);
+        continue;
+      }
+      for (const ArgumentRef argument : block.items().arguments())
+        by_name[argument.name()].push_back(argument.value());
+      for (const BlockRef nested : block.items().blocks()) by_name[nested.type()].push_back(nested);
+    }
+    FilteredValues::hide_copies_within(versions, secret, /*with_weak_secrets=*/false);
+    for (const auto& [name, items] : by_name) FilteredValues::hide_copies_within(items, secret);
   }
 
   static void for_each_string(const Items& items, FunctionRef<void(ValueRef)> found) {

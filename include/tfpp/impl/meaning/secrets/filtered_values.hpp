@@ -6,7 +6,9 @@
 #include <tfpp/impl/meaning/secrets/secret_nodes.hpp>
 #include <tfpp/impl/meaning/secrets/secret_walk.hpp>
 
+#include <map>
 #include <memory>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -20,15 +22,17 @@ class FilteredValues {
  public:
   /// Hides what repeats a secret of these blocks or values in any of them. A password may have
   /// moved to a member with a harmless name, or be a part of a command next to it.
-  static void hide_copies_within(const std::vector<NodeRef>& items, SecretNodes& secret) {
+  static void hide_copies_within(const std::vector<NodeRef>& items, SecretNodes& secret,
+                                 bool with_weak_secrets = true) {
     const auto filter = std::make_shared<SecretFilter>();
     for (const NodeRef item : items) {
       for (auto at = secret.texts.lower_bound(item);
            at != secret.texts.end() && item.contains(at->first); ++at)
-        filter->add(at->second);
+        if (with_weak_secrets || !SecretFilter::is_weak(at->second)) filter->add(at->second);
     }
     if (filter->empty()) return;
-    for (const NodeRef item : items) FilteredValues(filter, secret).add(item);
+    FilteredValues values(filter, secret);
+    for (const NodeRef item : items) values.add(item);
   }
 
   /// Calls `found` with each value in a block or a value, the outer ones first.
@@ -49,12 +53,22 @@ class FilteredValues {
       : filter_(std::move(filter)), secret_(secret) {}
 
   void add(NodeRef item) {
+    // All inputs of a missing module count as secrets, and its source may well repeat one.
+    const BlockRef block = item.as_block();
+    const bool is_call = block && block.row() == grammar::module_block;
+    const ValueRef source = is_call ? block.items().value("source") : ValueRef();
     for_each_value(item, [&](ValueRef value) {
+      if (value == source) return;
       for (const auto [key, member] : value.members())
-        if (filter_->has_copy(key.text())) secret_.hide_wholly(value);
+        if (has_copy_in_key(key.text())) secret_.hide_wholly(value);
       if (value.tag() == Tag::number && filter_->has_copy(value.text())) secret_.hide_wholly(value);
       if (value.is_text() || value.is_expression()) add_source(value);
     });
+  }
+
+  /// A key such as `db_password` may contain a weak password by chance.
+  [[nodiscard]] bool has_copy_in_key(std::string_view key) const {
+    return !SecretFilter::is_like_name(key) && filter_->has_copy(key);
   }
 
   /// A string of JSON has its own strings in quotes, and escaped.
@@ -88,25 +102,38 @@ class FilteredValues {
       return (node.kind() == SyntaxKind::text || node.kind() == SyntaxKind::number) &&
              has_copy_in_text(node.text());
     };
+    std::set<SyntaxIndex> keys;
     visit(expression, [&](const SyntaxNode& node) {
-      if (is_copy(node)) secret_.hide_wholly(value, node.index());
+      if (is_copy(node) && !keys.contains(node.index())) secret_.hide_wholly(value, node.index());
       if (node.kind() != SyntaxKind::object) return;
       // A report prints a key as a step of a path, so only hiding the object hides it.
       for (SyntaxNode::Iterator key = node.begin(); key != node.end(); ++ ++key) {
+        keys.insert((*key).index());
         visit(*key, [&](const SyntaxNode& part) {
-          if (is_copy(part)) secret_.hide_wholly(value, node.index());
+          if (is_copy(part) && has_copy_in_key(part.text()))
+            secret_.hide_wholly(value, node.index());
         });
       }
     });
   }
 
+  const std::shared_ptr<const SecretFilter>& with_secrets_of(
+      const std::shared_ptr<const SecretFilter>& earlier) {
+    std::shared_ptr<const SecretFilter>& both = combined_[earlier];
+    if (both == nullptr) both = std::make_shared<SecretFilter>(filter_->with(*earlier));
+    return both;
+  }
+
   void hide_lines(ValueRef text) {
     if (secret_.nodes.insert(text).second) secret_.with_password.insert(text);
-    secret_.copies[text] = filter_;
+    // The filter has to find all lines to hide, and an earlier one may know other secrets.
+    const auto [known, is_new] = secret_.copies.emplace(text, filter_);
+    if (!is_new && known->second != filter_) known->second = with_secrets_of(known->second);
   }
 
   std::shared_ptr<const SecretFilter> filter_;
   SecretNodes& secret_;
+  std::map<std::shared_ptr<const SecretFilter>, std::shared_ptr<const SecretFilter>> combined_{};
 };
 
 }  // namespace detail

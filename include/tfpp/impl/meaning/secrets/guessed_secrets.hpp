@@ -82,13 +82,17 @@ inline bool describes_secret(std::string_view type, std::string_view name) {
   // The ID of an AppRole secret in Vault is the credential itself.
   if (name == "secret_id" && type.ends_with(name)) return false;
   const std::string_view last_word = name.substr(name.rfind('_') + 1);
-  return grammar::has_word("arn arns date days id ids policy type version", last_word) ||
+  return grammar::has_word(
+             "arn arns backend bits date days duration id ids period policies revision roles "
+             "seconds statements ttl type version",
+             last_word) ||
+         name.find("policy") != std::string_view::npos || name.starts_with("allowed_") ||
          name.ends_with("name") ||
          grammar::has_word(
              "annotations comment condition count depends_on description environment labels "
              "lifecycle location member members metadata mount name_prefix namespace path "
-             "policy_data project provider region replica replication repository role rotation "
-             "rotation_rules tags timeouts ttl version_stages visibility",
+             "project provider region replica replication repository role rotation "
+             "rotation_rules tags timeouts topics version_stages visibility",
              name);
 }
 

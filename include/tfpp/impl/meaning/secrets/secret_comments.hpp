@@ -8,6 +8,7 @@
 #include <tfpp/impl/meaning/secrets/guessed_secrets.hpp>
 #include <tfpp/impl/meaning/secrets/secret_expressions.hpp>
 
+#include <algorithm>
 #include <cstddef>
 #include <map>
 #include <optional>
@@ -34,7 +35,7 @@ class SecretComments {
     Part part = 0;
     /// The innermost block around it, or the single value that it is about. It may be null.
     NodeRef owner{};
-    /// Whether its block reads a secret, so that even a weak password in it is no chance.
+    /// Whether its block reads a secret. Only there does a copy count that could be a name.
     bool is_near_secret = false;
   };
 
@@ -96,24 +97,32 @@ class SecretComments {
     return false;
   }
 
-  /// Returns whether a word mixes small letters and digits, as `hunter22` does.
-  static bool has_odd_word(std::string_view text) {
+  /// Returns whether a word mixes letters and digits, as `hunter22` and `Zq7-kw!H` do. A name such
+  /// as `eu-west-1` has signs, but no capital.
+  /// @param needs_capital Whether a word such as `route53` does not count.
+  static bool has_odd_word(std::string_view text, bool needs_capital = false) {
     constexpr std::size_t shortest = 7;
-    return has_name(text, [](std::string_view word) {
+    for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
+      end = (std::min)(text.find_first_of(" \t\n:=/,.\"'()", at), text.size());
+      const std::string_view word = text.substr(at, end - at);
       const auto has = [&](std::string_view any) {
         return word.find_first_of(any) != std::string_view::npos;
       };
-      return word.size() >= shortest && !has("-_") && has("0123456789") &&
-             has("abcdefghijklmnopqrstuvwxyz");
-    });
+      if (word.size() >= shortest && has("0123456789") && has("abcdefghijklmnopqrstuvwxyz") &&
+          ((!has("-_") && !needs_capital) || has("ABCDEFGHIJKLMNOPQRSTUVWXYZ")))
+        return true;
+    }
+    return false;
   }
 
   Part part_for(std::string_view text, const Body& body, const Argument* about) {
     const Part part = graph_.add();
     const bool is_code = has_code(text);
     if (is_code ? mentions_secret(text) : has_password(text)) graph_.mark(part);
-    if (about == nullptr && context_.has_marks && !body.holds_values && has_odd_word(text))
-      graph_.mark(part);
+    const bool is_on_block_with_secret =
+        about == nullptr && context_.has_marks && !body.holds_values;
+    if (context_.has_marks && has_odd_word(text, /*needs_capital=*/true)) graph_.mark(part);
+    if (has_odd_word(text) && (is_on_block_with_secret || mentions_secret(text))) graph_.mark(part);
     if (text.find('"') != std::string_view::npos || has_odd_word(text)) {
       if (about != nullptr) graph_.link(about->part, Role::operand, part);
       if (body.declared) graph_.link(*body.declared, Role::operand, part);

@@ -99,13 +99,22 @@ class SecretExpressions {
   Part add_literal(std::string_view text, Context& context, SyntaxIndex index = no_node) {
     const Part part = graph_.add_text(text, /*is_whole=*/true);
     if (!text.empty()) context.literals.push_back({part, index});
+    add_lines(part, text, index, context);
     guess_manifest(part, text, context);
+    const bool is_json = trimmed(text).find_first_of("{[") == 0;
+    if (is_json) {
+      for (const std::string_view member : strings_under_credentials(text))
+        add_suspect(member, index, context);
+    }
     if (!has_password(text)) return part;
     add_password({}, index, context);
-    for (const std::string_view password : passwords_in(text))
+    for (const std::string_view password : passwords_in(text)) {
       add_password(password, index, context);
+      // A report shows the members of JSON as values, so even a weak one counts in its block.
+      if (is_json) add_suspect(password, index, context);
+    }
     for (const std::string_view suspect : PasswordSettings::suspected_in(text))
-      add_password(suspect, index, context, /*is_certain=*/false);
+      if (!SecretFilter::is_weak(suspect)) add_suspect(suspect, index, context);
     context.has_marks = true;
     graph_.note_login(part);
     return part;
@@ -185,15 +194,35 @@ class SecretExpressions {
     if (context.is_shared && spells_secret_with_data(text)) graph_.guess(part);
   }
 
+  /// Lets the lines of a key or a certificate count as copies one by one.
+  void add_lines(Part whole, std::string_view text, SyntaxIndex index, Context& context) {
+    if (text::without_newline(text).find('\n') == std::string_view::npos) return;
+    for (const std::string_view padded : text::lines_of(text)) {
+      const std::string_view line = trimmed(padded);
+      if (line.size() >= SecretFilter::shortest_part && line.find(' ') == std::string_view::npos)
+        graph_.link(whole, Role::operand, add_piece(line, index, context));
+    }
+  }
+
   /// Notes that the string at `index` has a password. Without a text, it only notes that.
-  void add_password(std::string_view password, SyntaxIndex index, Context& context,
-                    bool is_certain = true) {
+  void add_password(std::string_view password, SyntaxIndex index, Context& context) {
     const auto add_form = [&](std::string_view form) {
-      context.passwords.push_back({graph_.add_text(form, is_certain), index});
+      const bool is_telling =
+          form.size() >= SecretFilter::shortest_part && !SecretFilter::is_weak(form);
+      context.passwords.push_back(
+          {graph_.add_text(is_telling ? form : "", /*is_whole=*/true), index});
       graph_.mark(context.passwords.back().part);
     };
     if (password.empty()) add_form({});
     for_each_form(password, add_form);
+  }
+
+  /// Adds a part of the string at `index` that only a report hides, with its copies in the block.
+  void add_suspect(std::string_view text, SyntaxIndex index, Context& context) {
+    for_each_form(text, [&](std::string_view form) {
+      context.passwords.push_back({graph_.add_text(form, /*is_whole=*/false), index});
+      graph_.guess(context.passwords.back().part);
+    });
   }
 
   static std::string key_of(const SyntaxNode& key) {

@@ -63,7 +63,7 @@ class SecretGraph {
   [[nodiscard]] const SecretFilter& texts(Marks marks) const noexcept {
     return texts_[static_cast<std::size_t>(marks)].all;
   }
-  /// Likewise, but without those that are a plain word, as a weak password is.
+  /// Likewise, but without those that could be a name.
   [[nodiscard]] const SecretFilter& unusual_texts(Marks marks) const noexcept {
     return texts_[static_cast<std::size_t>(marks)].unusual;
   }
@@ -213,8 +213,7 @@ class SecretGraph {
     const std::string& text = parts_[mark.part].text;
     Texts& texts = texts_[static_cast<std::size_t>(mark.marks)];
     texts.all.add(text);
-    if (text.find_first_not_of("abcdefghijklmnopqrstuvwxyz", 1) != std::string::npos)
-      texts.unusual.add(text);
+    if (!SecretFilter::is_like_name(text)) texts.unusual.add(text);
   }
 
   void spread() {

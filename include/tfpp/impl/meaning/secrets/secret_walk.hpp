@@ -37,8 +37,10 @@ struct SecretSources {
   std::function<bool(const std::string&)> is_secret_template{};
   /// If null, those that the document was loaded or conformed with.
   const SensitiveArguments* schemas = nullptr;
-  /// Whether a block that has a schema is guessed at too.
+  /// Whether the guesses for blocks without a schema also apply to those that have one.
   bool keeps_guesses = false;
+  /// Takes the source of a module that is not local, and the name of an input. It may be empty.
+  std::function<bool(std::string_view, std::string_view)> is_secret_input{};
 };
 
 /// Puts documents into a `SecretGraph`, and marks what docs/reference/redaction.md calls secret. A
@@ -91,6 +93,13 @@ class SecretWalk {
       if (schemas != nullptr)
         schemas->for_each_in(block,
                              [&](const ValueReader& value) { sensitive_.insert(value.node()); });
+      if (block.row() == grammar::module_block && sources.is_secret_input) {
+        for (const ArgumentView& input : block.arguments()) {
+          if (grammar::find_argument(block.row(), input.name) == nullptr &&
+              sources.is_secret_input(text_of(block.get("source")), input.name))
+            sensitive_.insert(input.value.node());
+        }
+      }
       context_.guessed_names = usually_sensitive_names(block);
       stores_secret_ = may_store_secret(block) &&
                        (sources.keeps_guesses || schemas == nullptr || !schemas->has_schema(block));
@@ -257,7 +266,7 @@ class SecretWalk {
     const Part collection = add_value({}, for_each);
     const Part element = expressions_.wrap(Role::source, collection, {SecretGraph::any_key});
     const Part pair = expressions_.wrap(Role::member, element, {"value"});
-    if (traces_ != nullptr)
+    if (traces_ != nullptr || stores_secret_)
       graph_.link(pair, Role::member, expressions_.keys_of(collection), {"key"});
     context_.names.emplace_back(iterator, pair);
   }
@@ -428,7 +437,7 @@ class SecretWalk {
   SecretExpressions::Context context_{};
   /// The `"//"` members in the values of the innermost block.
   std::vector<NodeRef> comments_in_values_{};
-  /// The values of the block that its schema calls sensitive.
+  /// The values of the block that its schema or its module calls sensitive.
   std::set<NodeRef> sensitive_{};
   /// Whether the block's type suggests a secret, and whether the current item may hold that.
   bool stores_secret_ = false;

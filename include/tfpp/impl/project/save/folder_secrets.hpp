@@ -14,6 +14,8 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <string_view>
@@ -40,8 +42,8 @@ class FolderSecrets {
                          UndeclaredInputs undeclared = UndeclaredInputs::hidden)
       : schemas_(schemas), undeclared_(undeclared) {}
 
-  /// Says that nobody has chosen the schemas for these files. They then hide more, but never less.
-  void distrust_schemas() noexcept { may_not_fit_ = true; }
+  /// Lets the schemas hide more, but never less. They may not fit if nobody has chosen them.
+  void keep_guesses() noexcept { keeps_guesses_ = true; }
 
   /// Adds a file that is about to be written, which may be a template.
   void add_data(const std::string& path, std::string_view text) { templates_.add_file(path, text); }
@@ -61,6 +63,7 @@ class FolderSecrets {
   void add_folder(const std::filesystem::path& folder) {
     const std::string real = PathText(real_path(folder.lexically_normal()));
     if (seen_.insert(real).second) pending_.push_back(real + '/');
+    add_manifest(real);
   }
 
   /// Returns the report on two versions of the file at `path`, without their secrets. It is empty
@@ -109,12 +112,15 @@ class FolderSecrets {
         add_folder(filesystem_path(path).parent_path() /
                    filesystem_path(local_source_path(source)));
     }
-    if (!calls.empty()) add_installed_modules(filesystem_path(path).parent_path() / ".");
+    if (!calls.empty()) add_manifest(PathText(filesystem_path(path).parent_path() / "."));
     const ModuleSchemas described(
         file, schemas_, {},
-        may_not_fit_ ? ModuleSchemas::Versions::ignored : ModuleSchemas::Versions::enforced);
+        keeps_guesses_ ? ModuleSchemas::Versions::ignored : ModuleSchemas::Versions::enforced);
     const SecretSources sources{templates_.test_for(path),
-                                schemas_ == nullptr ? nullptr : &described, may_not_fit_};
+                                schemas_ == nullptr ? nullptr : &described, keeps_guesses_,
+                                [this](std::string_view source, std::string_view name) {
+                                  return is_secret_input(source, name);
+                                }};
     if (is_shown) {
       index_.add(file, sources);
     } else {
@@ -122,10 +128,39 @@ class FolderSecrets {
     }
   }
 
-  void add_installed_modules(const std::filesystem::path& root) {
-    if (!roots_.insert(PathText(root.lexically_normal())).second) return;
-    for (const std::string& directory : ModuleManifest(PathText(root)).directories())
-      add_folder(root / filesystem_path(directory));
+  void add_manifest(const std::string& root) {
+    const std::filesystem::path installed =
+        filesystem_path(root) / filesystem_path(ModuleManifest::folder());
+    if (!manifests_.contains(root) &&
+        system::type_of(PathText(installed)) == system::FileType::directory) {
+      manifests_.emplace(root, root);
+      installed_.clear();
+    }
+  }
+
+  /// Returns the secrets of the installed modules with this source, or null if they cannot be read.
+  /// They are kept apart, because such modules use common names such as `var.name`.
+  std::unique_ptr<FolderSecrets> read_installed(std::string_view source) const {
+    auto modules = std::make_unique<FolderSecrets>(schemas_, UndeclaredInputs::shown);
+    for (const auto& [root, manifest] : manifests_) {
+      if (manifest.is_damaged()) return nullptr;
+      for (const std::string& directory : manifest.directories_of(source)) {
+        const std::filesystem::path folder = filesystem_path(root) / filesystem_path(directory);
+        if (system::type_of(PathText(folder)) != system::FileType::directory) return nullptr;
+        modules->add_folder(folder);
+      }
+    }
+    modules->is_installed_ = true;
+    return modules;
+  }
+
+  bool is_secret_input(std::string_view source, std::string_view name) {
+    if (manifests_.empty() || is_installed_ || source.empty() || is_local_source(source))
+      return false;
+    const auto [modules, is_new] = installed_.try_emplace(std::string(source));
+    if (is_new) modules->second = read_installed(source);
+    if (modules->second == nullptr) return undeclared_ == UndeclaredInputs::hidden;
+    return modules->second->index().all().has_secret_variable(name);
   }
 
   /// Reads the folders that have been added.
@@ -144,11 +179,16 @@ class FolderSecrets {
 
   const Schemas* schemas_;
   UndeclaredInputs undeclared_;
-  bool may_not_fit_ = false;
+  bool keeps_guesses_ = false;
   SecretTemplates templates_{};
   SecretIndex index_{};
-  /// The folders whose installed modules have been added.
-  std::set<std::string> roots_{};
+  /// By the folder of the root module.
+  std::map<std::string, ModuleManifest> manifests_{};
+  /// The results of `read_installed`, by source.
+  std::map<std::string, std::unique_ptr<FolderSecrets>> installed_{};
+  /// Whether this is such a result. It follows no further installed modules, which may form a
+  /// cycle.
+  bool is_installed_ = false;
   std::set<std::string> seen_{};
   std::vector<std::string> pending_{};
 };
