@@ -39,8 +39,13 @@ bash -e "${commands[0]}"
 diff -u "$work"/fences/*.json main.tf.json
 cp main.tf.json "$work/first"
 
+indented=$(indented_lines "$root/README.md" 'Load it back, and test it')
+sed "/^int main/d; s|$(quoted '10\.0\.')|$(quoted '10\.1\.')|" main.cpp >compare.cpp
+sed '/^int main/q' <<<"$indented" >>compare.cpp
+bash -ec "$(quoted 'g++ [^`]*compare')" | diff -u <(grep '^ *~' <<<"$indented") -
+
 # The lines for FetchContent must be those of docs/installing.md.
-fetch=$(indented_lines "$root/README.md" 'Generate infrastructure' | sed -n '/^include(FetchContent)/,/^target_link/p')
+fetch=$(sed -n '/^include(FetchContent)/,/^target_link/p' <<<"$indented")
 [[ -n $fetch && $(<"$root/docs/installing.md") == *"$fetch"* ]] || { echo 'the FetchContent lines differ' && exit 1; }
 
 mkdir stack
@@ -48,11 +53,10 @@ sed '/^int main/d' main.cpp >stack/stack.hpp
 sed -i -n '/^int main/s|^|#include "stack/stack.hpp"\n|p' main.cpp
 cp "${sources[1]}" stack/stack.test.cpp
 cp "$work"/fences/*.cmake stack/CMakeLists.txt
-sed -i "s|$(quoted '10\.0\.')|$(quoted '10\.1\.')|" stack/stack.hpp
 if BOOST_TEST_COLOR_OUTPUT=no bash -e "${commands[1]}" >printed 2>&1; then
-  echo 'the tests pass, but both should fail' && exit 1
+  echo 'the tests pass, but one should fail' && exit 1
 fi
-grep -q '2 failures are detected' printed || { cat printed && exit 1; }
+grep -q '1 failure is detected' printed || { cat printed && exit 1; }
 sed -n "s|$PWD/stack/|.../|; /: error: /,/evaluates to false/p" printed | diff -u "$work"/fences/*.text - || { cat printed && exit 1; }
 
 sed -i "/vpc.attr/s|;\$|$(quoted '\.set("tags"');|" stack/stack.hpp
@@ -62,7 +66,8 @@ bash -e "${commands[1]}"
 mkdir templates
 cp "${templates[0]}" templates/queue.tf
 cp "${sources[2]}" render.cpp
-bash -ec "$(quoted 'g++ [^`]*render')" | diff -u "${templates[1]}" -
+bash -ec "$(quoted 'g++ [^`]*render')" |
+  diff -u <(sed "/^variable/d; s/name = .*/$(quoted 'name = ')/" templates/queue.tf) -
 
 for program in terraform node npm openssl git; do
   command -v "$program" >/dev/null && continue
