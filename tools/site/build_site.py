@@ -25,6 +25,7 @@ ROOT = Path(__file__).resolve().parents[2]
 CONTENTS = "docs/README.md"
 # Its table must list each page of these.
 LISTED_FOLDERS = ["docs", "docs/recipes", "docs/reference", "docs/contributing"]
+PUBLIC_HEADER = re.compile(r"tfpp/(?:blocks/)?\w+\.hpp")
 # Code comes first, so that brackets in it are not taken for links.
 CODE_OR_LINK = re.compile(r"^```.*?^```|^ {4}[^\n]*|`[^`\n]*`|\]\((?!\w+:)([^)#\s]*)(#[^)\s]*)?\)", re.M | re.S)
 
@@ -65,6 +66,9 @@ class Pages:
         if not target.exists() or (anchor and anchor not in anchors(target.read_text(encoding="utf-8"))):
             self.errors.append(f"{source.relative_to(ROOT)}: there is no {match[1]}{anchor}")
             return match[0]
+        if source == ROOT / CONTENTS and target.suffix == ".hpp":
+            # A code host shows the header. The site shows the API page of the class that it is named after.
+            return f"](../api/classtfpp_1_1{target.stem.capitalize()}.html)"
         return f"]({os.path.relpath(self.page_for(target), source.parent)}{anchor})"
 
     def copy(self, source):
@@ -131,6 +135,29 @@ def name_public_headers(folder):
         page.write_text(re.sub(r"#include &lt;((tfpp/(?!blocks/)\w+)/[\w/]+\.hpp)&gt;", public, text), encoding="utf-8")
 
 
+def list_public_headers(page):
+    """Replaces Doxygen's tree of all files, in `page`, with a list of the public headers."""
+    before, tree, after = re.split(r'(?s)<div class="levels">(.*?)</table>', page.read_text(encoding="utf-8"))
+    paths, rows = {}, []
+    # A row's ID is the ID of its folder, followed by its own number.
+    for folder, number, url, name, description in re.findall(
+            r'<tr id="row_((?:\d+_)*)(\d+_)".*?href="([^"]*)"[^>]*>([^<]*)</a></td>(.*)</tr>', tree):
+        path = paths[folder + number] = posixpath.join(paths.get(folder, ""), name)
+        if PUBLIC_HEADER.fullmatch(path):
+            rows.append(f'<tr><td class="entry"><a class="el" href="{url}">{path}</a></td>{description}</tr>\n')
+    if not rows:
+        sys.exit(f"{page}: found no public header in Doxygen's list of files")
+    before = before.replace("all files", "the public headers")
+    page.write_text(f'{before}<table class="directory">\n{"".join(rows)}</table>{after}', encoding="utf-8")
+
+
+def unlink_source_locations(folder):
+    """Removes the links from each parameter `where` to the unrelated function `tfpp::where`."""
+    for page in folder.glob("*.html"):
+        text = page.read_text(encoding="utf-8")
+        page.write_text(re.sub(r"(source_location (?:&amp;)?)<a [^>]*>where</a>", r"\1where", text), encoding="utf-8")
+
+
 def name_with_version():
     """Returns a name such as `tfpp 0.9` for the site's header. The README must start with the same one."""
     header = (ROOT / "include/tfpp/version.hpp").read_text(encoding="utf-8")
@@ -171,6 +198,8 @@ def main():
         if subprocess.run(command, cwd=ROOT, env=environment, check=False).returncode != 0:
             sys.exit(f"{command[0]} failed")
     name_public_headers(output / "site/api")
+    list_public_headers(output / "site/api/files.html")
+    unlink_source_locations(output / "site/api")
     link_guides(output / "site/api")
     print(f"To read and search the site, run: python3 -m http.server --bind 127.0.0.1 --directory {output / 'site'}")
 
