@@ -207,6 +207,33 @@ BOOST_AUTO_TEST_CASE(terraform_computes_the_same_values_and_types, *needs_terraf
   BOOST_TEST((TerraformJudge::outputs({{"main.tf.json", to_json(doc)}}) == before));
 }
 
+std::string node(const std::string& items) {
+  return "resource \"a\" \"b\" {\ncount = 1\n" + items + "\n}\n";
+}
+const std::string deregisters =
+    "provisioner \"local-exec\" {\nwhen = destroy\ncommand = \"drop ${count.index}\"\n}";
+
+BOOST_AUTO_TEST_CASE(keeps_a_count_whose_index_is_read_on_destruction) {
+  const std::string by_connection =
+      "connection { host = \"h${count.index}\" }\n"
+      "provisioner \"remote-exec\" {\nwhen = destroy\ninline = [\"drop\"]\n}";
+  for (const std::string& items : {deregisters, by_connection}) {
+    const std::string text = node(items) + "locals { x = a.b[0].id }\n";
+    check_change(text, text + moved("a.b", "a.b[0]"));
+  }
+  check_body("provisioner \"local-exec\" { command = \"add ${count.index}\" }",
+             "provisioner \"local-exec\" { command = \"add 0\" }");
+}
+
+BOOST_AUTO_TEST_CASE(throws_if_the_move_to_a_kept_count_would_be_invalid) {
+  for (const std::string& move : {moved("a.old", "a.b[0]"), moved("a.b[0]", "a.b")}) {
+    const Document before = native(node(deregisters) + move + "resource \"a\" \"c\" { count = 1 }");
+    Document doc = before;
+    BOOST_CHECK_THROW(remove_single_counts(doc), Error);
+    BOOST_TEST(to_hcl(doc) == to_hcl(before));
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace single_counts_tests

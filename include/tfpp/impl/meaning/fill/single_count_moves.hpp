@@ -21,6 +21,8 @@ struct SingleCountMoves {
   bool needs_count = false;
   /// Whether there is a move from `a[0]` to `a` already.
   bool removes_index = false;
+  /// Whether a move from another block or instance ends at `a[0]`. Only one may end there.
+  bool ends_at_first_instance = false;
   /// The moves from `a` to `a[0]`. They would form a cycle with the opposite move.
   std::vector<BlockRef> adding_index{};
   /// The moves from another instance to `a`. Only one move may end there.
@@ -58,6 +60,7 @@ class MovesByBlock {
     if (differ_by_index(from, to)) return source.adding_index.push_back(move);
     source.is_named = true;
     target.is_named = true;
+    if (to.steps.size() == 1 && new_block.key == "[0]") target.ends_at_first_instance = true;
     const bool is_whole_block = from.steps.size() == 1;
     if (is_whole_block && differ_by_index(to, from)) {
       source.removes_index = true;

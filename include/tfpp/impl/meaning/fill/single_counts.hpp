@@ -6,6 +6,7 @@
 #include <tfpp/impl/document/tape/content_key.hpp>
 #include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/impl/meaning/edit/document_editor.hpp>
+#include <tfpp/impl/meaning/fill/destroy_provisioners.hpp>
 #include <tfpp/impl/meaning/fill/replaced_values.hpp>
 #include <tfpp/impl/meaning/fill/single_count_expression.hpp>
 #include <tfpp/impl/meaning/fill/single_count_moves.hpp>
@@ -38,7 +39,7 @@ class SingleCountRemover {
       if (const std::optional<Address> address = BlockAddress::of(block).reference())
         choose(block, address->text(), moves.of(address->text()));
     }
-    if (addresses_.empty()) return;
+    if (addresses_.empty() && new_moves_.empty()) return;
     Checkpoint::change_or_restore(document_, [this](const Watch&) {
       DocumentEditor(document_).rebuild(
           [this](BlockRef block, std::uint32_t, Tape& tape) { return rewrite(block, tape); });
@@ -61,9 +62,25 @@ class SingleCountRemover {
     return parsed.ok() && parsed.tree().root().text() == "1";
   }
 
+  /// Release 0.10 removed this `count` too, so a state may have the object without an index.
+  void keep_count(const std::string& address, const SingleCountMoves& moves) {
+    if (!moves.adding_index.empty()) return;
+    const std::string instance = address + "[0]";
+    if (moves.removes_index || moves.ends_at_first_instance) {
+      fail({"cannot remove the single counts: ", address,
+            " keeps its count, because a provisioner reads count.index on destruction. It needs a "
+            "move from ",
+            address, " to ", instance, ", but another moved block already names ", instance,
+            ". Remove that block once every state has applied it, or let it move to ", address,
+            " instead"});
+    }
+    new_moves_.emplace_back(address, instance, options_.where);
+  }
+
   /// Plans to remove the `count` of `block`, and to keep its objects.
   void choose(BlockRef block, const std::string& address, const SingleCountMoves& moves) {
     if (moves.needs_count) return;
+    if (reads_index_on_destruction(block)) return keep_count(address, moves);
     addresses_.insert(address);
     blocks_.insert(block);
     const bool is_module = block.row() == grammar::module_block;

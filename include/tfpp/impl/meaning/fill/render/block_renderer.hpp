@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/impl/meaning/fill/destroy_provisioners.hpp>
 #include <tfpp/impl/meaning/fill/render/argument_renderer.hpp>
 #include <tfpp/impl/meaning/fill/render/meta_blocks.hpp>
 
@@ -76,12 +77,6 @@ class BlockRenderer {
     if (repetition_ == nullptr || repetition_->role() != grammar::Role::count) return false;
     const Term& count = repetition_->reduced.term;
     return count.depends_on_values && string_of(count) == "1";
-  }
-
-  static bool runs_at_destruction(BlockRef block) {
-    if (block.row().name != grammar::provisioner_block.name) return false;
-    const ValueRef when = block.items().value("when");
-    return when && without_outer_space(when.text()) == "destroy";
   }
 
   /// Returns whether the block has a say in how the instances in a state are destroyed.
