@@ -53,6 +53,18 @@ std::string from_yaml(const std::string& declaration, const std::string& text) {
   return value_of(declaration, values_in("values.yaml", text));
 }
 
+BOOST_AUTO_TEST_CASE(yes_and_no_in_yaml_are_bools_where_a_variable_takes_one) {
+  const auto from = [](const std::string& yaml) { return values_in("a.yaml", "v: " + yaml); };
+  for (const char* declaration : {"type = bool", "default = true"}) {
+    BOOST_TEST(value_of(declaration, from("no")) == "false");
+    BOOST_TEST(value_of(declaration, from("On")) == "true");
+  }
+  BOOST_TEST(value_of("type = object({ a = list(bool), b = string })", from("{a: [off], b: no}")) ==
+             R"({"a":[false],"b":"no"})");
+  BOOST_TEST(value_of("default = true", from("'no'")) == R"("no")");
+  BOOST_TEST(value_of("", from("no")) == R"("no")");
+}
+
 BOOST_AUTO_TEST_CASE(a_string_variable_gets_the_text_of_a_yaml_scalar) {
   for (const std::string word : {"1.30", "8.0", "1234e56", "1e999999999999", "-0"})
     BOOST_TEST(from_yaml("type = string", "v: " + word) == '"' + word + '"');

@@ -163,7 +163,7 @@ enum class Attachment : std::uint8_t {
   after_element = 7 << 4,
 };
 
-/// What a YAML file said about a number, a bool or a key, beyond its value. For example, `1.30`
+/// What a YAML file said about a scalar or a key, beyond its value. For example, `1.30`
 /// is a number, until a struct's member or a template's variable asks for a string.
 enum class YamlNote : std::uint8_t {
   none,
@@ -174,6 +174,9 @@ enum class YamlNote : std::uint8_t {
   upper_case,
   /// The value of the key exists for its anchors.
   holds_anchors,
+  /// The string may be meant as a bool, as `yes` or `off` without quotes may be.
+  may_be_true,
+  may_be_false,
 };
 
 /// The header of a node.

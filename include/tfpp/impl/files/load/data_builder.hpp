@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/grammar.hpp>
 #include <tfpp/impl/files/load/data_text.hpp>
 #include <tfpp/impl/files/load/node_encoder.hpp>
 #include <tfpp/impl/files/load/reused_stack.hpp>
@@ -49,6 +50,16 @@ class DataBuilder {
     } else if (word.starts_with('T') || word.starts_with('F')) {
       nodes_.note(node, YamlNote::capitalized);
     }
+  }
+
+  /// Appends a string that YAML has without quotes.
+  void append_word(std::string_view word, std::size_t offset) {
+    const std::size_t node = file_.tape().size();
+    at(offset).string(word);
+    if (grammar::has_word("y Y yes Yes YES on On ON", word))
+      nodes_.note(node, YamlNote::may_be_true);
+    if (grammar::has_word("n N no No NO off Off OFF", word))
+      nodes_.note(node, YamlNote::may_be_false);
   }
 
   /// Appends a key whose value exists for its anchors.

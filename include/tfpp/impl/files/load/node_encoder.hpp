@@ -34,7 +34,7 @@ class NodeEncoder {
     tape_.append_scanned(Node{Tag::text, 0, 0, node_size(value.size())}, value);
   }
 
-  /// Adds a note to the bool, number or key at the offset `at`.
+  /// Adds a note to the scalar or key at the offset `at`.
   void note(std::size_t at, YamlNote note) {
     Node node = read_node(tape_.bytes_at(at));
     node.aux = static_cast<std::uint16_t>(note);

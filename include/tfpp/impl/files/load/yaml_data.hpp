@@ -272,6 +272,7 @@ class YamlData {
     if (is_any("true", "True", "TRUE") || is_any("false", "False", "FALSE"))
       return out_.append_boolean(word, offset);
     if (is_open && text::is_json_number(word)) return out_.append_number(word, offset);
+    if (is_open && word.find(' ') == std::string::npos) return out_.append_word(word, offset);
     out_.at(offset).string(word);
   }
 

@@ -239,9 +239,12 @@ class FilledVariables final : public EvaluationScope {
     return variable;
   }
 
-  /// Returns the type that says where a variable takes strings. Without a declared type, a default
-  /// such as `"1.29"` says so, unless the number has that text anyway.
+  /// Returns the type that says where a variable takes strings or bools. Without a declared type, a
+  /// default such as `true` or `"1.29"` says so, unless the number has that text anyway.
   static EvaluatedType string_places(const FilledVariable& variable) {
+    if (!variable.declaration.get("type") && variable.declaration.get("default").node() &&
+        variable.declaration.get("default").node().tag() == Tag::boolean)
+      return EvaluatedType::boolean();
     const bool has_string_default = variable.declaration.get("default").is_string();
     const std::string_view spelling = variable.given.node().yaml_spelling();
     if (variable.declaration.get("type") || !has_string_default ||

@@ -15,7 +15,8 @@ inline namespace v1 {
 namespace detail {
 
 /// Restores the text of YAML's numbers where a type asks for a string. A conversion
-/// would turn the version `1.30` into `"1.3"`.
+/// would turn the version `1.30` into `"1.3"`. It also turns `yes` and `no` into bools where a type
+/// asks for one.
 class YamlStrings {
  public:
   /// Returns nothing if `value` needs no change. Takes linear time.
@@ -45,6 +46,12 @@ class YamlStrings {
     if (type.is(EvaluatedKind::string) && value.yaml_note() == YamlNote::may_be_string) {
       is_changed_ = true;
       return builder.text(value.yaml_spelling());
+    }
+    const bool may_be_true = value.yaml_note() == YamlNote::may_be_true;
+    if (type.is(EvaluatedKind::boolean) &&
+        (may_be_true || value.yaml_note() == YamlNote::may_be_false)) {
+      is_changed_ = true;
+      return tape_.append(Value(may_be_true).node());
     }
     if (!value.is_compound() || type.is_dynamic()) return tape_.append(value);
     const std::size_t at = builder.open_like(value);
