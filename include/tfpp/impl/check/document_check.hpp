@@ -10,6 +10,7 @@
 #include <tfpp/impl/check/rule_selection.hpp>
 #include <tfpp/impl/document/model/load_record.hpp>
 #include <tfpp/impl/files/load/loss.hpp>
+#include <tfpp/impl/meaning/edit/rewriter.hpp>
 #include <tfpp/load.hpp>
 #include <tfpp/rewrite.hpp>
 #include <tfpp/save.hpp>
@@ -101,9 +102,16 @@ class DocumentCheck {
     return found;
   }
 
+  [[nodiscard]] bool has_rendered_block() const {
+    for (const BlockTree::Entry& entry : document_.tree().entries())
+      if (is_rendered(block_of(document_, entry))) return true;
+    return false;
+  }
+
   /// Adds the C++ line for each block that this program built.
   [[nodiscard]] Diagnostics with_lines(Diagnostics found, const Document& loaded) const {
     if (found.empty() && found.notes().empty()) return found;
+    const bool is_from_template = !source_.name.empty() && has_rendered_block();
     std::optional<BuiltLines> lines;
     Diagnostics out;
     for (Diagnostic& diagnostic : found.with_notes()) {
@@ -111,6 +119,10 @@ class DocumentCheck {
       if (is_own && diagnostic.range.end.offset != 0) {
         if (!lines) lines.emplace(document_, loaded);
         lines->add_to(diagnostic);
+        if (is_from_template)
+          diagnostic.detail +=
+              joined({diagnostic.detail.empty() ? "" : " ",
+                      "The line number refers to the rendered text, not to the template."});
       } else if (is_own && !diagnostic.address.empty()) {
         diagnostic.TFPP_RENAMED(built_at, made_at) =
             range_of_line(document_.find(diagnostic.address).where());

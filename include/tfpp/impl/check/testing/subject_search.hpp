@@ -9,6 +9,8 @@
 #include <tfpp/impl/check/testing/module_tree.hpp>
 #include <tfpp/impl/check/testing/narrowing.hpp>
 #include <tfpp/impl/check/testing/subject_secrets.hpp>
+#include <tfpp/impl/document/tape/loaded_file.hpp>
+#include <tfpp/impl/meaning/edit/rewriter.hpp>
 #include <tfpp/testing/selector.hpp>
 #include <tfpp/testing/subject.hpp>
 
@@ -225,6 +227,11 @@ class SubjectSearch {
       }
       if (check_.kind || block.row() == grammar::provider_block) found.type = block.label(0);
       if (block.node().is_built()) found.origin = joined({" (", to_text(block.where()), ")"});
+      // The template may have this block under another address.
+      if (const char* const file =
+              is_rendered(block.node()) ? loaded_file_of(block.node()) : nullptr;
+          file != nullptr && *file != '\0')
+        found.origin = joined({" (", text::printable(file), ")"});
     }
   }
 

@@ -35,6 +35,13 @@ inline constexpr std::string_view inner_note = "inner";
 inline constexpr std::string_view added_local_note = "added";
 inline constexpr std::string_view orphaned_local_note = "orphaned";
 
+/// Returns whether `render_template` has made a top-level block.
+inline bool is_rendered(BlockRef block) {
+  for (const MemberRef note : block.notes())
+    if (note.key.text() == rendered_note) return true;
+  return false;
+}
+
 /// Returns the addresses by which expressions refer to what `block` declares.
 inline std::vector<std::string> declared_by(BlockRef block) {
   std::vector<std::string> addresses;
