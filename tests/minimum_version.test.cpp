@@ -65,6 +65,33 @@ BOOST_AUTO_TEST_CASE(are_at_least_those_that_read_the_kind_of_file) {
   BOOST_CHECK_THROW(static_cast<void>(minimum_version(query, opentofu)), Error);
 }
 
+BOOST_AUTO_TEST_CASE(depend_on_the_references_in_the_variables_of_a_test) {
+  const auto version = [](const std::string& text, Product product,
+                          const std::string& module = "") {
+    const Document main =
+        *load("variable v {}\noutput o { value = 1 }\n" + module, {.name = "a.tf"});
+    const Document test = *load(text, {.name = "a.tftest.hcl"});
+    try {
+      return minimum_version({&main, &test}, product);
+    } catch (const Error&) {
+      return std::string("none");
+    }
+  };
+  const std::string outside = "variables { v = var.w }\nrun a {}";
+  const std::string chain = "variables {\nw = 1\nv = var.w\n}\nrun a {}";
+  const std::string from_run = "variables { v = run.a.o }\nrun a {}";
+  const std::string in_run = "variables { w = 1 }\nrun a {\nvariables { v = var.w }\n}";
+  BOOST_TEST(version(outside, terraform) == "1.8");
+  BOOST_TEST(version(chain, terraform) == "1.13");
+  BOOST_TEST(version(from_run, terraform) == "1.13");
+  BOOST_TEST(version(from_run, opentofu) == "1.11");
+  BOOST_TEST(version(in_run, terraform) == "1.6");
+  for (const std::string& text : {chain, in_run}) {
+    BOOST_TEST(version(text, opentofu) == "none");
+    BOOST_TEST(version(text, opentofu, "variable w {}") == "1.6");
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace minimum_version_tests

@@ -66,6 +66,14 @@ inline constexpr Since tofu_files_since{never, {1, 8}};
 inline constexpr Since removed_backends_since{{1, 3}};
 /// The `variables` blocks of a test file may call functions.
 inline constexpr Since test_variable_functions_since{{1, 7}, {1, 11}};
+/// The top-level `variables` of a test file may refer to a variable from outside that file.
+inline constexpr Since test_variable_references_since{{1, 8}, {1, 6}};
+/// They may refer to each other. OpenTofu allows that only if the module declares the variable.
+inline constexpr Since test_variable_chains_since{{1, 13}, never};
+/// They may refer to the outputs of a run.
+inline constexpr Since test_variable_runs_since{{1, 13}, {1, 11}};
+/// The `variables` of a run may refer to a top-level one that the module does not declare.
+inline constexpr Since undeclared_test_variables_since{{1, 6}, never};
 /// An assertion in a test file may refer to the outputs of an earlier run.
 inline constexpr Since asserted_runs_since{{1, 6}, never};
 /// The target of an override may have an instance key.

@@ -54,6 +54,8 @@ class TestFileNames {
     return found == runs_.end() ? nullptr : &found->second;
   }
   [[nodiscard]] bool has_variable(std::string_view name) const { return variables_.contains(name); }
+  /// Returns whether the top-level `variables` block sets a variable.
+  [[nodiscard]] bool sets_variable(std::string_view name) const { return set_.contains(name); }
   [[nodiscard]] bool has_provider(const ProviderName& provider) const {
     return providers_.contains(joined({provider.name, ".", provider.alias}));
   }
@@ -62,7 +64,10 @@ class TestFileNames {
 
  private:
   void add_variables(const BlockView& values) {
-    for (const ArgumentView& value : values.arguments()) variables_.insert(value.name);
+    for (const ArgumentView& value : values.arguments()) {
+      variables_.insert(value.name);
+      set_.insert(value.name);
+    }
   }
   void add_provider(const BlockView& block) {
     const std::string alias = block.get("alias").try_as<std::string>().value_or("");
@@ -70,6 +75,7 @@ class TestFileNames {
   }
 
   std::unordered_map<std::string_view, Run> runs_{};
+  std::unordered_set<std::string_view> set_{};
   std::unordered_set<std::string_view> variables_{};
   std::unordered_set<std::string> providers_{};
   bool has_other_modules_ = false;
@@ -169,7 +175,14 @@ class TestFileCheck : public RuleCheck {
   /// @param module the module under test, or null if it is unknown
   void check(const TestFileNames& names, const CheckedExpression& expression,
              ModuleUnderTest* module) {
-    if (expression.block().row() == grammar::variables_block) return check_calls(expression, true);
+    if (expression.block().row() == grammar::variables_block) {
+      check_calls(expression, true);
+      return for_each_reference(expression.tree, expression.position.local_names,
+                                [&](const SyntaxNode& node, const std::vector<std::string_view>&) {
+                                  check_shared_value(names, expression, ReferenceSteps(node),
+                                                     module);
+                                });
+    }
     if (expression.block().row() != grammar::run_block) return;
     const bool is_assert =
         expression
@@ -188,7 +201,7 @@ class TestFileCheck : public RuleCheck {
                          if (types.contain(node)) return;
                          const ReferenceSteps steps(node);
                          if (is_assert) check_asserted(names, expression, steps, module);
-                         if (is_value) check_value(names, expression, steps);
+                         if (is_value) check_value(names, expression, steps, module);
                          if (is_expected) check_expected(expression, steps, module);
                        });
   }
@@ -289,10 +302,49 @@ class TestFileCheck : public RuleCheck {
                     module.suggest_output(steps[1])})});
   }
 
+  [[nodiscard]] bool is_only_set_by_file(const TestFileNames& names, std::string_view name) const {
+    return names.sets_variable(name) && !given_.contains(name);
+  }
+
+  /// Reports a reference that the target does not support, and returns whether it does.
+  bool require(const grammar::Since& since, std::string_view feature,
+               const CheckedExpression& expression, const ReferenceSteps& steps) {
+    if (module_.has(since)) return true;
+    report(expression, steps, 1,
+           {rules::newer_feature, "Reference not allowed",
+            grammar::unavailable_text(feature, since, *module_.target())});
+    return false;
+  }
+
+  /// Checks a reference in the top-level `variables` block.
+  void check_shared_value(const TestFileNames& names, const CheckedExpression& expression,
+                          const ReferenceSteps& steps, const ModuleUnderTest* module) {
+    if (!module_.target() || !steps.is_name(1)) return;
+    if (steps.starts_with(grammar::run_block))
+      require(grammar::test_variable_runs_since, "a reference to a run in the top-level variables",
+              expression, steps);
+    if (!steps.starts_with(AddressKind::variable) ||
+        !require(grammar::test_variable_references_since, "a reference in the top-level variables",
+                 expression, steps))
+      return;
+    const bool is_declared_for_opentofu = module_.target()->product == grammar::Product::opentofu &&
+                                          module != nullptr && module->declares_variable(steps[1]);
+    if (is_only_set_by_file(names, steps[1]) && !is_declared_for_opentofu)
+      require(grammar::test_variable_chains_since,
+              "a reference from one top-level variable to another", expression, steps);
+  }
+
   /// Checks a reference in the `variables` block of a run.
   void check_value(const TestFileNames& names, const CheckedExpression& expression,
-                   const ReferenceSteps& steps) {
-    if (steps.starts_with(AddressKind::variable)) return;
+                   const ReferenceSteps& steps, const ModuleUnderTest* module) {
+    if (steps.starts_with(AddressKind::variable)) {
+      if (module != nullptr && steps.is_name(1) && is_only_set_by_file(names, steps[1]) &&
+          module->lacks_variable(steps[1]))
+        require(grammar::undeclared_test_variables_since,
+                "a reference to a top-level variable that the module does not declare", expression,
+                steps);
+      return;
+    }
     if (steps.starts_with(grammar::run_block) && steps.is_name(1))
       return check_run(names, expression, steps, "Reference to unknown run block",
                        "Reference to unavailable run block");
