@@ -13,6 +13,10 @@ set(data_dir ${CMAKE_INSTALL_DATADIR}/tfpp)
 set(library_dir ${CMAKE_INSTALL_LIBDIR}/tfpp/${PROJECT_VERSION})
 
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright)
+# Some messages name a page of the manual.
+if(EXISTS ${PROJECT_SOURCE_DIR}/docs/troubleshooting.md)
+  install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} FILES_MATCHING PATTERN "*.md")
+endif()
 
 # Two export files, so that `find_package(tfpp COMPONENTS core)` need not look at Boost.
 install(TARGETS tfpp_core EXPORT tfpp-core-targets FILE_SET HEADERS)
