@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// Runs the examples of docs/reference/templates.md, whose first section describes their forms.
+// Runs the examples of docs/reference/templates.md and of rules.md. The first section of each
+// describes their forms.
 #include "render/rendering.hpp"
 #include <tfpp/access.hpp>
 
@@ -121,14 +122,15 @@ void check_listing(const Lines& lines, const Lines& shared) {
   BOOST_TEST(matches, example.heading << "\n" << example.result << "differs from:\n" << actual);
 }
 
-BOOST_AUTO_TEST_CASE(the_reference_of_templates_shows_the_real_results) {
-  std::ifstream page(TFPP_DOCS "/reference/templates.md");
+/// Returns the number of examples.
+int check_page(const std::string& path) {
+  std::ifstream page(path);
   Lines shared;
   Lines header;
   int number = 0;
   int examples = 0;
   for (std::string line; std::getline(page, line);) {
-    BOOST_TEST_INFO_SCOPE("templates.md:" << ++number);
+    BOOST_TEST_INFO_SCOPE(path << ':' << ++number);
     if (line == "```hcl") {
       Lines listing;
       for (++number; std::getline(page, line) && line != "```"; ++number) listing.push_back(line);
@@ -149,7 +151,15 @@ BOOST_AUTO_TEST_CASE(the_reference_of_templates_shows_the_real_results) {
       header.clear();
     }
   }
-  BOOST_TEST(examples > 80);
+  return examples;
+}
+
+BOOST_AUTO_TEST_CASE(the_reference_of_templates_shows_the_real_results) {
+  BOOST_TEST(check_page(TFPP_DOCS "/reference/templates.md") > 20);
+}
+
+BOOST_AUTO_TEST_CASE(the_detailed_rules_of_rendering_hold) {
+  BOOST_TEST(check_page(TFPP_DOCS "/../tests/render/rules.md") > 60);
 }
 
 }  // namespace reference_page_tests

@@ -146,6 +146,12 @@ BOOST_AUTO_TEST_CASE(each_documented_guard_rejects_what_it_forbids) {
   std::set<std::string> documented = guards_in(text);
   BOOST_TEST(documented.erase(R"(none:resources("aws_subnet"),with("public",true))") == 1U,
              "the guide shows the verdict of this mistaken guard");
+  const Document bucket = Document().add(Resource("aws_s3_bucket", "a"));
+  BOOST_TEST(none(bucket, resources("aws_s3_buckt")).undecided());
+  BOOST_TEST(none(bucket, resources("aws_s3_buckets")));
+  for (const char* typo :
+       {R"(none:resources("aws_s3_buckt"))", R"(none:resources("aws_s3_buckets"))"})
+    BOOST_TEST(documented.erase(typo) == 1U, "the guide shows which typos are noticed");
   BOOST_TEST(documented == guards_in(tried), boost::test_tools::per_element());
 }
 
