@@ -87,6 +87,7 @@ BOOST_AUTO_TEST_CASE(depend_on_the_references_in_the_variables_of_a_test) {
   BOOST_TEST(version(from_run, opentofu) == "1.11");
   BOOST_TEST(version(in_run, terraform) == "1.6");
   for (const std::string& text : {chain, in_run}) {
+    BOOST_TEST(minimum_version(*load(text, {.name = "a.tftest.hcl"}), opentofu) == "1.6");
     BOOST_TEST(version(text, opentofu) == "none");
     BOOST_TEST(version(text, opentofu, "variable w {}") == "1.6");
   }

@@ -34,12 +34,9 @@ class ModuleUnderTest {
   [[nodiscard]] bool has_output(std::string_view name) const {
     return !module_.is_whole() || module_.find(grammar::output_block.name, {name}).exists();
   }
-  [[nodiscard]] bool declares_variable(std::string_view name) const {
-    return module_.find(grammar::variable_block.name, {name}).exists();
-  }
   /// Returns false if the module is only partly known.
   [[nodiscard]] bool lacks_variable(std::string_view name) const {
-    return module_.is_whole() && !declares_variable(name);
+    return module_.is_whole() && !module_.find(grammar::variable_block.name, {name}).exists();
   }
   [[nodiscard]] std::string suggest_output(std::string_view name) const {
     return module_.suggest_label(grammar::output_block, name);

@@ -327,9 +327,10 @@ class TestFileCheck : public RuleCheck {
         !require(grammar::test_variable_references_since, "a reference in the top-level variables",
                  expression, steps))
       return;
-    const bool is_declared_for_opentofu = module_.target()->product == grammar::Product::opentofu &&
-                                          module != nullptr && module->declares_variable(steps[1]);
-    if (is_only_set_by_file(names, steps[1]) && !is_declared_for_opentofu)
+    // OpenTofu accepts it if the module declares the variable, which an unknown module may do.
+    const bool may_work = module_.target()->product == grammar::Product::opentofu &&
+                          (module == nullptr || !module->lacks_variable(steps[1]));
+    if (is_only_set_by_file(names, steps[1]) && !may_work)
       require(grammar::test_variable_chains_since,
               "a reference from one top-level variable to another", expression, steps);
   }
