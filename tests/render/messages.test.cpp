@@ -27,7 +27,13 @@ BOOST_AUTO_TEST_SUITE(render_messages)
 BOOST_AUTO_TEST_CASE(check_says_that_a_line_is_one_of_the_rendered_text) {
   const std::string rendered = check(render_template(model(), {{"name", "a"}})).text();
   BOOST_TEST(rendered.find("refers to the rendered text") != std::string::npos, rendered);
-  BOOST_TEST(check(model()).text().find("rendered") == std::string::npos);
+  Document mixed =
+      load("output \"o\" { value = local.y }\nlocals { x = 1 }", {.name = "own.tf"}).value();
+  mixed.add(render_template(model(), {{"name", "a"}}));
+  const std::string own = check(mixed).text();
+  BOOST_TEST(
+      (own.find("output.o") != std::string::npos && own.find("rendered") == std::string::npos),
+      own);
 }
 
 BOOST_AUTO_TEST_CASE(a_failed_test_names_the_template) {

@@ -16,6 +16,7 @@
 #include <tfpp/save.hpp>
 
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -102,16 +103,21 @@ class DocumentCheck {
     return found;
   }
 
-  [[nodiscard]] bool has_rendered_block() const {
-    for (const BlockTree::Entry& entry : document_.tree().entries())
-      if (is_rendered(block_of(document_, entry))) return true;
-    return false;
+  /// Returns the addresses of the blocks and local values that `render_template` has made.
+  [[nodiscard]] std::set<std::string> rendered_addresses() const {
+    std::set<std::string> addresses;
+    for (const BlockView& block : document_.blocks()) {
+      if (!is_rendered(block.node())) continue;
+      addresses.insert(block.address());
+      for (std::string& address : declared_by(block.node())) addresses.insert(std::move(address));
+    }
+    return addresses;
   }
 
   /// Adds the C++ line for each block that this program built.
   [[nodiscard]] Diagnostics with_lines(Diagnostics found, const Document& loaded) const {
     if (found.empty() && found.notes().empty()) return found;
-    const bool is_from_template = !source_.name.empty() && has_rendered_block();
+    const std::set<std::string> rendered = rendered_addresses();
     std::optional<BuiltLines> lines;
     Diagnostics out;
     for (Diagnostic& diagnostic : found.with_notes()) {
@@ -119,7 +125,7 @@ class DocumentCheck {
       if (is_own && diagnostic.range.end.offset != 0) {
         if (!lines) lines.emplace(document_, loaded);
         lines->add_to(diagnostic);
-        if (is_from_template)
+        if (!source_.name.empty() && rendered.contains(diagnostic.address))
           diagnostic.detail +=
               joined({diagnostic.detail.empty() ? "" : " ",
                       "The line number refers to the rendered text, not to the template."});
