@@ -174,7 +174,7 @@ enum class YamlNote : std::uint8_t {
   upper_case,
   /// The value of the key exists for its anchors.
   holds_anchors,
-  /// The string may be meant as a bool, as `yes` or `off` without quotes may be.
+  /// The string is an unquoted word such as `yes` or `off`, which YAML 1.1 reads as a bool.
   may_be_true,
   may_be_false,
 };

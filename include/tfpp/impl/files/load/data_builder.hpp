@@ -52,7 +52,7 @@ class DataBuilder {
     }
   }
 
-  /// Appends a string that YAML has without quotes.
+  /// Appends an unquoted YAML word as a string, and notes whether it could also be a bool.
   void append_word(std::string_view word, std::size_t offset) {
     const std::size_t node = file_.tape().size();
     at(offset).string(word);

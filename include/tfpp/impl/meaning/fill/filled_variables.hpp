@@ -4,7 +4,7 @@
 #include <tfpp/access.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/meaning/fill/typed_spelling.hpp>
-#include <tfpp/impl/meaning/fill/yaml_strings.hpp>
+#include <tfpp/impl/meaning/fill/yaml_scalars.hpp>
 #include <tfpp/impl/meaning/secrets/secret_index.hpp>
 
 #include <cstddef>
@@ -35,8 +35,8 @@ struct FilledVariable {
   std::vector<Reference> uses{};
   /// See `TypedSpelling::with_typed_nulls`.
   bool types_nulls = false;
-  /// Holds `given`, if that is a copy in which `YamlStrings` has restored text.
-  std::optional<Value> with_strings{};
+  /// Holds `given`, if that is a copy in which `YamlScalars` has changed a scalar.
+  std::optional<Value> retyped{};
 
   [[noreturn]] void reject(std::initializer_list<std::string_view> reason) const {
     fail({"cannot fill var.", declaration.label(0), ": ", joined(reason)});
@@ -87,11 +87,10 @@ class FilledVariables final : public EvaluationScope {
   void add(const ObjectMember& member) {
     if (is_skipped(member)) return;
     FilledVariable& variable = start(member.name, member.value);
-    restore_strings(variable, string_places(variable));
+    retype_scalars(variable, type_for_scalars(variable));
     prepare(variable);
     // A collection of `any` converts its numbers to strings if it also has a string.
-    if (variable.constraint.type().has_dynamic() &&
-        restore_strings(variable, variable.value.type()))
+    if (variable.constraint.type().has_dynamic() && retype_scalars(variable, variable.value.type()))
       prepare(variable);
   }
 
@@ -241,7 +240,7 @@ class FilledVariables final : public EvaluationScope {
 
   /// Returns the type that says where a variable takes strings or bools. Without a declared type, a
   /// default such as `true` or `"1.29"` says so, unless the number has that text anyway.
-  static EvaluatedType string_places(const FilledVariable& variable) {
+  static EvaluatedType type_for_scalars(const FilledVariable& variable) {
     if (!variable.declaration.get("type") && variable.declaration.get("default").node() &&
         variable.declaration.get("default").node().tag() == Tag::boolean)
       return EvaluatedType::boolean();
@@ -258,11 +257,11 @@ class FilledVariables final : public EvaluationScope {
   }
 
   /// Returns whether the value has changed.
-  static bool restore_strings(FilledVariable& variable, const EvaluatedType& type) {
-    std::optional<Value> restored = YamlStrings::restored(variable.given.node(), type);
+  static bool retype_scalars(FilledVariable& variable, const EvaluatedType& type) {
+    std::optional<Value> restored = YamlScalars::restored(variable.given.node(), type);
     if (!restored) return false;
-    variable.with_strings = std::move(restored);
-    variable.given = ValueReader(variable.with_strings->node(), variable.given.place());
+    variable.retyped = std::move(restored);
+    variable.given = ValueReader(variable.retyped->node(), variable.given.place());
     return true;
   }
 

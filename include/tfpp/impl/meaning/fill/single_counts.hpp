@@ -67,12 +67,14 @@ class SingleCountRemover {
     if (!moves.adding_index.empty()) return;
     const std::string instance = address + "[0]";
     if (moves.removes_index || moves.ends_at_first_instance) {
+      const std::string remedy =
+          moves.removes_index
+              ? joined({"Remove the moved block from ", instance, " to ", address})
+              : joined({"Let the moved block that ends at ", instance, " end at ", address});
       fail({"cannot remove the single counts: ", address,
             " keeps its count, because a provisioner reads count.index on destruction. It needs a "
             "move from ",
-            address, " to ", instance, ", but another moved block already names ", instance,
-            ". Remove that block once every state has applied it, or let it move to ", address,
-            " instead"});
+            address, " to ", instance, ", which conflicts with another move. ", remedy});
     }
     new_moves_.emplace_back(address, instance, options_.where);
   }

@@ -17,11 +17,11 @@ namespace detail {
 /// Restores the text of YAML's numbers where a type asks for a string. A conversion
 /// would turn the version `1.30` into `"1.3"`. It also turns `yes` and `no` into bools where a type
 /// asks for one.
-class YamlStrings {
+class YamlScalars {
  public:
   /// Returns nothing if `value` needs no change. Takes linear time.
   static std::optional<Value> restored(ValueRef value, const EvaluatedType& type) {
-    YamlStrings copy;
+    YamlScalars copy;
     copy.append(value, type);
     if (!copy.is_changed_) return std::nullopt;
     return Value(Stored{copy.tape_.cursor<ValueRef>()});
