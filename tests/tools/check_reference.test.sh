@@ -10,7 +10,8 @@ trap 'rm -rf "$root"' EXIT
 cd "$root" && mkdir -p include/tfpp pages && ln -s "$repository"/{docs,tools} . || exit
 
 check() {
-  { cat docs/Doxyfile; echo 'GENERATE_HTML = NO'; } | TFPP_PAGES=pages doxygen - &&
+  # reference.dox describes the library's own classes, which these headers lack.
+  { cat docs/Doxyfile; echo 'GENERATE_HTML = NO'; echo 'EXCLUDE += docs/reference.dox'; } | TFPP_PAGES=pages doxygen - &&
     tools/checks/check_reference.py xml .
 }
 
