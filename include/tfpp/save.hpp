@@ -43,7 +43,8 @@ bool save_document(const Document& document, const std::string& path, const Save
 /// @throws Error if Terraform would not recognize the name for this kind of file or would treat it
 ///   as an override file (see `SaveOptions`), if `to_json` or `to_hcl` would throw, if the
 ///   document is incomplete (see `Loaded`), if the user may not write the file, or if a system call
-///   fails. The existing file is then unchanged.
+///   fails. The existing file is then unchanged, unless it had to be overwritten in place
+///   (docs/reference/documents.md).
 /// @see https://developer.hashicorp.com/terraform/language/files
 template <detail::Included, class Hcl, bool HasHcl>
 bool Document::save(const PathText& path, const SaveOptions& options) const {
