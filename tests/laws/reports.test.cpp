@@ -211,10 +211,10 @@ BOOST_AUTO_TEST_CASE(a_rename_of_equal_blocks_is_stated_only_if_it_is_true,
     for (int number = 0; keeps_word && number < count; ++number) {
       const std::string before = "t." + name(false, number);
       const std::string after = "t." + name(true, number);
-      BOOST_TEST((has(report, before + " -> " + after + ',') ||
-                  has(report, before + " -> " + after + '\n') ||
-                  has(report, "- " + before + "\n+ " + after + " (renamed") ||
-                  has(report, "- " + before + "\n+ " + after + "\n    (renamed")),
+      const std::string in_list = detail::joined({before, " -> ", after});
+      const std::string alone = detail::joined({"- ", before, "\n+ ", after});
+      BOOST_TEST((has(report, in_list + ',') || has(report, in_list + '\n') ||
+                  has(report, alone + " (renamed") || has(report, alone + "\n    (renamed")),
                  before << '\n'
                         << report);
     }
@@ -349,7 +349,8 @@ BOOST_AUTO_TEST_CASE(a_weak_password_hides_no_word_in_another_block) {
 BOOST_AUTO_TEST_CASE(a_weak_password_hides_no_change_of_another_argument) {
   for (const std::string secret : {"password = \"postgres\"", "env = [\"DB_PASSWORD=postgres\"]"}) {
     const auto version = [&](const std::string& image) {
-      return in_syntax("resource t a {\n" + secret + "\nimage = \"" + image + "\"\n}\n", false);
+      return in_syntax(
+          detail::joined({"resource t a {\n", secret, "\nimage = \"", image, "\"\n}\n"}), false);
     };
     BOOST_TEST(has(diff(version("postgres:15"), version("postgres:16")).text(), "postgres:16"));
   }

@@ -127,7 +127,8 @@ BOOST_AUTO_TEST_CASE(a_renamed_scope_is_recognized_at_any_size) {
       for (const std::string type : {"queue.", "output.", "local."}) {
         const std::string before = type + "blue_q" + std::to_string(i);
         const std::string after = type + "green_q" + std::to_string(i);
-        BOOST_TEST((has(found, before + " -> " + after) || has(found, "renamed from " + before)),
+        BOOST_TEST((has(found, detail::joined({before, " -> ", after})) ||
+                    has(found, "renamed from " + before)),
                    found);
       }
     }

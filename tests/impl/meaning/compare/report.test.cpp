@@ -186,7 +186,7 @@ BOOST_AUTO_TEST_CASE(an_interpolation_that_leaves_its_json_string_is_a_change) {
   for (const std::string inner : {"var.port", "length(var.s)", "8080", "jsonencode({ a = 1 })"}) {
     const std::string text = R"("{\"a\":\"${)" + inner + R"(}\"}")";
     BOOST_TEST(inside(text, "jsonencode({ a = " + inner + " })") ==
-               "~ a: \"${" + inner + "}\" -> " + inner + '\n');
+               detail::joined({"~ a: \"${", inner, "}\" -> ", inner, "\n"}));
   }
   BOOST_TEST(inside(R"("{\"a\":\"${var.a}\"}")", R"("{\"a\":\"${var.b}\"}")") ==
              "~ a: var.a -> var.b\n");

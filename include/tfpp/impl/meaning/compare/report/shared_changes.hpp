@@ -323,7 +323,7 @@ class SharedChanges {
   [[nodiscard]] std::string whole_path_of(const Entry& entry, bool with_indexes = false) const {
     if (entry.item == nullptr) return {};
     const ReportSection& section = section_of(entry);
-    const std::string own = path_of(*entry.item, section, with_indexes);
+    std::string own = path_of(*entry.item, section, with_indexes);
     if (entry.heading == nullptr) return own;
     const bool needs_dot = !own.empty() && !own.starts_with('[');
     return joined({path_of(*entry.heading, section, with_indexes), needs_dot ? "." : "", own});
@@ -333,7 +333,7 @@ class SharedChanges {
   [[nodiscard]] std::string path_with_values(const Entry& entry) const {
     constexpr std::size_t longest = 200;
     const ReportItem& item = *entry.item;
-    const std::string path = whole_path_of(entry, /*with_indexes=*/true);
+    std::string path = whole_path_of(entry, /*with_indexes=*/true);
     if (item.before.size() + item.after.size() > longest) return path;
     return joined({path, " (", text::without_newline(item.before), " -> ",
                    text::without_newline(item.after), ")"});
