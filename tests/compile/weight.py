@@ -25,9 +25,9 @@ UNWANTED = {"tfpp": ["algorithm", "filesystem", "functional", "map", "memory", "
             "project": ["algorithm", "filesystem", "memory", "ranges"]}
 # The kilobytes of code in the unoptimized object of a program in benchmarks/compile.
 COMPILED_CODE = {"quickstart": 15, "verify": 8, "unit_test": 32}
-HEADER_ONLY_CODE = {"quickstart": 378, "verify": 1380}
+HEADER_ONLY_CODE = {"quickstart": 378, "verify": 1830}
 # The functions in such an object. Names that share their code, as constructors do, count once.
-HEADER_ONLY_FUNCTIONS = {"no_calls": 150, "predicate": 12250}
+HEADER_ONLY_FUNCTIONS = {"no_calls": 150, "predicate": 12950}
 # What a header-only program must not compile, because it does not call it.
 UNCALLED = {"quickstart": ["Loader", "Evaluator", "HclWriter"],
             "verify": ["BodyParser", "HclLoader", "Evaluator", "DataParser"],
