@@ -119,6 +119,22 @@ BOOST_AUTO_TEST_CASE(a_file_that_the_save_removes_is_not_seen_and_no_check_write
   BOOST_TEST((tfpp_test::files_in(repo.top.path()) == before));
 }
 
+BOOST_AUTO_TEST_CASE(a_directory_that_the_save_removes_is_not_seen) {
+  for (const std::string kept :
+       {"other/notes.txt", "modules/m/notes.txt", "modules/m/.terraform/a"}) {
+    const Repository repo{{"app/hand.tf", call_of("../modules/m")}, {kept, ""}};
+    const Project project = repo.with("output o { value = 1 }");
+    Project(project).add(LocalModule("modules/m").add(Output("o").value(1))).save(repo.out);
+    const Diagnostics found = check(project);
+    const bool has_plan = plan_offline(project).at("app").ok;
+    project.save(repo.out);
+    const LoadedDirectory saved = load_directory(repo.out / "app");
+    BOOST_TEST(exists(repo.out / "modules") == kept.starts_with("modules"));
+    BOOST_TEST((findings_in(found) == findings_in(check(saved))), kept << found);
+    BOOST_TEST(has_plan == plan_offline(saved).ok, kept);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(a_project_has_the_verdicts_of_its_saved_roots, *tfpp_test::random_test()) {
   const std::vector<std::pair<std::string, std::string>> files = {
       {"app/a.tf", "variable size { default = 1 }\nlocals { name = \"web\" }"},

@@ -51,6 +51,8 @@ class FolderMirror {
     }
     open(".");
     for (const auto& entry : names) open(entry.first);
+    for (const std::string& path : files.generated())
+      if (!next.contains(path)) remove_if_empty(folder_of(path));
   }
 
   /// Returns the place of the project's folder in the mirror.
@@ -81,6 +83,15 @@ class FolderMirror {
     return temporary_ / real.relative_path();
   }
 
+  /// Removes a folder and those above it, as a save does after it has removed their last file.
+  void remove_if_empty(std::string path) const {
+    for (; path != "."; path = folder_of(path)) {
+      const std::filesystem::path real = folder_ / filesystem_path(path);
+      if (real_path(real) != real || with_unlinked_files_.contains(real)) return;
+      if (!system::remove_directory(PathText(copy_of(real)))) return;
+    }
+  }
+
   void open_real(const std::filesystem::path& real) {
     if (!opened_.insert(real).second) return;
     if (real.has_relative_path()) open_real(real.parent_path());
@@ -90,8 +101,12 @@ class FolderMirror {
     if (system::type_of(PathText(copy_of(real))) != system::FileType::directory)
       make_parent_directories(PathText(copy_of(real) / "."));
     system::for_each_entry(PathText(real), [&](std::string_view name) {
+      if (name == "." || name == "..") return;
       // Through a link, `init` would write to the original.
-      if (name == "." || name == ".." || is_from_init(name) || name.starts_with(".tfpp-")) return;
+      if (is_from_init(name) || name.starts_with(".tfpp-")) {
+        with_unlinked_files_.insert(real);
+        return;
+      }
       const std::filesystem::path entry = real / filesystem_path(name);
       if (!withheld_.contains(entry) &&
           !files_.is_generated(PathText(entry.lexically_relative(folder_))))
@@ -131,6 +146,8 @@ class FolderMirror {
   std::set<std::filesystem::path> opened_{};
   /// Those of them that are the project's folder, in it, or a module.
   std::set<std::filesystem::path> wanted_{};
+  /// The opened folders whose originals have files that the mirror lacks, such as `.terraform`.
+  std::set<std::filesystem::path> with_unlinked_files_{};
 };
 
 }  // namespace detail
