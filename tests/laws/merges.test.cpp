@@ -40,6 +40,7 @@ struct Part {
   bool has_count = false;
   bool exists = true;
   std::vector<Line> pasted{};
+  std::vector<Line> pasted_in_module{};
 
   friend bool operator==(const Part&, const Part&) = default;
 };
@@ -62,17 +63,19 @@ struct Program {
   [[nodiscard]] Project project(const std::filesystem::path& folder) const {
     std::vector<std::pair<std::string, int>> names;
     std::vector<Moved> moves;
+    std::vector<Moved> moves_of_module;
     for (const auto& [number, part] : parts) {
       if (part.exists)
         names.emplace_back(
             (part.is_scoped ? scope + '_' : "") + part.name + "_p" + std::to_string(number),
             number);
       for (const auto& [from, to] : part.pasted) moves.emplace_back(from, to);
+      for (const auto& [from, to] : part.pasted_in_module) moves_of_module.emplace_back(from, to);
     }
     if (is_sorted) std::ranges::sort(names);
     Root root("app");
     LocalModule module("m");
-    module.document(file).add(Output("o").value(1));
+    module.document(file).add(Output("o").value(1), moves_of_module);
     if (has_moves_first) root.document(file).add(moves);
     for (const auto& [name, number] : names) {
       const Part& part = parts.at(number);
@@ -95,7 +98,7 @@ struct Program {
 
   /// Saves as a user does who knows which objects are the same. Returns the report.
   std::string save(const std::filesystem::path& folder) {
-    const std::regex advice(R"re((Moved|move_scope)\("([^"]*)", "([^"]*)"\))re");
+    const std::regex advice(R"re((Moved|move_scope)\("([^"]*)", "([^"]*)"\)( to m)?)re");
     ProjectOptions dry = options();
     dry.dry_run = true;
     for (int tries = 0; tries < 40; ++tries) {
@@ -109,7 +112,7 @@ struct Program {
       if (part.exists && has_advice && line[1] == "move_scope") {
         moved_scopes.emplace_back(line[2], line[3]);
       } else if (part.exists && has_advice && number_in(line[3]) == number_in(address)) {
-        part.pasted.emplace_back(line[2], line[3]);
+        (line[4].matched ? part.pasted_in_module : part.pasted).emplace_back(line[2], line[3]);
       } else {
         accepted.push_back(address);
       }

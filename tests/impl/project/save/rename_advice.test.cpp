@@ -158,6 +158,45 @@ BOOST_AUTO_TEST_CASE(a_moved_scope_gives_only_moves_that_terraform_accepts) {
   BOOST_TEST(tfpp_test::rejects([&] { project.move_scope("a b", "c"); }, {"two different names"}));
 }
 
+BOOST_AUTO_TEST_CASE(the_move_of_a_block_is_advised_for_the_module_that_declares_it) {
+  const auto version = [](const Resource& block, const std::vector<Moved>& moves = {}) {
+    const auto inner = LocalModule("modules/inner").add(block, moves);
+    LocalModule outer("modules/outer");
+    outer.add(outer.call("in", inner));
+    Root root("r");
+    root.add(root.call("out", outer).count(2));
+    return Project().add(root, outer, inner).move_scope("blue", "green");
+  };
+  const Project before = version(certificate("green_old", "web", 1));
+  const Resource renamed = certificate("green_new", "web", 2);
+  const char* const line = R"(add Moved("t_a.green_old", "t_a.green_new") to modules/inner)";
+  const Folder out;
+  before.save(out.path(), strict());
+  BOOST_TEST(says(refusal(version(renamed), out), {line}));
+  version(renamed).save(out.path(), {.moves = MoveHistory{}});
+  BOOST_TEST(says(refusal(version(renamed), out), {"an earlier save dropped its address", line}));
+
+  // In the root, this move would conflict with those of the scope.
+  const Project advised = version(renamed, {Moved("t_a.green_old", "t_a.green_new")});
+  BOOST_TEST(refusal(advised, out) == "");
+  BOOST_TEST(testing::checks_clean(advised));
+  BOOST_TEST(testing::keeps_addresses(before, advised));
+}
+
+BOOST_AUTO_TEST_CASE(the_move_of_an_instance_is_advised_for_the_root_because_keys_may_differ) {
+  const auto version = [](const std::string& key) {
+    const Variable keys("keys");
+    const auto module = LocalModule("m").add(
+        keys, Resource("t_a", "a").for_each(keys.ref()).set("name", "web").set("key", each::key));
+    Root root("r");
+    root.add(root.call("m", module).set("keys", {{key, 1}}));
+    return Project().add(root, module);
+  };
+  BOOST_TEST(says(advice(version("x"), version("y")),
+                  {R"x(add Moved(R"(module.m.t_a.a["x"])", R"(module.m.t_a.a["y"])"))x"
+                   "\n"}));
+}
+
 BOOST_AUTO_TEST_CASE(vendoring_or_publishing_a_module_is_no_loss) {
   const auto copy = LocalModule("modules/net").add(Resource("t_vpc", "v"));
   Root root("r");

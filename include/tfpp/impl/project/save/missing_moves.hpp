@@ -118,7 +118,7 @@ struct LossRecord {
       move.to = further != nullptr ? further->to : fates.destination_of(move.to);
       earlier.push_back(
           {move.from,
-           joined({"an earlier save dropped its address", advice_to_move(move.from, move.to),
+           joined({"an earlier save dropped its address", renames.for_move(move.from, move.to),
                    ", and otherwise list it in accepted_losses or raise the version"})});
     }
     for (Loss& object : losses) object = renames.loss_of(object.warning());

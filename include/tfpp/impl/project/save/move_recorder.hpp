@@ -211,7 +211,7 @@ class MoveRecorder {
       std::erase_if(news.refused,
                     [&](const RefusedMove& one) { return is_merge && fates.is_moved(one.from); });
     }
-    RenameAdvice renames;
+    std::map<std::string, LikelyRename> renames;
     if (options_.moves && old) {
       const PossibleLosses losses(
           last, next, statements_of(moves),
@@ -220,11 +220,12 @@ class MoveRecorder {
       report_skipped_versions(last, next, before, after, past, deleted_in(root, former), moves,
                               news);
       report_losses(root, losses, after, news);
-      renames = RenameAdvice(LikelyRenames::of(finder.outcome(), [&](const std::string& address) {
+      renames = LikelyRenames::of(finder.outcome(), [&](const std::string& address) {
         return accepts_loss(options_, root, address);
-      }));
+      });
     }
-    lost_.update(root, former, after, all_statements(after, moves), renames, news);
+    lost_.update(root, former, after, all_statements(after, moves),
+                 advice_on(root, std::move(renames)), news);
     if (options_.moves)
       for (ProjectVersion& side : change_.sides())
         report_side(root, side.root(former), next, moves, news);
@@ -259,6 +260,13 @@ class MoveRecorder {
     links.connect(moves, {{}, root, new_version()}, news);
   }
 
+  RenameAdvice advice_on(const std::string& root, std::map<std::string, LikelyRename> renames) {
+    return RenameAdvice(std::move(renames),
+                        [this, root](const std::string& from, const std::string& to) {
+                          return advice_in_project(assembly_, after_.files(), root, from, to);
+                        });
+  }
+
   /// Reports what a state loses that has one side of a merge.
   void report_side(const std::string& root, const RootVersion& side, const RootVersion& next,
                    const std::vector<RecordedMove>& moves, MoveSuggestions& news) {
@@ -268,7 +276,7 @@ class MoveRecorder {
                                      "read the plan of each branch's state"});
     }
     const LostObjects objects(side, next, statements_of(moves), PossibleLosses::State::merged);
-    const RenameAdvice renames(objects.renames);
+    const RenameAdvice renames = advice_on(root, objects.renames);
     std::set<std::string> said;
     for (const auto* list : {&news.lost, &news.unknown})
       for (const MoveWarning& object : *list) said.insert(object.address);

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/impl/files/convert/cpp_text.hpp>
 #include <tfpp/impl/project/refactor/likely_renames.hpp>
 #include <tfpp/impl/project/save/accepted_losses.hpp>
+#include <tfpp/impl/project/save/move_advice.hpp>
 
 #include <cstddef>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -17,21 +18,15 @@ namespace tfpp {
 inline namespace v1 {
 namespace detail {
 
-/// Returns advice with the C++ line for a move, or without one if `to` is empty.
-inline std::string advice_to_move(const std::string& from, const std::string& to) {
-  if (to.empty()) return "; if it was renamed, add a move";
-  const auto literal = [](const std::string& address) {
-    return address.find('"') == std::string::npos ? joined({"\"", address, "\""})
-                                                  : cpp::raw_literal(address);
-  };
-  return joined({"; if it was renamed, add Moved(", literal(from), ", ", literal(to), ")"});
-}
-
 /// Words the likely renames of one root, with one line for those that a renamed scope explains.
 class RenameAdvice {
  public:
-  explicit RenameAdvice(std::map<std::string, LikelyRename> renames = {})
-      : renames_(std::move(renames)) {
+  /// Returns the advice to add the move from one address to another.
+  using MoveAdvice = std::function<std::string(const std::string&, const std::string&)>;
+
+  explicit RenameAdvice(std::map<std::string, LikelyRename> renames,
+                        MoveAdvice advice = advice_to_move)
+      : renames_(std::move(renames)), advice_(std::move(advice)) {
     std::map<Scopes, std::set<std::string>> blocks;
     for (const auto& [address, rename] : renames_)
       if (const auto scopes = scopes_of(rename)) blocks[*scopes].insert(block_address_of(address));
@@ -57,6 +52,10 @@ class RenameAdvice {
     return found == renames_.end() ? nullptr : &found->second;
   }
 
+  [[nodiscard]] std::string for_move(const std::string& from, const std::string& to) const {
+    return advice_(from, to);
+  }
+
   /// Returns the loss of `object`, with advice if it seems to have been renamed.
   [[nodiscard]] Loss loss_of(const MoveWarning& object) const {
     Loss out{object.address, object.reason};
@@ -66,7 +65,7 @@ class RenameAdvice {
       out.scope_advice = joined({"; if its scope was renamed, add project.move_scope(\"",
                                  own->first, "\", \"", own->second, "\")"});
     } else if (!rename->to.empty()) {
-      out.reason += advice_to_move(rename->from, rename->to);
+      out.reason += for_move(rename->from, rename->to);
     } else {
       out.reason += "; it may have become";
       for (const std::string& one : rename->candidates)
@@ -110,6 +109,7 @@ class RenameAdvice {
   }
 
   std::map<std::string, LikelyRename> renames_;
+  MoveAdvice advice_;
   /// The new name of each scope that explains several renames, and contradicts none.
   std::map<std::string, std::string> scopes_{};
 };

@@ -4,6 +4,7 @@
 #include <tfpp/impl/project/refactor/move_finder.hpp>
 #include <tfpp/impl/project/refactor/possible_losses.hpp>
 #include <tfpp/impl/project/save/lost_objects.hpp>
+#include <tfpp/impl/project/save/move_advice.hpp>
 #include <tfpp/impl/project/save/project_change.hpp>
 #include <tfpp/impl/project/save/state_record.hpp>
 
@@ -78,18 +79,10 @@ class UnmanagedLosses {
   }
 
  private:
-  /// A move belongs in the innermost module that has both addresses, where it serves every caller.
-  std::string advice_for(std::string folder, const LikelyRename& rename) {
-    std::optional<InstanceAddress> from = InstanceAddress::parse(rename.from);
-    std::optional<InstanceAddress> to = InstanceAddress::parse(rename.to);
-    if (!from || !to) return advice_to_move(rename.from, "");
-    while (from->steps.size() > 1 && to->steps.size() > 1 &&
-           from->steps.front() == to->steps.front()) {
-      folder = called_folder(
-          folder, text_in(after_.files().load(folder)->find(to->steps.front().name).get("source")));
-      for (InstanceAddress* end : {&*from, &*to}) end->steps.erase(end->steps.begin());
-    }
-    return joined({advice_to_move(from->text(), to->text()), " to ", folder});
+  std::string advice_for(const std::string& root, const LikelyRename& rename) {
+    const std::optional<MoveInModule> move = MoveInModule::parse(rename.from, rename.to, root);
+    if (!move) return advice_to_move(rename.from, "");
+    return move->innermost(after_.files()).advice();
   }
 
   /// Returns whether a file that the save creates may replace one that someone has deleted.
