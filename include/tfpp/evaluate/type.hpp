@@ -2,6 +2,7 @@
 #pragma once
 
 #include <tfpp/grammar/type_kind.hpp>
+#include <tfpp/impl/base/empty.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -138,13 +139,10 @@ struct EvaluatedType::Inner {
 };
 
 inline const EvaluatedType::Inner& EvaluatedType::inner() const noexcept {
-  if (inner_) return *inner_;
-  static const Inner none;
-  return none;
+  return inner_ ? *inner_ : detail::lasting_empty<Inner>();
 }
 inline const EvaluatedType& EvaluatedType::element() const noexcept {
-  static const EvaluatedType any;
-  return elements().empty() ? any : elements().front();
+  return elements().empty() ? detail::lasting_empty<EvaluatedType>() : elements().front();
 }
 inline const std::vector<EvaluatedType>& EvaluatedType::elements() const noexcept {
   return inner().elements;
