@@ -87,7 +87,7 @@ class FolderMirror {
   void remove_if_empty(std::string path) const {
     for (; path != "."; path = folder_of(path)) {
       const std::filesystem::path real = folder_ / filesystem_path(path);
-      if (real_path(real) != real || with_unlinked_files_.contains(real)) return;
+      if (real_path(real) != real || with_omitted_files_.contains(real)) return;
       if (!system::remove_directory(PathText(copy_of(real)))) return;
     }
   }
@@ -104,7 +104,7 @@ class FolderMirror {
       if (name == "." || name == "..") return;
       // Through a link, `init` would write to the original.
       if (is_from_init(name) || name.starts_with(".tfpp-")) {
-        with_unlinked_files_.insert(real);
+        with_omitted_files_.insert(real);
         return;
       }
       const std::filesystem::path entry = real / filesystem_path(name);
@@ -147,7 +147,7 @@ class FolderMirror {
   /// Those of them that are the project's folder, in it, or a module.
   std::set<std::filesystem::path> wanted_{};
   /// The opened folders whose originals have files that the mirror lacks, such as `.terraform`.
-  std::set<std::filesystem::path> with_unlinked_files_{};
+  std::set<std::filesystem::path> with_omitted_files_{};
 };
 
 }  // namespace detail
