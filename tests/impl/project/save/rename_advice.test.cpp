@@ -158,7 +158,7 @@ BOOST_AUTO_TEST_CASE(a_moved_scope_gives_only_moves_that_terraform_accepts) {
   BOOST_TEST(tfpp_test::rejects([&] { project.move_scope("a b", "c"); }, {"two different names"}));
 }
 
-BOOST_AUTO_TEST_CASE(the_move_of_a_block_is_advised_for_the_module_that_declares_it) {
+BOOST_AUTO_TEST_CASE(a_move_is_advised_for_the_module_if_its_scope_moves_end_at_that_block) {
   const auto version = [](const Resource& block, const std::vector<Moved>& moves = {}) {
     const auto inner = LocalModule("modules/inner").add(block, moves);
     LocalModule outer("modules/outer");
@@ -183,18 +183,27 @@ BOOST_AUTO_TEST_CASE(the_move_of_a_block_is_advised_for_the_module_that_declares
   BOOST_TEST(testing::keeps_addresses(before, advised));
 }
 
-BOOST_AUTO_TEST_CASE(the_move_of_an_instance_is_advised_for_the_root_because_keys_may_differ) {
-  const auto version = [](const std::string& key) {
-    const Variable keys("keys");
-    const auto module = LocalModule("m").add(
-        keys, Resource("t_a", "a").for_each(keys.ref()).set("name", "web").set("key", each::key));
+BOOST_AUTO_TEST_CASE(other_moves_are_advised_for_the_root_because_callers_may_need_other_ones) {
+  const auto version = [](const LocalModule& first, const LocalModule& second,
+                          const std::vector<Moved>& moves = {}) {
     Root root("r");
-    root.add(root.call("m", module).set("keys", {{key, 1}}));
-    return Project().add(root, module);
+    root.add(root.call("x", first), root.call("y", second), moves);
+    Project project = Project().add(root, first).move_scope("blue", "green");
+    if (second.path() != first.path()) project.add(second);
+    return project;
   };
-  BOOST_TEST(says(advice(version("x"), version("y")),
-                  {R"x(add Moved(R"(module.m.t_a.a["x"])", R"(module.m.t_a.a["y"])"))x"
-                   "\n"}));
+  const Project before = version(LocalModule("a").add(certificate("small", "web", 1)),
+                                 LocalModule("b").add(certificate("big", "web", 2)));
+  const auto merged =
+      LocalModule("c").add(certificate("one", "web", 3), Resource("t_b", "green_other"));
+  BOOST_TEST(says(advice(before, version(merged, merged)),
+                  {"add Moved(\"module.x.t_a.small\", \"module.x.t_a.one\")\n",
+                   "add Moved(\"module.y.t_a.big\", \"module.y.t_a.one\")\n"}));
+  const Project advised = version(merged, merged,
+                                  {Moved("module.x.t_a.small", "module.x.t_a.one"),
+                                   Moved("module.y.t_a.big", "module.y.t_a.one")});
+  BOOST_TEST(advice(before, advised) == "");
+  BOOST_TEST(testing::checks_clean(advised));
 }
 
 BOOST_AUTO_TEST_CASE(vendoring_or_publishing_a_module_is_no_loss) {

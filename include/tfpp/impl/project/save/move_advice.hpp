@@ -10,7 +10,7 @@
 #include <string_view>
 #include <utility>
 
-/// Words the advice to add a `Moved` block, and chooses the module that should get it.
+/// The advice to add a `Moved` block: its text, and the module that should get the block.
 namespace tfpp {
 inline namespace v1 {
 namespace detail {
@@ -40,8 +40,7 @@ struct MoveInModule {
     return MoveInModule{std::move(*first), std::move(*second), folder};
   }
 
-  /// Returns this move in the innermost local module that has both addresses. There it serves
-  /// every caller.
+  /// Returns this move as the innermost local module that has both addresses would write it.
   [[nodiscard]] MoveInModule innermost(FolderPreview& files) const {
     MoveInModule out = *this;
     while (out.from.steps.size() > 1 && out.to.steps.size() > 1 &&
@@ -55,28 +54,33 @@ struct MoveInModule {
     return out;
   }
 
-  [[nodiscard]] bool has_keys() const {
-    return from != from.without_keys() || to != to.without_keys();
-  }
-
   /// Returns advice that names the module.
   [[nodiscard]] std::string advice() const {
     return joined({advice_to_move(from.text(), to.text()), " to ", folder});
   }
 };
 
-/// Returns the advice for a move in a root of the project.
+/// Returns whether the `moved_scopes.tf.json` of the move's module has a move to the same address.
+inline bool has_scope_move_to(const Assembly& assembly, const MoveInModule& move) {
+  const auto file = assembly.documents().find(path_in(move.folder, moved_scopes_file));
+  if (file == assembly.documents().end()) return false;
+  const std::string address = move.to.text();
+  for (const BlockView& block : file->second.blocks())
+    if (text_in(block.get("to")) == address) return true;
+  return false;
+}
+
+/// Returns the advice for a move in a root module of the project.
 ///
-/// The move of a whole block belongs in the project's module that declares it. In a caller, it
-/// would conflict with the moves that `Project::move_scope` gives that module. A move with keys
-/// stays in the root, because each caller may have other keys.
+/// The move usually belongs in the root module, because other callers may need other moves. But
+/// Terraform takes only one move to an address. If `Project::move_scope` already makes one in a
+/// called module, the new move must be in that module too, where both join into one chain.
 inline std::string advice_in_project(const Assembly& assembly, FolderPreview& files,
                                      const std::string& root, const std::string& from,
                                      const std::string& to) {
   if (const std::optional<MoveInModule> move = MoveInModule::parse(from, to, root)) {
     const MoveInModule inner = move->innermost(files);
-    if (inner.folder != root && assembly.has_module(inner.folder) && !inner.has_keys())
-      return inner.advice();
+    if (inner.folder != root && has_scope_move_to(assembly, inner)) return inner.advice();
   }
   return advice_to_move(from, to);
 }
