@@ -96,6 +96,18 @@ struct Program {
     return {.moves = MoveHistory{}, .refuse_losses = true, .accepted_losses = accepted};
   }
 
+  /// Follows docs/reference/moves.md if a move in the root conflicts with those of a scope.
+  void relocate_rejected_moves(const std::string& report) {
+    const std::string call = "module.m.";
+    const std::regex rejected(R"re(module\.m\.\S+(?= cannot be compared: Terraform rejects))re");
+    for (std::sregex_iterator match(report.begin(), report.end(), rejected), end; match != end;
+         ++match) {
+      Part& part = parts.at(number_in(match->str()));
+      for (const auto& [from, to] : std::exchange(part.pasted, {}))
+        part.pasted_in_module.emplace_back(from.substr(call.size()), to.substr(call.size()));
+    }
+  }
+
   /// Saves as a user does who knows which objects are the same. Returns the report.
   std::string save(const std::filesystem::path& folder) {
     const std::regex advice(R"re((Moved|move_scope)\("([^"]*)", "([^"]*)"\)( to m)?)re");
@@ -103,6 +115,7 @@ struct Program {
     dry.dry_run = true;
     for (int tries = 0; tries < 40; ++tries) {
       dry.accepted_losses = accepted;
+      relocate_rejected_moves(project(folder).save(folder, dry).text());
       const std::vector<std::string> losses = project(folder).save(folder, dry).unaccepted;
       if (losses.empty()) break;
       const std::string address = losses[0].substr(0, losses[0].find(": "));
