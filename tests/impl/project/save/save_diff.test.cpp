@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
+#include "support/preconditions.hpp"
 #include <tfpp/project.hpp>
 #include <tfpp/scope.hpp>
 #include <tfpp/temporary_directory.hpp>
@@ -52,15 +53,23 @@ BOOST_AUTO_TEST_CASE(a_moved_block_in_any_file_of_the_root_confirms_a_rename) {
              found);
 }
 
-BOOST_AUTO_TEST_CASE(a_secret_that_goes_to_another_file_stays_hidden) {
+std::string changes_of_a_moved_secret() {
   const auto project = [](const std::string& file, const std::string& password) -> Project {
     return Project().add(Root("app")
                              .file(file, Document().add(Locals().set("a", password)))
                              .add(Resource("t", "r").set("password", local("a"))));
   };
-  const std::string found =
-      changes(project("a.tf.json", "hunter1"), project("b.tf.json", "hunter2"));
+  return changes(project("a.tf.json", "hunter1"), project("b.tf.json", "hunter2"));
+}
+
+BOOST_AUTO_TEST_CASE(a_secret_that_goes_to_another_file_stays_hidden) {
+  const std::string found = changes_of_a_moved_secret();
   BOOST_TEST(found.find("hunter") == std::string::npos, found);
+}
+
+BOOST_AUTO_TEST_CASE(a_removed_file_is_compared_if_its_mode_shows_that_it_is_not_private,
+                     *tfpp_test::needs_posix("file modes")) {
+  const std::string found = changes_of_a_moved_secret();
   BOOST_TEST(found.find("local.a") != std::string::npos, found);
 }
 
