@@ -7,6 +7,7 @@
 #include <tfpp/impl/language/syntax/address/instance_address.hpp>
 
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
