@@ -65,7 +65,9 @@ BOOST_AUTO_TEST_CASE(schemas_that_cannot_be_read_give_a_note) {
   const Sandbox box(with_schemas());
   const ProcessResult result = box.run("echo damaged > old/.tfpp-schemas; tfpp diff old old");
   BOOST_TEST(result.status == 0);
-  BOOST_TEST(result.err.starts_with("note: cannot read the schemas in old/.tfpp-schemas"),
+  const std::string start = "note: cannot read the schemas in old";
+  BOOST_TEST((result.err.starts_with(start + "/.tfpp-schemas") ||
+              result.err.starts_with(start + "\\.tfpp-schemas")),
              result.err);
   BOOST_TEST(count_of(result.err, "\n") == 1U, result.err);
 }
