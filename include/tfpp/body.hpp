@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/compat/macros.hpp>
 #include <tfpp/expr/call.hpp>
 #include <tfpp/expr/reference.hpp>
 #include <tfpp/file_kind.hpp>
@@ -279,10 +278,6 @@ class FluentBody : public detail::BodyStore {
   /// @throws Error if this block does not allow `dynamic` blocks.
   Derived& dynamic(const Dynamic& blocks) TFPP_LIFETIMEBOUND;
 
-  /// Internal: the name in release 0.1.
-  TFPP_DEPRECATED("erase") Derived& unset(const Name& name) TFPP_LIFETIMEBOUND {
-    return erase(name);
-  }
   /// Removes the argument `name`, or the nested blocks of that type, which JSON spells alike. Does
   /// nothing if there is neither. The name may be any key of a loaded file, such as "@scope".
   ///

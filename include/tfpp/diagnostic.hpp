@@ -9,7 +9,6 @@
 // See docs/architecture/language.md and
 // https://developer.hashicorp.com/terraform/cli/commands/validate
 
-#include <tfpp/compat/macros.hpp>
 #include <tfpp/diagnostic/finding.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
@@ -68,7 +67,7 @@ struct Diagnostic {
   SourceRange range = SourceRange();  // With braces, g++ 12 gives false warnings at -O3.
   /// The C++ line of the `set` call for the argument, or else the line that built the innermost
   /// enclosing block, if this program built it. The column is 0.
-  std::optional<SourceRange> TFPP_RENAMED(built_at, made_at){};
+  std::optional<SourceRange> built_at{};
   /// A second location, such as the first of two conflicting declarations.
   std::optional<SourceRange> related{};
   /// The caption for `related`.
@@ -177,8 +176,6 @@ class Diagnostics {
   /// Returns the errors and warnings, followed by the notes. Linear.
   [[nodiscard]] std::vector<Diagnostic> with_notes() const;
 
-  /// Internal: the name in release 0.1.
-  TFPP_DEPRECATED("sort") void settle() { sort(); }
   /// Sorts stably by file and position. O(n log n).
   void sort();
 

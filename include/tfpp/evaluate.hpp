@@ -40,6 +40,3 @@ Evaluated evaluate(const SyntaxTree& tree, std::string_view source, EvaluationSc
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/meaning/evaluate/evaluate.ipp>
 #endif
-
-// Names of release 0.1.
-#include <tfpp/compat/evaluate.hpp>

@@ -179,7 +179,7 @@ constexpr bool is_top_level(const BlockType& row) {
 ///     is_rejected(variable_block.labels[0], "count", Target());  // true
 [[nodiscard]] constexpr bool is_rejected(const Label& label, std::string_view value,
                                          Target target) {
-  for (const Word& word : label.TFPP_RENAMED(rejected, refused)) {
+  for (const Word& word : label.rejected) {
     if (word.text == value) return available(word.since, target);
   }
   return false;

@@ -156,7 +156,3 @@ struct LoadHeader {
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/files/load/load.ipp>
 #endif
-
-#ifdef TFPP_API_0_1
-#include <tfpp/compat/load.hpp>
-#endif

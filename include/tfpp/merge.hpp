@@ -3,7 +3,6 @@
 
 #include <tfpp/access.hpp>
 #include <tfpp/compare.hpp>
-#include <tfpp/compat/macros.hpp>
 #include <tfpp/edit/override.hpp>
 
 #include <source_location>
@@ -20,14 +19,14 @@ inline namespace v1 {
 /// A declaration that `merge` skipped because the destination already has a conflicting one.
 struct MergeConflict {
   /// The skipped declaration, such as `resource "aws_instance" "web"` or `locals value "x"`.
-  std::string TFPP_RENAMED(declaration, what){};
+  std::string declaration{};
   /// The declaration that excludes it, such as `cloud` for `backend`. Empty for a duplicate.
-  std::string TFPP_RENAMED(conflicts_with, beside){};
+  std::string conflicts_with{};
   /// The address of the block that contains the declaration in the source document.
   std::string address{};
   /// The C++ source locations of the block that was kept and of the block that was skipped.
-  std::source_location TFPP_RENAMED(existing, there){};
-  std::source_location TFPP_RENAMED(incoming, here){};
+  std::source_location existing{};
+  std::source_location incoming{};
   /// Whether the two declarations are equal, in which case nothing was lost.
   bool identical = false;
   /// The files that the two blocks were loaded from. Empty for a block that was built in C++.

@@ -3,7 +3,6 @@
 
 // The built-in rules: one constant per rule, and lookup by id for ids that come from users.
 
-#include <tfpp/compat/macros.hpp>
 #include <tfpp/error.hpp>
 
 #include <cstdint>
@@ -20,9 +19,6 @@ enum class RuleLevel : std::uint8_t {
   tool,      ///< Terraform has no such rule, but tfpp could not finish its work.
   lint,      ///< Terraform accepts violations; tfpp reports them on request.
   custom,    ///< A `CheckRule` that the caller supplied.
-  /// @cond
-  own TFPP_DEPRECATED("tool") = tool,
-  /// @endcond
 };
 
 /// The step that applies a rule.
@@ -80,10 +76,6 @@ inline constexpr Rule all_rules[] = {
 
 }  // namespace v1
 }  // namespace tfpp
-
-#ifdef TFPP_API_0_1
-#include <tfpp/compat/rules.hpp>
-#endif
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/language/diagnostic/rules.ipp>

@@ -76,7 +76,3 @@ class MockFile : public Document {
 
 }  // namespace v1
 }  // namespace tfpp
-
-#ifdef TFPP_API_0_1
-#include <tfpp/compat/test_file.hpp>
-#endif

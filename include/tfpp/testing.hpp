@@ -31,7 +31,3 @@
 #include <tfpp/testing/golden.hpp>
 #include <tfpp/testing/references.hpp>
 #include <tfpp/testing/round_trip.hpp>
-
-#ifdef TFPP_API_0_1
-#include <tfpp/compat/testing.hpp>
-#endif

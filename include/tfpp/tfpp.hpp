@@ -41,6 +41,3 @@
 #include <tfpp/value.hpp>
 #include <tfpp/version.hpp>
 #include <tfpp/write.hpp>
-
-// Names of release 0.1.
-#include <tfpp/compat/building.hpp>

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/compat/macros.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/fwd.hpp>
 #include <tfpp/grammar/types.hpp>
@@ -123,9 +122,6 @@ enum class Order : std::uint8_t {
   /// Meta-arguments, then other arguments in insertion order, then nested blocks. In native syntax,
   /// a comment that stands alone stays above its group of items.
   canonical,
-  /// @cond
-  as_set TFPP_DEPRECATED("insertion") = insertion,
-  /// @endcond
 };
 
 /// How blocks are nested in JSON. It has no effect on native syntax.

@@ -79,15 +79,6 @@ expect fail 'no row assigns a header'
 header text/utf8.hpp tfpp/text/other.hpp
 header text/other.hpp tfpp/text/utf8.hpp
 expect fail 'form a cycle: tfpp/text/'
-header compat/old.hpp tfpp/text/utf8.hpp tfpp/value.hpp
-header text/utf8.hpp tfpp/compat/old.hpp
-expect pass '8 headers in order'
-header compat/old.hpp regex
-header text/utf8.hpp tfpp/compat/old.hpp
-expect fail 'old.hpp:2: tfpp::core must not include <regex>'
-echo '#include <tfpp/load.hpp>  // Forwards a path of release 0.1.' >"$root/include/tfpp/text/old.hpp"
-header tape/index.hpp tfpp/text/old.hpp
-expect fail 'index.hpp:2: <tfpp/text/old.hpp> is only for programs of release 0.1'
 for use in 'after_item(item)' 'block.first_byte()' 'tape.bytes_at(0)' 'flags & BlockFlag::in_array'; do
   echo "auto x = $use;" >>"$root/include/tfpp/value.hpp"
   expect fail 'is private to the tape; use a cursor'

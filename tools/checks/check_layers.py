@@ -16,8 +16,6 @@ Usage: tools/checks/check_layers.py [ROOT]
 - Only impl/base/compiler.hpp uses the extensions of a compiler.
 - No header uses a name that Qt or <windows.h> defines as a macro.
 - Plans, moves, projects and running Terraform do not reach the layer testing.
-- compat/ and the headers that forward a path of release 0.1 are in no layer. Any header may include
-  compat/, and none may include a forwarding header.
 """
 import graphlib
 import re
@@ -43,7 +41,6 @@ EXTENSION = re.compile(
     r"|\b__(?!(?:cplusplus|cpp_\w+|has_include|VA_ARGS__|VA_OPT__|linux__|APPLE__|GLIBC__)\b)\w+")
 FOREIGN_MACRO = re.compile(r"\b(?:(?:min|max)\(|(?:emit|signals|slots|foreach|forever|interface|near|far|small)\b)")
 ROW_ADDRESS = re.compile(r"[=!]= *&(?:\w+::)*(?:\w+_(?:block|file)|row)\b|&[\w.]*row(?:\(\))? *[=!]=")
-FORWARDS = "// Forwards a path of release 0.1."
 
 
 def read_includes(root):
@@ -62,28 +59,12 @@ def is_own_definition(header, included):
 
 
 def without_definitions(headers):
-    """Drops the include from each NAME.hpp to its NAME.ipp, and the late one."""
+    """Drops the list of all definitions, the include from each NAME.hpp to its NAME.ipp, and the late one."""
     return {
         header: {name: line for name, line in includes.items()
                  if not is_own_definition(header, name) and (header, name) != LATE_INCLUDE}
-        for header, includes in headers.items()
+        for header, includes in headers.items() if header != ALL_DEFINITIONS
     }
-
-
-def forwarding_headers(root, headers):
-    return {header for header in headers if FORWARDS in (root / "include" / header).read_text(encoding="utf-8")}
-
-
-def without_compat(headers, forwarding):
-    """Drops compat/, the forwarding headers and the list of all definitions."""
-    return {header: includes for header, includes in headers.items()
-            if not header.startswith("tfpp/compat/") and header not in {*forwarding, ALL_DEFINITIONS}}
-
-
-def forwarding_problems(headers, forwarding):
-    for header, includes in headers.items():
-        for included in sorted(includes.keys() & forwarding):
-            yield f"include/{header}:{includes[included]}: <{included}> is only for programs of release 0.1"
 
 
 def is_at_root(header):
@@ -224,10 +205,8 @@ def main():
     root = Path(sys.argv[1]) if len(sys.argv) > 1 else Path(__file__).resolve().parents[2]
     layers = read_layers((root / "tools/checks/layers.txt").read_text())
     headers = read_includes(root)
-    forwarding = forwarding_headers(root, headers)
-    declarations = without_definitions(without_compat(headers, forwarding))
+    declarations = without_definitions(headers)
     problems = [
-        *forwarding_problems(headers, forwarding),
         *layer_problems(declarations, layers),
         *testing_problems(declarations, layers),
         *cycle_problems(declarations),

@@ -3,7 +3,6 @@
 
 #include <tfpp/blocks/meta_arguments.hpp>
 #include <tfpp/blocks/overrides.hpp>
-#include <tfpp/compat/macros.hpp>
 #include <tfpp/impl/document/blocks/replacement.hpp>
 
 #include <source_location>
@@ -130,8 +129,6 @@ class MockProvider : public FluentBody<MockProvider>,
     return block(values);
   }
 
-  /// Internal: the name in release 0.1.
-  TFPP_DEPRECATED("ref") ProviderReference reference() const { return ref(); }
   /// Returns a reference to this configuration for use in `Run::providers`.
   ///
   ///     MockProvider("aws").alias("fake").ref()  // aws.fake

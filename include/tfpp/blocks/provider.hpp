@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/blocks/meta_arguments.hpp>
-#include <tfpp/compat/macros.hpp>
 
 #include <source_location>
 #include <string_view>
@@ -54,8 +53,6 @@ class Provider : public FluentBody<Provider> {  // Write ::Provider for a type o
     return block("_", body, where);
   }
 
-  /// Internal: the name in release 0.1.
-  TFPP_DEPRECATED("ref") ProviderReference reference() const { return ref(); }
   /// Returns a reference to this configuration for use in `provider` and `providers`.
   ///
   ///     west.ref()  // aws.west

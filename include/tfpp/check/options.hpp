@@ -3,7 +3,6 @@
 
 // Options for `check`, including custom rules.
 
-#include <tfpp/compat/macros.hpp>
 #include <tfpp/rules.hpp>
 #include <tfpp/schema.hpp>
 #include <tfpp/view/walk.hpp>
@@ -95,7 +94,7 @@ struct CheckOptions {
   /// The document's directory, used to find local and installed modules. If empty, called modules
   /// are not checked, and get a note. A `LoadedDirectory` uses its own path instead. For a project
   /// or a root, this is the folder in which the project is saved.
-  std::string TFPP_RENAMED(directory, folder){};
+  std::string directory{};
   /// Whether to warn about likely mistakes that Terraform accepts.
   bool lint = false;
   /// The ids of built-in or custom rules to disable. To silence a rule in a single block, add the

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/compat/macros.hpp>
-
 #include <cstddef>
 #include <string_view>
 
@@ -20,14 +18,10 @@ class EvaluationBudget {
   /// The default: enough for realistic expressions, and exhausted in under a second.
   static constexpr std::size_t default_steps = 1U << 20U;
 
-  /// Internal: the name in release 0.1.
-  TFPP_DEPRECATED("default_steps") static constexpr std::size_t usual = default_steps;
   explicit EvaluationBudget(std::size_t steps = default_steps) noexcept : steps_(steps) {}
 
   /// Deducts `steps`. If too few are left, empties the budget and returns false.
   bool spend(std::size_t steps = 1) noexcept;
-  /// Internal: the name in release 0.1.
-  TFPP_DEPRECATED("is_exhausted") bool is_used_up() const noexcept { return is_exhausted(); }
   /// Returns true if no steps are left.
   [[nodiscard]] bool is_exhausted() const noexcept { return steps_ == 0; }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/compat/macros.hpp>
 #include <tfpp/diagnostic/finding.hpp>
 #include <tfpp/evaluate/value.hpp>
 #include <tfpp/grammar/types.hpp>
@@ -165,10 +164,10 @@ struct Evaluated {
   /// Unknown if there are errors.
   EvaluatedValue value{};
   /// In the order in which Terraform reports them.
-  std::vector<EvaluationProblem> TFPP_RENAMED(problems, faults){};
+  std::vector<EvaluationProblem> problems{};
 
   /// Returns true if there are no problems. The value may still be unknown.
-  [[nodiscard]] bool ok() const noexcept { return TFPP_RENAMED(problems, faults).empty(); }
+  [[nodiscard]] bool ok() const noexcept { return problems.empty(); }
 };
 
 }  // namespace v1

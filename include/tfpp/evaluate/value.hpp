@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/compat/macros.hpp>
 #include <tfpp/evaluate/number.hpp>
 #include <tfpp/evaluate/type.hpp>
 #include <tfpp/impl/base/compiler.hpp>
@@ -170,8 +169,6 @@ class EvaluatedValue {
   /// Internal. Marks such an attribute.
   void leave_to_provider() noexcept { is_left_to_provider_ = !is_known(); }
 
-  /// Internal: the name in release 0.1.
-  TFPP_DEPRECATED("as_bool") bool as_boolean() const { return as_bool(); }
   /// Returns the content of a bool.
   /// @pre `has_content()`, and the type is a boolean.
   [[nodiscard]] bool as_bool() const;

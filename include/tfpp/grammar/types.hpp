@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/compat/macros.hpp>
 #include <tfpp/impl/base/binary_state.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 
@@ -190,7 +189,7 @@ struct Label {
   std::string_view name;
   NameKind kind = NameKind::identifier;
   /// The values that the label must not have, such as `count` for a variable.
-  List<Word> TFPP_RENAMED(rejected, refused){};
+  List<Word> rejected{};
 };
 
 /// How many blocks of a type one body may hold.

@@ -8,10 +8,6 @@
 #include <string_view>
 #include <utility>
 
-#ifdef TFPP_API_0_1
-#include <tfpp/compat/json_value.hpp>
-#endif
-
 namespace tfpp {
 inline namespace v1 {
 
@@ -22,12 +18,7 @@ inline namespace v1 {
 ///     change.after["size"].as_number_text()      // 123456789012345678901234567890
 ///
 /// A default-constructed value does not exist.
-class JsonValue : public ValueReader
-#ifdef TFPP_API_0_1
-    ,
-                  public detail::BoostJsonMembers<JsonValue>
-#endif
-{
+class JsonValue : public ValueReader {
  public:
   JsonValue() = default;
   /// @throws Error if `value` contains an expression.

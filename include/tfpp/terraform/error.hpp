@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/compat/macros.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
@@ -24,10 +23,6 @@ enum class TerraformFailure : std::uint8_t {
   killed,        ///< An external signal terminated the command.
   rejected,      ///< Terraform reported an error instead of a result.
   unreadable,    ///< The output is not in Terraform's format.
-  /// @cond
-  cancelled TFPP_DEPRECATED("canceled") = canceled,
-  refused TFPP_DEPRECATED("rejected") = rejected,
-  /// @endcond
 };
 
 /// Prints the failure in words: `timed out`.

@@ -196,6 +196,3 @@ Stream& operator<<(Stream& stream, const FormatResult& result) {
 
 }  // namespace v1
 }  // namespace tfpp
-
-// Names of release 0.1.
-#include <tfpp/compat/terraform.hpp>

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/compat/macros.hpp>
 #include <tfpp/impl/document/view/path.hpp>
 #include <tfpp/testing/matchers.hpp>
 
@@ -39,10 +38,6 @@ class Expectation {
   Expectation& operator=(Expectation&& other) noexcept;
   ~Expectation();
 
-  /// Internal: the name in release 0.1.
-  TFPP_DEPRECATED("error") const std::string& fault() const noexcept TFPP_LIFETIMEBOUND {
-    return error();
-  }
   /// Returns why the path or the matcher is invalid, or an empty string if both are valid.
   [[nodiscard]] const std::string& error() const noexcept TFPP_LIFETIMEBOUND { return error_; }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/compat/macros.hpp>
 #include <tfpp/impl/base/shared.hpp>
 #include <tfpp/type.hpp>
 #include <tfpp/value.hpp>
@@ -91,10 +90,6 @@ class Matcher {
   /// Internal: returns a matcher that always fails with `error`.
   static Matcher invalid(std::string error);
 
-  /// Internal: the name in release 0.1.
-  TFPP_DEPRECATED("error") const std::string& fault() const noexcept TFPP_LIFETIMEBOUND {
-    return error();
-  }
   /// Returns why the matcher is invalid (a malformed pattern, for example), or an empty string.
   [[nodiscard]] const std::string& error() const noexcept TFPP_LIFETIMEBOUND { return error_; }
   /// Describes the expected value for failure messages.
@@ -140,10 +135,6 @@ struct MemberMatcher {
 }  // namespace testing
 }  // namespace v1
 }  // namespace tfpp
-
-#ifdef TFPP_API_0_1
-#include <tfpp/compat/testing_namespace.hpp>
-#endif
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/testing/matcher.ipp>

@@ -72,10 +72,6 @@ class [[nodiscard]] Verdict {
 }  // namespace v1
 }  // namespace tfpp
 
-#ifdef TFPP_API_0_1
-#include <tfpp/compat/testing_namespace.hpp>
-#endif
-
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/testing/verdict.ipp>
 #endif

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/compat/macros.hpp>
 #include <tfpp/impl/document/model/body_store.hpp>
 #include <tfpp/impl/document/view/typed_copy.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
@@ -64,7 +63,6 @@ class BlockView : public detail::bases::BlockViewBase {
   /// Internal. Views a stored block. Without an `owner`, the view is valid until the tape changes.
   explicit BlockView(detail::BlockRef block, const detail::TapeShare& owner = {}) noexcept
       : node_(block), items_(block.items()), row_(&block.row()), owner_(owner) {}
-  TFPP_DEPRECATED("Document::at") explicit BlockView(const char* block) noexcept;
   /// Views a block or body that is not part of a document.
   BlockView(const detail::BodyStore& body) noexcept;  // NOLINT(google-explicit-constructor)
 
@@ -254,8 +252,6 @@ std::vector<BlockView> BodyStore::blocks(std::string_view type) const {
 }  // namespace detail
 }  // namespace v1
 }  // namespace tfpp
-
-#include <tfpp/compat/block_view.hpp>
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/document/view/block_view.ipp>

@@ -161,9 +161,7 @@ inline constexpr Word rejected_provisioners[] = {
     {"salt-masterless"sv, {{0, 15}}},
 };
 inline constexpr Label provisioner_label[] = {
-    {.name = "type"sv,
-     .kind = NameKind::text,
-     .TFPP_RENAMED(rejected, refused) = rejected_provisioners},
+    {.name = "type"sv, .kind = NameKind::text, .rejected = rejected_provisioners},
 };
 
 inline constexpr Argument provisioner_arguments[] = {provisioner_when, provisioner_on_failure};

@@ -26,8 +26,7 @@ inline constexpr Word rejected_variable_names[] = {
     {"_"sv, {{0, 15}}},
     {"ignore_nested_deprecations"sv, {{1, 15}, never}},
 };
-inline constexpr Label variable_label[] = {
-    {.name = "name"sv, .TFPP_RENAMED(rejected, refused) = rejected_variable_names}};
+inline constexpr Label variable_label[] = {{.name = "name"sv, .rejected = rejected_variable_names}};
 
 inline constexpr Argument variable_arguments[] = {
     // Bare `list` and `map` are valid types here.

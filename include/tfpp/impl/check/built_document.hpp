@@ -25,7 +25,7 @@ inline Diagnostic built_warning(const Finding& finding, const std::string& file,
   diagnostic.range.file = file;
   if (!is_known(where)) return diagnostic;
   const SourcePosition line{0, where.line(), 0};
-  diagnostic.TFPP_RENAMED(built_at, made_at) = SourceRange{where.file_name(), line, line};
+  diagnostic.built_at = SourceRange{where.file_name(), line, line};
   return diagnostic;
 }
 

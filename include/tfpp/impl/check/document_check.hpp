@@ -90,8 +90,7 @@ class DocumentCheck {
     if (!errors.are_fatal()) {
       const bool is_whole =
           document_.kind() == FileKind::configuration && !errors.may_lack_blocks();
-      const CheckedModule module(*loaded, {{&*loaded}}, target_,
-                                 options_.TFPP_RENAMED(directory, folder), is_whole);
+      const CheckedModule module(*loaded, {{&*loaded}}, target_, options_.directory, is_whole);
       found = downgrade_unread(module, found);
       const CheckOptions options = errors.adapted(options_);
       found.add(
@@ -130,8 +129,7 @@ class DocumentCheck {
               joined({diagnostic.detail.empty() ? "" : " ",
                       "The line number refers to the rendered text, not to the template."});
       } else if (is_own && !diagnostic.address.empty()) {
-        diagnostic.TFPP_RENAMED(built_at, made_at) =
-            range_of_line(document_.find(diagnostic.address).where());
+        diagnostic.built_at = range_of_line(document_.find(diagnostic.address).where());
       }
       out.add(std::move(diagnostic));
     }

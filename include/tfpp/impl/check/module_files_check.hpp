@@ -73,8 +73,7 @@ class ModuleFilesCheck {
     if (!unwritable.empty()) return unwritable;
     LoadOptions load;
     load.target = options_.target;
-    const LoadedDirectory module =
-        load_module(options_.TFPP_RENAMED(directory, folder), std::move(texts), load);
+    const LoadedDirectory module = load_module(options_.directory, std::move(texts), load);
     for (std::size_t i = 0; i < files_.size(); ++i) {
       const std::string& loss = DocumentAccess::loss(*files_[i].document);
       if (!loss.empty() && DocumentAccess::loss(module.files()[i].document).empty())

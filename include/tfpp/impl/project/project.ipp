@@ -178,8 +178,7 @@ TFPP_INLINE const Memo& stamp_folder(const FolderContent& folder, Stamp& stamp) 
 }
 
 TFPP_INLINE Diagnostics check_alone(const FolderContent& folder, const CheckOptions& options) {
-  return LoneFolder(folder, {.target = options.target}, options.TFPP_RENAMED(directory, folder))
-      .checked(options);
+  return LoneFolder(folder, {.target = options.target}, options.directory).checked(options);
 }
 
 TFPP_INLINE void conform_folder(FolderContent& folder, const Schemas& schemas) {
@@ -273,9 +272,8 @@ TFPP_INLINE Diagnostics check(const Project& project, const CheckOptions& option
   std::optional<Project> copy;
   const Project& checked = options.rules.empty() ? project : copy.emplace(project);
   const detail::FolderContent& own_files = checked.own_files();
-  return detail::check_project(
-      detail::assembly_of(checked, options.target, options.TFPP_RENAMED(directory, folder)),
-      own_files, checked.roots(), checked.modules(), options);
+  return detail::check_project(detail::assembly_of(checked, options.target, options.directory),
+                               own_files, checked.roots(), checked.modules(), options);
 }
 
 }  // namespace v1

@@ -164,8 +164,7 @@ class AttributePathCheck : public RuleCheck {
     if (!parsed.ok()) return;
     TypedScope scope(scope_.types().exact(type));
     for (const EvaluationProblem& problem :
-         tfpp::evaluate(parsed.tree(), source, scope, scope_.budget())
-             .TFPP_RENAMED(problems, faults)) {
+         tfpp::evaluate(parsed.tree(), source, scope, scope_.budget()).problems) {
       problems_.add({rules::attribute_path, problem.summary, problem.detail},
                     part_of(path.text, begin + problem.begin - 1, problem.end - problem.begin),
                     path.severity);

@@ -227,7 +227,7 @@ class ImportCheck {
     const ParsedSyntax parsed = parse_expression(source);
     if (!parsed.ok()) return true;
     const Evaluated key = tfpp::evaluate(parsed.tree(), source, scope, scope_.budget());
-    for (const EvaluationProblem& problem : key.TFPP_RENAMED(problems, faults)) {
+    for (const EvaluationProblem& problem : key.problems) {
       problems_.add(problem.finding(),
                     part_of(to, begin + problem.begin, problem.end - problem.begin));
     }

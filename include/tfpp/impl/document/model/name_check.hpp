@@ -81,7 +81,7 @@ inline void check_labels(const grammar::BlockType& row, std::string_view type, L
     const grammar::Label& label = row.labels[i];
     if (label.kind != grammar::NameKind::identifier || !text::is_ascii_identifier(labels[i]))
       check_name_kind(label.kind, labels[i]);
-    for (const grammar::Word& word : label.TFPP_RENAMED(rejected, refused)) {
+    for (const grammar::Word& word : label.rejected) {
       if (word.text == labels[i] && word.since.terraform <= newest_common_version) {
         fail({"Terraform does not allow the ", label.name, " \"", labels[i], "\" here"});
       }

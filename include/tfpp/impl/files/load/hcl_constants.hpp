@@ -117,7 +117,7 @@ inline std::optional<Value> compute_constant(std::string_view source, Evaluation
   if (!problems.empty()) return std::nullopt;
   EvaluationScope nothing;
   Evaluated result = evaluate_without_calls(parsed.tree(), source, nothing, budget);
-  problems = std::move(result.TFPP_RENAMED(problems, faults));
+  problems = std::move(result.problems);
   if (!problems.empty() || !result.value.is_wholly_known() || !has_only_short_numbers(result.value))
     return std::nullopt;
   return Value(ComputedConstant{result.value});

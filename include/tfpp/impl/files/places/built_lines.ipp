@@ -49,7 +49,7 @@ TFPP_INLINE void BuiltLines::add_to(Diagnostic& diagnostic) const {
   if (entry == BlockTree::none &&
       diagnostic.violates(rules::unknown_type, rules::redundant_ignore_changes))
     entry = BlockFinder(loaded_).find(BlockAddress::parse(diagnostic.address));
-  if (entry != BlockTree::none) diagnostic.TFPP_RENAMED(built_at, made_at) = at(entry, offset);
+  if (entry != BlockTree::none) diagnostic.built_at = at(entry, offset);
 }
 
 TFPP_INLINE std::optional<SourceRange> BuiltLines::at(std::uint32_t entry,

@@ -93,8 +93,7 @@ inline void add_source_lines(const JsonValue& map,
          at != diagnostics.end() && at->first < end; ++at) {
       Diagnostic& diagnostic = *at->second;
       const SourcePosition line{0, count_in(range, "line"), 0};
-      diagnostic.TFPP_RENAMED(built_at, made_at) =
-          SourceRange{string_in(range, "file"), line, line};
+      diagnostic.built_at = SourceRange{string_in(range, "file"), line, line};
       if (diagnostic.address.empty()) diagnostic.address = string_in(range, "address");
     }
   }

@@ -180,11 +180,11 @@ inline void append_json(JsonReport& report, const Diagnostic& diagnostic) {
   report.member("detail", diagnostic.detail);
   if (!diagnostic.address.empty()) report.member("address", diagnostic.address);
   if (!diagnostic.rule.empty()) report.member("rule", diagnostic.rule);
-  if (diagnostic.TFPP_RENAMED(built_at, made_at)) {
+  if (diagnostic.built_at) {
     report.key("built_at");
     report.begin_object();
-    report.member("filename", diagnostic.TFPP_RENAMED(built_at, made_at)->file);
-    report.member("line", diagnostic.TFPP_RENAMED(built_at, made_at)->start.line);
+    report.member("filename", diagnostic.built_at->file);
+    report.member("line", diagnostic.built_at->start.line);
     report.end_object();
   }
   if (has_location(diagnostic)) append_json_range(report, diagnostic);
@@ -195,7 +195,7 @@ inline void append_json(JsonReport& report, const Diagnostic& diagnostic) {
 }  // namespace detail
 
 TFPP_INLINE std::string Diagnostic::text() const {
-  const std::optional<SourceRange>& built = TFPP_RENAMED(built_at, made_at);
+  const std::optional<SourceRange>& built = built_at;
   const bool is_nameless = built && range.file.empty();
   std::string headline;
   if (is_nameless || detail::has_location(*this))

@@ -21,14 +21,12 @@ inline namespace v1 {
 
 TFPP_INLINE std::string MergeConflict::message() const {
   std::string first = existing_file;
-  if (first.empty()) first = detail::to_text(TFPP_RENAMED(existing, there));
+  if (first.empty()) first = detail::to_text(existing);
   std::string second = incoming_file;
-  if (second.empty()) second = detail::to_text(TFPP_RENAMED(incoming, here));
-  if (TFPP_RENAMED(conflicts_with, beside).empty())
-    return detail::joined(
-        {TFPP_RENAMED(declaration, what), " is declared twice, at ", first, " and at ", second});
-  return detail::joined({TFPP_RENAMED(declaration, what), ", at ", second,
-                         ", cannot be combined with ", TFPP_RENAMED(conflicts_with, beside),
+  if (second.empty()) second = detail::to_text(incoming);
+  if (conflicts_with.empty())
+    return detail::joined({declaration, " is declared twice, at ", first, " and at ", second});
+  return detail::joined({declaration, ", at ", second, ", cannot be combined with ", conflicts_with,
                          ", at ", first, "; Terraform allows only one of them"});
 }
 

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/compat/macros.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/value.hpp>
 
@@ -40,8 +39,6 @@ class ValuesFile : public Document {
     DocumentAccess::header(*this).set_ordinary(Literal(members), no_location);
     return derived();
   }
-  /// Internal: the name in release 0.1.
-  TFPP_DEPRECATED("erase") Derived& unset(const Name& name) { return erase(name); }
   /// Removes a value. Does nothing if it is not set.
   ///
   ///     values.erase("region");

@@ -79,7 +79,7 @@ class ValueEvaluator {
                         const ParsedSyntax& parsed) {
     if (!parsed.ok()) return {};
     Evaluated result = tfpp::evaluate(parsed.tree(), source, scope_, budget_);
-    for (EvaluationProblem& problem : result.TFPP_RENAMED(problems, faults))
+    for (EvaluationProblem& problem : result.problems)
       problems_.push_back({std::move(problem), reader, path_, is_key, false, {}});
     return std::move(result.value);
   }

@@ -98,7 +98,7 @@ class OfflineSession {
     has_document_ = true;
     const Schemas* const schemas = schemas_for(document);
     CheckOptions checked = check_options(schemas);
-    checked.TFPP_RENAMED(directory, folder) = options_.directory;
+    checked.directory = options_.directory;
     const Diagnostics problems = without_excused(check(document, checked));
     if (problems.has_errors()) return failed(problems);
     const LoadedDirectory root = as_module(document, options_.target, options_.directory);

@@ -290,7 +290,7 @@ class PlanScope final : public InstanceScope {
     }
     Traced result{std::move(found.value), std::move(causes_)};
     has_secret_ = has_secret_ || result.value.deep_marks() != EvaluatedMarks::none;
-    for (const EvaluationProblem& problem : found.TFPP_RENAMED(problems, faults)) {
+    for (const EvaluationProblem& problem : found.problems) {
       if (problem.cause == Cause::missing_file && plan_.inputs.allows_missing_files) {
         result.causes.add(plan_.inputs.notes.offline(
             site().address() + " reads a file that does not exist (build it first)"));

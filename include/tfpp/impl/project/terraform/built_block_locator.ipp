@@ -40,7 +40,7 @@ class BuiltBlockLocator {
     const BlockView block(block_of(*loaded_, entry));
     if (diagnostic.address.empty()) diagnostic.address = block.address();
     diagnostic.path = path_at(*loaded_, places_, entry, offset);
-    diagnostic.TFPP_RENAMED(built_at, made_at) = lines_.at(entry, offset);
+    diagnostic.built_at = lines_.at(entry, offset);
   }
 
  private:

@@ -110,7 +110,7 @@ inline CallResult render(const FunctionCall& call, const Template& given) {
   Evaluated result = call.evaluator.evaluate_nested(parsed.tree(), given.source, scope);
   if (call.budget().is_exhausted()) return {};
   if (!result.ok()) {
-    const EvaluationProblem& first = result.TFPP_RENAMED(problems, faults).front();
+    const EvaluationProblem& first = result.problems.front();
     // The detail quotes names from the template.
     const bool is_public = call[0].marks() == EvaluatedMarks::none;
     call.evaluator.worded(SecretWording::of(first));

@@ -48,7 +48,7 @@ class TfvarsReader final : public EvaluationScope {
     if (!problem_.empty()) return;
     Evaluated result =
         TreeEvaluator(text_, *this, call_.budget(), uncertain_call).evaluate(given.tree.root());
-    for (const EvaluationProblem& each : result.TFPP_RENAMED(problems, faults))
+    for (const EvaluationProblem& each : result.problems)
       if (each.severity == Severity::error)
         problem_ = joined({"a value in the text has an error: ", each.summary});
     members_.push_back({std::string(name), std::move(result.value)});

@@ -1,4 +1,0 @@
-// SPDX-License-Identifier: BSL-1.0
-#pragma once
-
-#include <tfpp/expr.hpp>  // Forwards a path of release 0.1.

@@ -1,4 +1,0 @@
-// SPDX-License-Identifier: BSL-1.0
-#pragma once
-
-#include <tfpp/body.hpp>  // Forwards a path of release 0.1.
