@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 // No expression may take long, use much memory or overflow the stack.
 #include "support/evaluated.hpp"
+#include <tfpp/api/expr/native.hpp>
 #include <tfpp/evaluate.hpp>
-#include <tfpp/expr/native.hpp>
 
 #include <boost/test/unit_test.hpp>
 

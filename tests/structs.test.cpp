@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/rendered.hpp"
 #include "support/written.hpp"
-#include <tfpp/load/json_value.hpp>
+#include <tfpp/api/load/json_value.hpp>
 #include <tfpp/structs.hpp>
 #include <tfpp/tfpp.hpp>
 

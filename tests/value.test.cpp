@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/rendered.hpp"
+#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/expr/template.hpp>
 #include <tfpp/compare.hpp>
-#include <tfpp/expr/native.hpp>
-#include <tfpp/expr/template.hpp>
 #include <tfpp/value.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/call.hpp>
-#include <tfpp/expr/reference.hpp>
+#include <tfpp/api/expr/call.hpp>
+#include <tfpp/api/expr/reference.hpp>
+#include <tfpp/api/grammar/type_keywords.hpp>
+#include <tfpp/api/model/commented.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/fwd.hpp>
-#include <tfpp/grammar/type_keywords.hpp>
 #include <tfpp/impl/base/binary_state.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/included.hpp>
 #include <tfpp/impl/document/model/body_store.hpp>
-#include <tfpp/model/commented.hpp>
 
 #include <concepts>
 #include <initializer_list>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/built_in/all.hpp>
-#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/api/built_in/all.hpp>
+#include <tfpp/api/grammar/backend_settings.hpp>
 
 #include <source_location>
 #include <string_view>

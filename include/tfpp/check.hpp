@@ -10,8 +10,8 @@
 // See docs/architecture/check.md and
 // https://developer.hashicorp.com/terraform/cli/commands/validate
 
-#include <tfpp/check/module_files.hpp>
-#include <tfpp/check/options.hpp>
+#include <tfpp/api/check/module_files.hpp>
+#include <tfpp/api/check/options.hpp>
 #include <tfpp/load_directory.hpp>
 
 /// Finds mistakes in a document, a loaded file or a module without running Terraform.

@@ -6,11 +6,11 @@
 ///
 /// @see <tfpp/compare.hpp> for what counts as a difference
 
+#include <tfpp/api/compare/change.hpp>
+#include <tfpp/api/expr/compare.hpp>
+#include <tfpp/api/grammar/built_ins.hpp>
+#include <tfpp/api/syntax/address.hpp>
 #include <tfpp/compare.hpp>
-#include <tfpp/compare/change.hpp>
-#include <tfpp/expr/compare.hpp>
-#include <tfpp/grammar/built_ins.hpp>
-#include <tfpp/syntax/address.hpp>
 #include <tfpp/type.hpp>
 
 #include <concepts>

@@ -2,13 +2,13 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/api/edit/comments.hpp>
+#include <tfpp/api/edit/deep_merge.hpp>
+#include <tfpp/api/edit/member.hpp>
+#include <tfpp/api/edit/nested.hpp>
+#include <tfpp/api/edit/rename_options.hpp>
 #include <tfpp/blocks/changes.hpp>
 #include <tfpp/blocks/locals.hpp>
-#include <tfpp/edit/comments.hpp>
-#include <tfpp/edit/deep_merge.hpp>
-#include <tfpp/edit/member.hpp>
-#include <tfpp/edit/nested.hpp>
-#include <tfpp/edit/rename_options.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/document/model/holder.hpp>
 #include <tfpp/impl/meaning/edit/block_pattern.hpp>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/evaluate/budget.hpp>
-#include <tfpp/evaluate/scope.hpp>
-#include <tfpp/grammar/type_keywords.hpp>
-#include <tfpp/syntax/tree.hpp>
+#include <tfpp/api/evaluate/budget.hpp>
+#include <tfpp/api/evaluate/scope.hpp>
+#include <tfpp/api/grammar/type_keywords.hpp>
+#include <tfpp/api/syntax/tree.hpp>
 
 #include <string_view>
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/evaluate/budget.hpp>
-#include <tfpp/evaluate/scope.hpp>
+#include <tfpp/api/evaluate/budget.hpp>
+#include <tfpp/api/evaluate/scope.hpp>
 #include <tfpp/variable_values.hpp>
 
 /// Generates a sample file of variable values from a document's `variable` blocks.

@@ -10,14 +10,14 @@
 /// Start with `Expr` in expr/expr.hpp. Examples show the resulting expression in native syntax.
 /// @see https://developer.hashicorp.com/terraform/language/expressions
 
-#include <tfpp/expr/compare.hpp>
-#include <tfpp/expr/directives.hpp>
-#include <tfpp/expr/functions.hpp>
-#include <tfpp/expr/iteration.hpp>
-#include <tfpp/expr/literal.hpp>
-#include <tfpp/expr/native.hpp>
-#include <tfpp/expr/reference.hpp>
-#include <tfpp/expr/references.hpp>
-#include <tfpp/expr/template.hpp>
-#include <tfpp/expr/typed.hpp>
-#include <tfpp/expr/visit.hpp>
+#include <tfpp/api/expr/compare.hpp>
+#include <tfpp/api/expr/directives.hpp>
+#include <tfpp/api/expr/functions.hpp>
+#include <tfpp/api/expr/iteration.hpp>
+#include <tfpp/api/expr/literal.hpp>
+#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/expr/reference.hpp>
+#include <tfpp/api/expr/references.hpp>
+#include <tfpp/api/expr/template.hpp>
+#include <tfpp/api/expr/typed.hpp>
+#include <tfpp/api/expr/visit.hpp>

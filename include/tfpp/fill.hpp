@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/edit/rename_options.hpp>
 #include <tfpp/document.hpp>
-#include <tfpp/edit/rename_options.hpp>
 
 /// Renders a template: a Terraform file whose variables are the placeholders, and whose own
 /// conditions and loops are the logic.

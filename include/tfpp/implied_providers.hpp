@@ -2,9 +2,9 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/api/expr/visit.hpp>
+#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/document.hpp>
-#include <tfpp/expr/visit.hpp>
-#include <tfpp/grammar/built_ins.hpp>
 
 /// Derives `required_providers` entries from a document. Not part of <tfpp/tfpp.hpp>.
 namespace tfpp {

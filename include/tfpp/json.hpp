@@ -11,9 +11,9 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json#expression-mapping
 
+#include <tfpp/api/expr/value_sink.hpp>
+#include <tfpp/api/expr/value_view.hpp>
 #include <tfpp/error.hpp>
-#include <tfpp/expr/value_sink.hpp>
-#include <tfpp/expr/value_view.hpp>
 #include <tfpp/fwd.hpp>
 #include <tfpp/impl/base/included.hpp>
 #include <tfpp/impl/document/expr/value_from.hpp>

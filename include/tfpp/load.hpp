@@ -3,10 +3,10 @@
 
 // Loads a file in JSON or native syntax into a `Document`.
 
+#include <tfpp/api/load/loaded_value.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/file_kind.hpp>
-#include <tfpp/load/loaded_value.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/write_hcl.hpp>
 #include <tfpp/write_options.hpp>

@@ -4,8 +4,8 @@
 // Loads all the files of a module from a directory.
 
 #include <tfpp/access.hpp>
+#include <tfpp/api/load/loaded_directory.hpp>
 #include <tfpp/load.hpp>
-#include <tfpp/load/loaded_directory.hpp>
 
 #include <optional>
 #include <string>

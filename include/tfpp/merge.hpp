@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/api/edit/override.hpp>
 #include <tfpp/compare.hpp>
-#include <tfpp/edit/override.hpp>
 
 #include <source_location>
 #include <string>

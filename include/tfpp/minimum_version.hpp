@@ -3,8 +3,8 @@
 
 // Finds the oldest Terraform or OpenTofu version that supports a configuration.
 
+#include <tfpp/api/grammar/version_text.hpp>
 #include <tfpp/check.hpp>
-#include <tfpp/grammar/version_text.hpp>
 
 #include <string>
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/expr/operators.hpp>
+#include <tfpp/api/syntax/address.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/error.hpp>
-#include <tfpp/expr/operators.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/fwd.hpp>
-#include <tfpp/syntax/address.hpp>
 #include <tfpp/type.hpp>
 #include <tfpp/value.hpp>
 #include <tfpp/write.hpp>

@@ -13,10 +13,10 @@
 /// @see docs/plans.md
 /// @see https://developer.hashicorp.com/terraform/internals/json-format
 
-#include <tfpp/compare/change.hpp>
-#include <tfpp/expr/compare.hpp>
-#include <tfpp/plan/aws_iam.hpp>
-#include <tfpp/plan/loading.hpp>
-#include <tfpp/plan/mocks.hpp>
-#include <tfpp/plan/offline.hpp>
-#include <tfpp/predicates/plans.hpp>
+#include <tfpp/api/compare/change.hpp>
+#include <tfpp/api/expr/compare.hpp>
+#include <tfpp/api/plan/aws_iam.hpp>
+#include <tfpp/api/plan/loading.hpp>
+#include <tfpp/api/plan/mocks.hpp>
+#include <tfpp/api/plan/offline.hpp>
+#include <tfpp/api/predicates/plans.hpp>

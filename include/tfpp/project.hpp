@@ -13,10 +13,10 @@
 ///
 /// @see docs/projects.md
 
+#include <tfpp/api/predicates/projects.hpp>
+#include <tfpp/api/project/project.hpp>
 #include <tfpp/identifiers.hpp>
 #include <tfpp/plan.hpp>
-#include <tfpp/predicates/projects.hpp>
-#include <tfpp/project/project.hpp>
 
 // Header-only programs can rely on these names too.
 #ifndef TFPP_SEPARATE_COMPILATION

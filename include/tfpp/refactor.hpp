@@ -11,12 +11,12 @@
 /// @see docs/refactoring.md
 /// @see https://developer.hashicorp.com/terraform/language/modules/develop/refactoring
 
-#include <tfpp/compare/change.hpp>
-#include <tfpp/expr/compare.hpp>
+#include <tfpp/api/compare/change.hpp>
+#include <tfpp/api/expr/compare.hpp>
+#include <tfpp/api/predicates/moves.hpp>
+#include <tfpp/api/refactor/suggestions.hpp>
+#include <tfpp/api/testing/subject.hpp>
 #include <tfpp/load_directory.hpp>
-#include <tfpp/predicates/moves.hpp>
-#include <tfpp/refactor/suggestions.hpp>
-#include <tfpp/testing/subject.hpp>
 
 #include <optional>
 

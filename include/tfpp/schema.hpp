@@ -9,12 +9,12 @@
 // https://developer.hashicorp.com/terraform/cli/commands/providers/schema
 #pragma once
 
-#include <tfpp/base/path_text.hpp>
+#include <tfpp/api/base/path_text.hpp>
+#include <tfpp/api/grammar/built_ins.hpp>
+#include <tfpp/api/schema/built_in.hpp>
+#include <tfpp/api/schema/schemas.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/document.hpp>
-#include <tfpp/grammar/built_ins.hpp>
-#include <tfpp/schema/built_in.hpp>
-#include <tfpp/schema/schemas.hpp>
 
 #include <string>
 #include <string_view>

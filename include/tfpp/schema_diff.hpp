@@ -2,8 +2,8 @@
 // Compares two versions of provider schemas.
 #pragma once
 
+#include <tfpp/api/schema/change.hpp>
 #include <tfpp/schema.hpp>
-#include <tfpp/schema/change.hpp>
 
 #include <cstddef>
 #include <string>

@@ -12,7 +12,7 @@
 /// names C++ files relative to the directory that they have in common, so it is the same on every
 /// machine.
 
-#include <tfpp/base/path_text.hpp>
+#include <tfpp/api/base/path_text.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/save.hpp>
 

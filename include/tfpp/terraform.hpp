@@ -20,12 +20,12 @@
 #error "tfpp cannot run Terraform on Windows; save the files and run terraform yourself"
 #endif
 
-#include <tfpp/predicates/terraform.hpp>
+#include <tfpp/api/predicates/terraform.hpp>
+#include <tfpp/api/terraform/error.hpp>
+#include <tfpp/api/terraform/options.hpp>
+#include <tfpp/api/terraform/program.hpp>
+#include <tfpp/api/terraform/project.hpp>
+#include <tfpp/api/terraform/results.hpp>
+#include <tfpp/api/terraform/working_directory.hpp>
 #include <tfpp/project.hpp>
 #include <tfpp/temporary_directory.hpp>
-#include <tfpp/terraform/error.hpp>
-#include <tfpp/terraform/options.hpp>
-#include <tfpp/terraform/program.hpp>
-#include <tfpp/terraform/project.hpp>
-#include <tfpp/terraform/results.hpp>
-#include <tfpp/terraform/working_directory.hpp>

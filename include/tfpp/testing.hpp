@@ -22,12 +22,12 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json#nested-block-mapping
 
+#include <tfpp/api/testing/blocks.hpp>
+#include <tfpp/api/testing/diagnostics.hpp>
+#include <tfpp/api/testing/golden.hpp>
+#include <tfpp/api/testing/references.hpp>
+#include <tfpp/api/testing/round_trip.hpp>
 #include <tfpp/check.hpp>
 #include <tfpp/diff.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/ostream.hpp>
-#include <tfpp/testing/blocks.hpp>
-#include <tfpp/testing/diagnostics.hpp>
-#include <tfpp/testing/golden.hpp>
-#include <tfpp/testing/references.hpp>
-#include <tfpp/testing/round_trip.hpp>

@@ -12,6 +12,15 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json
 
+#include <tfpp/api/expr/compare.hpp>
+#include <tfpp/api/expr/directives.hpp>
+#include <tfpp/api/expr/functions.hpp>
+#include <tfpp/api/expr/iteration.hpp>
+#include <tfpp/api/expr/literal.hpp>
+#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/expr/reference.hpp>
+#include <tfpp/api/expr/template.hpp>
+#include <tfpp/api/expr/typed.hpp>
 #include <tfpp/blocks/action.hpp>
 #include <tfpp/blocks/block.hpp>
 #include <tfpp/blocks/changes.hpp>
@@ -26,15 +35,6 @@
 #include <tfpp/blocks/terraform.hpp>
 #include <tfpp/blocks/variable.hpp>
 #include <tfpp/document.hpp>
-#include <tfpp/expr/compare.hpp>
-#include <tfpp/expr/directives.hpp>
-#include <tfpp/expr/functions.hpp>
-#include <tfpp/expr/iteration.hpp>
-#include <tfpp/expr/literal.hpp>
-#include <tfpp/expr/native.hpp>
-#include <tfpp/expr/reference.hpp>
-#include <tfpp/expr/template.hpp>
-#include <tfpp/expr/typed.hpp>
 #include <tfpp/save.hpp>
 #include <tfpp/stream_writer.hpp>
 #include <tfpp/type.hpp>

@@ -3,11 +3,11 @@
 
 // Type constraints for input variables, built from `types::...` or parsed from a string.
 
-#include <tfpp/expr/known_type.hpp>
-#include <tfpp/expr/native.hpp>
-#include <tfpp/expr/operators.hpp>
-#include <tfpp/expr/value_view.hpp>
-#include <tfpp/grammar/type_keywords.hpp>
+#include <tfpp/api/expr/known_type.hpp>
+#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/expr/operators.hpp>
+#include <tfpp/api/expr/value_view.hpp>
+#include <tfpp/api/grammar/type_keywords.hpp>
 #include <tfpp/impl/base/kept_text.hpp>
 
 #include <concepts>

@@ -12,10 +12,10 @@
 ///
 /// @see docs/typed-classes.md
 
+#include <tfpp/api/typed/argument.hpp>
+#include <tfpp/api/typed/block.hpp>
+#include <tfpp/api/typed/blocks_argument.hpp>
+#include <tfpp/api/typed/designators.hpp>
+#include <tfpp/api/typed/function.hpp>
+#include <tfpp/api/typed/reference.hpp>
 #include <tfpp/tfpp.hpp>
-#include <tfpp/typed/argument.hpp>
-#include <tfpp/typed/block.hpp>
-#include <tfpp/typed/blocks_argument.hpp>
-#include <tfpp/typed/designators.hpp>
-#include <tfpp/typed/function.hpp>
-#include <tfpp/typed/reference.hpp>

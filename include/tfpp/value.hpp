@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/native.hpp>
-#include <tfpp/expr/operators.hpp>
-#include <tfpp/expr/value_view.hpp>
+#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/expr/operators.hpp>
+#include <tfpp/api/expr/value_view.hpp>
 #include <tfpp/fwd.hpp>
 #include <tfpp/impl/base/alive.hpp>
 #include <tfpp/impl/base/opaque.hpp>

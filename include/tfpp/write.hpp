@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/document.hpp>
-#include <tfpp/grammar/built_ins.hpp>
 #include <tfpp/impl/base/text_stream.hpp>
 
 #include <concepts>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/grammar/types.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/fwd.hpp>
-#include <tfpp/grammar/types.hpp>
 #include <tfpp/impl/base/included.hpp>
 
 #include <cstdint>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "library.hpp"
 
-#include <tfpp/base/path_text.hpp>
+#include <tfpp/api/base/path_text.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 
 #include <cstddef>

@@ -2,7 +2,7 @@
 #include "providers.hpp"
 
 #include "inputs.hpp"
-#include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 

@@ -9,9 +9,9 @@
 
 #include "interrupter.hpp"
 #include "status_keeper.hpp"
+#include <tfpp/api/terraform/error.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/project/terraform/program_run.hpp>
-#include <tfpp/terraform/error.hpp>
 
 // Only programs that run Terraform compile this file, so it also holds the definitions that call
 // it.

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/written.hpp"
+#include <tfpp/api/expr/template.hpp>
 #include <tfpp/blocks/module.hpp>
 #include <tfpp/blocks/provider.hpp>
 #include <tfpp/blocks/resource.hpp>
-#include <tfpp/expr/template.hpp>
 
 #include <boost/test/unit_test.hpp>
 

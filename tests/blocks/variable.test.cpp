@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/written.hpp"
+#include <tfpp/api/expr/functions.hpp>
+#include <tfpp/api/expr/template.hpp>
 #include <tfpp/blocks/variable.hpp>
-#include <tfpp/expr/functions.hpp>
-#include <tfpp/expr/template.hpp>
 
 #include <boost/test/unit_test.hpp>
 

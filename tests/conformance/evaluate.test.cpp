@@ -6,9 +6,9 @@
 #include "support/evaluated.hpp"
 #include "support/random_expression.hpp"
 #include "support/terraform.hpp"
-#include <tfpp/expr/native.hpp>
+#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/grammar/feature_versions.hpp>
 #include <tfpp/grammar.hpp>
-#include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/impl/meaning/evaluate/type_words.hpp>
 
 #include <boost/json/serialize.hpp>

@@ -4,8 +4,8 @@
 #include "support/random_refactoring.hpp"
 #include "support/terraform.hpp"
 #include "support/without_settings.hpp"
+#include <tfpp/api/load/json_value.hpp>
 #include <tfpp/impl/language/syntax/address/instance_address.hpp>
-#include <tfpp/load/json_value.hpp>
 #include <tfpp/project.hpp>
 #include <tfpp/terraform.hpp>
 

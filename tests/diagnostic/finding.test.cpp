@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
+#include <tfpp/api/diagnostic/finding.hpp>
 #include <tfpp/diagnostic.hpp>
-#include <tfpp/diagnostic/finding.hpp>
 
 #include <boost/test/unit_test.hpp>
 

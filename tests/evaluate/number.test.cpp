@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/linked_libraries.hpp"
-#include <tfpp/evaluate/number.hpp>
+#include <tfpp/api/evaluate/number.hpp>
 #include <tfpp/impl/meaning/evaluate/linked/big_numbers.hpp>
 
 #include <boost/test/unit_test.hpp>

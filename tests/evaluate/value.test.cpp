@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/evaluate/value.hpp>
+#include <tfpp/api/evaluate/value.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/expr/compare.hpp>
-#include <tfpp/expr/literal.hpp>
-#include <tfpp/expr/operators.hpp>
+#include <tfpp/api/expr/compare.hpp>
+#include <tfpp/api/expr/literal.hpp>
+#include <tfpp/api/expr/operators.hpp>
 
 #include <boost/test/unit_test.hpp>
 

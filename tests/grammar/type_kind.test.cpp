@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/grammar/type_kind.hpp>
+#include <tfpp/api/grammar/type_kind.hpp>
 #include <tfpp/impl/document/expr/static_type.hpp>
 #include <tfpp/impl/files/schema/image.hpp>
 

@@ -7,8 +7,8 @@
 #include "support/terraform.hpp"
 #include "support/without_settings.hpp"
 #include <tfpp/access.hpp>
+#include <tfpp/api/terraform/program.hpp>
 #include <tfpp/scope.hpp>
-#include <tfpp/terraform/program.hpp>
 
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>

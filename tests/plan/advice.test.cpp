@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/advice.hpp"
 
-#include <tfpp/plan/aws_iam.hpp>
+#include <tfpp/api/plan/aws_iam.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/scratch_directory.hpp"
+#include <tfpp/api/plan/offline.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/plan.hpp>
-#include <tfpp/plan/offline.hpp>
 #include <tfpp/refactor.hpp>
 
 #include <boost/test/unit_test.hpp>

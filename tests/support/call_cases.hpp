@@ -2,7 +2,7 @@
 #pragma once
 
 #include "evaluated.hpp"
-#include <tfpp/expr/native.hpp>
+#include <tfpp/api/expr/native.hpp>
 #include <tfpp/impl/meaning/evaluate/provider_functions.hpp>
 
 #include <boost/test/unit_test.hpp>

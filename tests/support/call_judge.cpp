@@ -4,9 +4,9 @@
 #include "console_text.hpp"
 #include "process.hpp"
 #include "terraform.hpp"
+#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/grammar/feature_versions.hpp>
 #include <tfpp/evaluate.hpp>
-#include <tfpp/expr/native.hpp>
-#include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/check/module/scope.hpp>
 #include <tfpp/load_directory.hpp>

@@ -3,7 +3,7 @@
 
 #include "call_judge.hpp"
 #include "hostile_text.hpp"
-#include <tfpp/evaluate/number.hpp>
+#include <tfpp/api/evaluate/number.hpp>
 
 #include <cstddef>
 #include <string>

@@ -5,8 +5,8 @@
 #include "preconditions.hpp"
 #include "process.hpp"
 #include "without_settings.hpp"
+#include <tfpp/api/terraform/program.hpp>
 #include <tfpp/impl/project/terraform/json_output.hpp>
-#include <tfpp/terraform/program.hpp>
 #include <tfpp/write_options.hpp>
 
 #include <boost/json/value_to.hpp>

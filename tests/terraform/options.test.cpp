@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
+#include <tfpp/api/terraform/options.hpp>
 #include <tfpp/impl/meaning/structs/reflection.hpp>
-#include <tfpp/terraform/options.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/fake_program.hpp"
 #include "support/scoped_variable.hpp"
-#include <tfpp/terraform/program.hpp>
+#include <tfpp/api/terraform/program.hpp>
 
 #include <boost/json/value.hpp>
 #include <boost/test/unit_test.hpp>

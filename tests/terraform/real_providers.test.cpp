@@ -4,10 +4,10 @@
 #include "support/scratch_directory.hpp"
 #include "support/terraform.hpp"
 #include "support/without_settings.hpp"
+#include <tfpp/api/terraform/working_directory.hpp>
 #include <tfpp/check.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/plan.hpp>
-#include <tfpp/terraform/working_directory.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/terraform/error.hpp>
-#include <tfpp/terraform/results.hpp>
+#include <tfpp/api/terraform/error.hpp>
+#include <tfpp/api/terraform/results.hpp>
 
 #include <boost/test/unit_test.hpp>
 

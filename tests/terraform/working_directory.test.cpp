@@ -2,10 +2,10 @@
 #include "support/fake_program.hpp"
 #include "support/terraform.hpp"
 #include "support/without_settings.hpp"
+#include <tfpp/api/terraform/working_directory.hpp>
 #include <tfpp/backend_config.hpp>
 #include <tfpp/plan.hpp>
 #include <tfpp/schema_diff.hpp>
-#include <tfpp/terraform/working_directory.hpp>
 #include <tfpp/tfpp.hpp>
 #include <tfpp/variable_values.hpp>
 

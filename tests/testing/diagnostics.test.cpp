@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/scratch_directory.hpp"
+#include <tfpp/api/testing/diagnostics.hpp>
 #include <tfpp/check.hpp>
 #include <tfpp/plan.hpp>
 #include <tfpp/project.hpp>
-#include <tfpp/testing/diagnostics.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>

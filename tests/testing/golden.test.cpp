@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/scratch_directory.hpp"
+#include <tfpp/api/testing/golden.hpp>
 #include <tfpp/schema.hpp>
-#include <tfpp/testing/golden.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
+#include <tfpp/api/testing/expectation.hpp>
+#include <tfpp/api/testing/matchers.hpp>
 #include <tfpp/compare.hpp>
 #include <tfpp/impl/check/testing/match_record.hpp>
 #include <tfpp/load.hpp>
-#include <tfpp/testing/expectation.hpp>
-#include <tfpp/testing/matchers.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>

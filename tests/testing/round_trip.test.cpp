@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
+#include <tfpp/api/testing/round_trip.hpp>
 #include <tfpp/diff.hpp>
-#include <tfpp/testing/round_trip.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>

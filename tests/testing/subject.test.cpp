@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/scratch_directory.hpp"
-#include <tfpp/testing/subject.hpp>
+#include <tfpp/api/testing/subject.hpp>
 #include <tfpp/tfpp.hpp>
 
 #include <boost/test/unit_test.hpp>

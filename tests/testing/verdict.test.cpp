@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/testing/verdict.hpp>
+#include <tfpp/api/testing/verdict.hpp>
 
 #include <boost/test/unit_test.hpp>
 

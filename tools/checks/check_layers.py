@@ -5,7 +5,8 @@
 Usage: tools/checks/check_layers.py [ROOT]
 
 - tools/checks/layers.txt lists the parts and their layers, lowest first. The layer L of the part P is the
-  folders tfpp/L and tfpp/impl/P/L, or tfpp/impl/P if L is named like P.
+  folders tfpp/api/L and tfpp/impl/P/L, or tfpp/impl/P if L is named like P.
+- Besides api/ and impl/, blocks/ is the only folder in tfpp/.
 - A header includes only its own layer and lower ones, directly or through a public header.
 - Includes form no cycle. The one exception is a header that ends with its own NAME.ipp.
 - Each .ipp is compiled by exactly one file in src/, and, unless it runs Terraform, by tfpp/src.hpp.
@@ -75,8 +76,8 @@ def read_layers(text):
     """Maps each layer's folders to its index and name."""
     rows = [(part, layer) for part, names in re.findall(r"(\w+):(.*)", text) for layer in names.split()]
     return {folder: (index, f"tfpp/{layer}") for index, (part, layer) in enumerate(rows)
-            for folder in (f"tfpp/{layer}", f"tfpp/impl/{layer}" if layer.split("/")[0] == part
-                           else f"tfpp/impl/{part}/{layer}")}
+            for folder in ("tfpp/blocks" if layer == "blocks" else f"tfpp/api/{layer}",
+                           f"tfpp/impl/{layer}" if layer.split("/")[0] == part else f"tfpp/impl/{part}/{layer}")}
 
 
 def layer_of(header, layers):
@@ -84,7 +85,7 @@ def layer_of(header, layers):
     if header in WITH_PREDICATES:
         return None
     path = PurePosixPath(header)
-    folders = [header[:-4]] if is_at_root(header) else map(str, path.parents)
+    folders = [f"tfpp/api/{path.stem}"] if is_at_root(header) else map(str, path.parents)
     return next((layers[folder] for folder in folders if folder in layers), None)
 
 

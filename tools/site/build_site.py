@@ -126,13 +126,13 @@ def name_public_headers(folder):
 
     def public(match):
         # The usual header comes first, then the layer's own, then the one that includes the least.
-        candidates = ["tfpp/tfpp.hpp", f"{match[2]}.hpp", *sorted(reached, key=lambda name: len(reached[name]))]
+        candidates = ["tfpp/tfpp.hpp", f"tfpp/{match[2]}.hpp", *sorted(reached, key=lambda name: len(reached[name]))]
         header = next((name for name in candidates if match[1] in reached.get(name, [])), match[1])
         return f"#include &lt;{header}&gt;"
 
     for page in folder.glob("*.html"):
         text = page.read_text(encoding="utf-8")
-        page.write_text(re.sub(r"#include &lt;((tfpp/(?!blocks/)\w+)/[\w/]+\.hpp)&gt;", public, text), encoding="utf-8")
+        page.write_text(re.sub(r"#include &lt;(tfpp/(?:api|impl)/(\w+)/[\w/]+\.hpp)&gt;", public, text), encoding="utf-8")
 
 
 def list_public_headers(page):

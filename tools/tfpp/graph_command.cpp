@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "commands.hpp"
+#include <tfpp/api/terraform/program.hpp>
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/check/module/reference_graph.hpp>
 #include <tfpp/impl/project/terraform/program_run.hpp>
 #include <tfpp/load_directory.hpp>
 #include <tfpp/temporary_directory.hpp>
-#include <tfpp/terraform/program.hpp>
 
 #include <filesystem>
 #include <fstream>

@@ -4,7 +4,7 @@
 
 #include "commands.hpp"
 #include "generate/inputs.hpp"
-#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/text/ascii_case.hpp>
 #include <tfpp/impl/language/syntax/version_matching.hpp>
 

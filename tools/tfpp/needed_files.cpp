@@ -2,7 +2,7 @@
 #include "needed_files.hpp"
 
 #include "files.hpp"
-#include <tfpp/expr/visit.hpp>
+#include <tfpp/api/expr/visit.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/check/module/binding.hpp>
 #include <tfpp/impl/check/module/folders.hpp>

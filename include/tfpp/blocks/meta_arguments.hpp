@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/expr/functions.hpp>
 #include <tfpp/body.hpp>
-#include <tfpp/expr/functions.hpp>
 #include <tfpp/impl/language/syntax/address/traversal.hpp>
 
 #include <initializer_list>

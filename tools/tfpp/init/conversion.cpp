@@ -5,7 +5,7 @@
 #include "left_files.hpp"
 #include "secret_files.hpp"
 #include "tree_schemas.hpp"
-#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/check/held_files.hpp>

@@ -2,12 +2,12 @@
 #include "git.hpp"
 
 #include "../outcome.hpp"
+#include <tfpp/api/terraform/program.hpp>
 #include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
 #include <tfpp/temporary_directory.hpp>
-#include <tfpp/terraform/program.hpp>
 
 #include <algorithm>
 #include <cstddef>

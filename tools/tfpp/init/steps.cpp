@@ -4,7 +4,7 @@
 #include "../commands.hpp"
 #include "git.hpp"
 #include "secret_files.hpp"
-#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/base/text/lines.hpp>

@@ -4,13 +4,13 @@
 #include "../files.hpp"
 #include "../outcome.hpp"
 #include "source_files.hpp"
+#include <tfpp/api/terraform/program.hpp>
 #include <tfpp/impl/check/built_lint.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/syntax/version_matching.hpp>
 #include <tfpp/impl/project/hand_written.hpp>
 #include <tfpp/impl/project/states/shared_states.hpp>
 #include <tfpp/project.hpp>
-#include <tfpp/terraform/program.hpp>
 
 #include <algorithm>
 #include <cstddef>

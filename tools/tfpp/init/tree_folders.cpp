@@ -7,7 +7,7 @@
 #include "../outcome.hpp"
 #include "../terminal.hpp"
 #include "git.hpp"
-#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/check/held_files.hpp>

@@ -4,7 +4,7 @@
 #include "../needed_files.hpp"
 #include "../outcome.hpp"
 #include "../terminal.hpp"
-#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/check/held_files.hpp>

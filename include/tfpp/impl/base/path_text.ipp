@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/base/path_text.hpp>
+#include <tfpp/api/base/path_text.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/inline.hpp>
 

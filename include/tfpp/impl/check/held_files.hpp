@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/check/options.hpp>
+#include <tfpp/api/check/options.hpp>
+#include <tfpp/api/load/loaded_directory.hpp>
 #include <tfpp/impl/base/file_text.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/document/model/holder.hpp>
-#include <tfpp/load/loaded_directory.hpp>
 
 #include <algorithm>
 #include <cstddef>

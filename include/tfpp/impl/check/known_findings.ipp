@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/check/known_findings.hpp>
+#include <tfpp/api/check/known_findings.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/check/options.hpp>
+#include <tfpp/api/check/options.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/rules.hpp>

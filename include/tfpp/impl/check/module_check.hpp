@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/check/options.hpp>
+#include <tfpp/api/check/options.hpp>
 #include <tfpp/impl/check/module/overrides.hpp>
 #include <tfpp/impl/check/module/scope.hpp>
 #include <tfpp/impl/check/rule_list.hpp>

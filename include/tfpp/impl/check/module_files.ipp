@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/check/module_files.hpp>
+#include <tfpp/api/check/module_files.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
 #include <initializer_list>

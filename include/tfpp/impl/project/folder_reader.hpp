@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/project/folder_access.hpp>
 #include <tfpp/impl/project/paths.hpp>

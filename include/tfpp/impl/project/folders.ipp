@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/api/grammar/backend_settings.hpp>
+#include <tfpp/api/project/folders.hpp>
 #include <tfpp/impl/base/empty.hpp>
 #include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/base/inline.hpp>
@@ -11,7 +12,6 @@
 #include <tfpp/impl/project/folder_edit.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/impl/project/real_path.hpp>
-#include <tfpp/project/folders.hpp>
 
 #include <source_location>
 #include <string>

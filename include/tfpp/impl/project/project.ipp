@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/project/project.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/stamp.hpp>
 #include <tfpp/impl/project/folder_difference.hpp>
@@ -8,7 +9,6 @@
 #include <tfpp/impl/project/lone_folder.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/impl/project/project_check.hpp>
-#include <tfpp/project/project.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/check.hpp>
-#include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/check/directory_check.hpp>
 #include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/check/module/module.hpp>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/project/report.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
 #include <tfpp/impl/project/report_text.hpp>
-#include <tfpp/project/report.hpp>
 
 #include <string>
 #include <string_view>

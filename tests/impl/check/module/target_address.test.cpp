@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-#include <tfpp/expr/native.hpp>
+#include <tfpp/api/expr/native.hpp>
 #include <tfpp/impl/check/module/target_address.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/written.hpp"
+#include <tfpp/api/expr/reference.hpp>
 #include <tfpp/blocks/block.hpp>
 #include <tfpp/compare.hpp>
-#include <tfpp/expr/reference.hpp>
 #include <tfpp/impl/document/model/body_store.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
+#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/expr/reference.hpp>
+#include <tfpp/api/expr/template.hpp>
 #include <tfpp/compare.hpp>
-#include <tfpp/expr/native.hpp>
-#include <tfpp/expr/reference.hpp>
-#include <tfpp/expr/template.hpp>
 #include <tfpp/impl/meaning/compare/canonical_form.hpp>
 #include <tfpp/impl/meaning/compare/value_comparison.hpp>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/evaluated.hpp"
-#include <tfpp/expr/native.hpp>
+#include <tfpp/api/expr/native.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/impl/meaning/evaluate/type_words.hpp>
 

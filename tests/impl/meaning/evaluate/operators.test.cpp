@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/evaluated.hpp"
 #include "support/linked_libraries.hpp"
-#include <tfpp/expr/native.hpp>
+#include <tfpp/api/expr/native.hpp>
 #include <tfpp/impl/meaning/evaluate/evaluator.hpp>
 
 #include <boost/test/unit_test.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/fake_program.hpp"
+#include <tfpp/api/terraform/error.hpp>
 #include <tfpp/impl/project/terraform/program_run.hpp>
-#include <tfpp/terraform/error.hpp>
 
 #include <boost/test/unit_test.hpp>
 #include <sys/types.h>

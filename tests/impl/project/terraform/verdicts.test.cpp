@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/fake_program.hpp"
+#include <tfpp/api/predicates/terraform.hpp>
+#include <tfpp/api/terraform/working_directory.hpp>
 #include <tfpp/impl/project/terraform/command_line.hpp>
 #include <tfpp/impl/project/terraform/verdicts.hpp>
-#include <tfpp/predicates/terraform.hpp>
-#include <tfpp/terraform/working_directory.hpp>
 
 #include <boost/test/unit_test.hpp>
 

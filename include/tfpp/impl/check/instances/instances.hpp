@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/evaluate/value.hpp>
+#include <tfpp/api/evaluate/value.hpp>
+#include <tfpp/api/view/block_view.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/language/syntax/address/instance_address.hpp>
 #include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
-#include <tfpp/view/block_view.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/visit.hpp>
+#include <tfpp/api/expr/visit.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/language/grammar/function_table.hpp>
 

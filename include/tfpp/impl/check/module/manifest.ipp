@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/load/json_value.hpp>
 #include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/check/module/installed_source.hpp>
 #include <tfpp/impl/check/module/manifest.hpp>
-#include <tfpp/load/json_value.hpp>
 
 #include <algorithm>
 #include <string>

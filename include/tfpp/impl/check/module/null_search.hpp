@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/impl/check/module/binding.hpp>
 #include <tfpp/impl/check/module/open_text.hpp>
 #include <tfpp/impl/document/view/block_finder.hpp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/view/value_reader.hpp>
 #include <tfpp/impl/language/syntax/parser.hpp>
-#include <tfpp/view/value_reader.hpp>
 
 #include <optional>
 #include <string>

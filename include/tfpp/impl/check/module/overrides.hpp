@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/override_rules.hpp>
+#include <tfpp/api/grammar/override_rules.hpp>
 #include <tfpp/impl/check/module/module.hpp>
 
 #include <string>

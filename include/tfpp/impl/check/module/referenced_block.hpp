@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/evaluate/number.hpp>
+#include <tfpp/api/evaluate/number.hpp>
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/language/syntax/address/object_steps.hpp>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/evaluate/value.hpp>
+#include <tfpp/api/evaluate/value.hpp>
+#include <tfpp/api/schema/schemas.hpp>
 #include <tfpp/impl/files/schema/legacy_bodies.hpp>
 #include <tfpp/impl/meaning/evaluate/provider_functions.hpp>
-#include <tfpp/schema/schemas.hpp>
 #include <tfpp/type.hpp>
 
 #include <cstdint>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/address_words.hpp>
-#include <tfpp/grammar/feature_versions.hpp>
-#include <tfpp/grammar/function_versions.hpp>
+#include <tfpp/api/grammar/address_words.hpp>
+#include <tfpp/api/grammar/feature_versions.hpp>
+#include <tfpp/api/grammar/function_versions.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/module/data_files.hpp>
 #include <tfpp/impl/check/module/module.hpp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/diagnostic/finding.hpp>
-#include <tfpp/grammar/address_words.hpp>
+#include <tfpp/api/diagnostic/finding.hpp>
+#include <tfpp/api/grammar/address_words.hpp>
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/language/syntax/address/object_steps.hpp>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/syntax/tree.hpp>
+#include <tfpp/api/syntax/tree.hpp>
 
 namespace tfpp {
 inline namespace v1 {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/version_text.hpp>
+#include <tfpp/api/grammar/version_text.hpp>
 #include <tfpp/impl/base/text/normalization.hpp>
 #include <tfpp/impl/check/module/scope.hpp>
 #include <tfpp/impl/check/module/value_problem.hpp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/schema/item.hpp>
 #include <tfpp/impl/check/module/report.hpp>
-#include <tfpp/schema/item.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/address_words.hpp>
-#include <tfpp/grammar/feature_versions.hpp>
-#include <tfpp/grammar/version_text.hpp>
+#include <tfpp/api/grammar/address_words.hpp>
+#include <tfpp/api/grammar/feature_versions.hpp>
+#include <tfpp/api/grammar/version_text.hpp>
 #include <tfpp/impl/check/module/child_modules.hpp>
 #include <tfpp/impl/check/module/dependency_graph.hpp>
 #include <tfpp/impl/check/module/folders.hpp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/feature_versions.hpp>
-#include <tfpp/grammar/version_text.hpp>
+#include <tfpp/api/grammar/feature_versions.hpp>
+#include <tfpp/api/grammar/version_text.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
 #include <tfpp/impl/language/syntax/address/reference_steps.hpp>

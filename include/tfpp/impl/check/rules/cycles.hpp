@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/references.hpp>
-#include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/api/expr/references.hpp>
+#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/impl/check/module/dependency_graph.hpp>
 #include <tfpp/impl/check/module/overrides.hpp>
 #include <tfpp/impl/check/module/provider_inheritance.hpp>

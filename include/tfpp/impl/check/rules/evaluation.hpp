@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/provisioner_types.hpp>
+#include <tfpp/api/grammar/provisioner_types.hpp>
 #include <tfpp/impl/check/instances/instances.hpp>
 #include <tfpp/impl/check/module/allowance.hpp>
 #include <tfpp/impl/check/module/declared_values.hpp>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/references.hpp>
-#include <tfpp/grammar/address_words.hpp>
-#include <tfpp/grammar/built_ins.hpp>
-#include <tfpp/grammar/feature_versions.hpp>
-#include <tfpp/grammar/function_versions.hpp>
-#include <tfpp/grammar/version_text.hpp>
+#include <tfpp/api/expr/references.hpp>
+#include <tfpp/api/grammar/address_words.hpp>
+#include <tfpp/api/grammar/built_ins.hpp>
+#include <tfpp/api/grammar/feature_versions.hpp>
+#include <tfpp/api/grammar/function_versions.hpp>
+#include <tfpp/api/grammar/version_text.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/language/syntax/type_default.hpp>

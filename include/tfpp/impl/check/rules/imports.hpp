@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/address_words.hpp>
-#include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/api/grammar/address_words.hpp>
+#include <tfpp/api/grammar/feature_versions.hpp>
 #include <tfpp/impl/check/instances/instance_tree.hpp>
 #include <tfpp/impl/check/module/scope.hpp>
 #include <tfpp/impl/check/module/value_problem.hpp>

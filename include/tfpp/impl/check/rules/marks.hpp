@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/feature_versions.hpp>
-#include <tfpp/grammar/version_text.hpp>
+#include <tfpp/api/grammar/feature_versions.hpp>
+#include <tfpp/api/grammar/version_text.hpp>
 #include <tfpp/impl/check/module/declared_values.hpp>
 #include <tfpp/impl/check/module/overrides.hpp>
 #include <tfpp/impl/check/module/scope.hpp>

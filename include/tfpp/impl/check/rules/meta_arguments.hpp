@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/address_words.hpp>
+#include <tfpp/api/grammar/address_words.hpp>
 #include <tfpp/impl/check/module/referenced_block.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>

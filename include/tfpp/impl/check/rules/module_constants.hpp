@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/references.hpp>
+#include <tfpp/api/expr/references.hpp>
 #include <tfpp/impl/check/module/overrides.hpp>
 #include <tfpp/impl/check/module/unknown_value.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>

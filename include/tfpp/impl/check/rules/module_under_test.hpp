@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/address_words.hpp>
+#include <tfpp/api/grammar/address_words.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/check/module/module.hpp>
 #include <tfpp/impl/check/rules/references.hpp>

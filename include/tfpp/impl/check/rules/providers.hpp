@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/built_ins.hpp>
-#include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/api/grammar/built_ins.hpp>
+#include <tfpp/api/grammar/feature_versions.hpp>
 #include <tfpp/impl/check/module/used_providers.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
 #include <tfpp/impl/files/schema/provider_source.hpp>

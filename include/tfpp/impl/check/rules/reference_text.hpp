@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/references.hpp>
-#include <tfpp/grammar/address_words.hpp>
-#include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/api/expr/references.hpp>
+#include <tfpp/api/grammar/address_words.hpp>
+#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/impl/base/text/json_string.hpp>
 #include <tfpp/impl/check/rules/rule_check.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>

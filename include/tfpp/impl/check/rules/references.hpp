@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/references.hpp>
-#include <tfpp/grammar/address_words.hpp>
-#include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/api/expr/references.hpp>
+#include <tfpp/api/grammar/address_words.hpp>
+#include <tfpp/api/grammar/feature_versions.hpp>
 #include <tfpp/impl/check/module/referenced_block.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/check/rules/encryption.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/references.hpp>
+#include <tfpp/api/expr/references.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/check/module/views.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/testing/expectation.hpp>
+#include <tfpp/api/testing/verdict.hpp>
 #include <tfpp/impl/check/testing/candidate.hpp>
 #include <tfpp/impl/check/testing/match_record.hpp>
-#include <tfpp/testing/expectation.hpp>
-#include <tfpp/testing/verdict.hpp>
 
 #include <cstddef>
 #include <cstdint>

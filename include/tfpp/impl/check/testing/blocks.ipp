@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/testing/blocks.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/testing/subject_search.hpp>
-#include <tfpp/testing/blocks.hpp>
 
 #include <cstddef>
 #include <initializer_list>

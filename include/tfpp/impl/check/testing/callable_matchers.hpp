@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/testing/matchers.hpp>
 #include <tfpp/impl/check/testing/match_record.hpp>
-#include <tfpp/testing/matchers.hpp>
 
 #include <algorithm>
 #include <functional>

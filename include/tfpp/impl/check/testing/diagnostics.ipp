@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/testing/diagnostics.hpp>
 #include <tfpp/check.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
-#include <tfpp/testing/diagnostics.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/testing/expectation.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/testing/match_record.hpp>
-#include <tfpp/testing/expectation.hpp>
 
 #include <cstddef>
 #include <string>

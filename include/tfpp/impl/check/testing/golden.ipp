@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/testing/golden.hpp>
 #include <tfpp/diff.hpp>
 #include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/base/inline.hpp>
@@ -11,7 +12,6 @@
 #include <tfpp/impl/meaning/compare/secret_changes.hpp>
 #include <tfpp/impl/meaning/secrets/secret_index.hpp>
 #include <tfpp/save.hpp>
-#include <tfpp/testing/golden.hpp>
 
 #include <cstddef>
 #include <filesystem>

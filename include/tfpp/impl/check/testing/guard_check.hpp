@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/schema/schemas.hpp>
+#include <tfpp/api/testing/expectation.hpp>
+#include <tfpp/api/testing/verdict.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/printable.hpp>
@@ -12,9 +15,6 @@
 #include <tfpp/impl/check/testing/name_index.hpp>
 #include <tfpp/impl/check/testing/samples.hpp>
 #include <tfpp/impl/check/testing/shape.hpp>
-#include <tfpp/schema/schemas.hpp>
-#include <tfpp/testing/expectation.hpp>
-#include <tfpp/testing/verdict.hpp>
 
 #include <algorithm>
 #include <initializer_list>

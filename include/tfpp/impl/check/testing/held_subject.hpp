@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/edit/override.hpp>
+#include <tfpp/api/edit/override.hpp>
 #include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/expr/visit.hpp>
 #include <tfpp/blocks/locals.hpp>
-#include <tfpp/expr/visit.hpp>
 #include <tfpp/impl/check/testing/subject_secrets.hpp>
 #include <tfpp/impl/check/testing/tested_value.hpp>
 #include <tfpp/impl/meaning/secrets/secret_walk.hpp>

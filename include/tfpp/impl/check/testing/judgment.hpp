@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/testing/verdict.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
-#include <tfpp/testing/verdict.hpp>
 
 #include <cstdio>
 #include <string>

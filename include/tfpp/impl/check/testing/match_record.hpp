@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/testing/matcher.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/check/testing/rereading.hpp>
 #include <tfpp/impl/check/testing/shape.hpp>
 #include <tfpp/impl/check/testing/tested_value.hpp>
-#include <tfpp/testing/matcher.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/testing/matcher.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/testing/match_record.hpp>
-#include <tfpp/testing/matcher.hpp>
 
 #include <string>
 #include <utility>

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/testing/matchers.hpp>
 #include <tfpp/error.hpp>
-#include <tfpp/expr/native.hpp>
 #include <tfpp/impl/base/float_bits.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/testing/callable_matchers.hpp>
@@ -14,7 +15,6 @@
 #include <tfpp/impl/check/testing/samples.hpp>
 #include <tfpp/impl/check/testing/text_matchers.hpp>
 #include <tfpp/impl/check/testing/value_matcher.hpp>
-#include <tfpp/testing/matchers.hpp>
 
 #include <algorithm>
 #include <functional>

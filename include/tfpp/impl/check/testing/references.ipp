@@ -2,12 +2,12 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/api/testing/references.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/testing/attribute_references.hpp>
 #include <tfpp/impl/check/testing/block_index.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
-#include <tfpp/testing/references.hpp>
 
 #include <set>
 #include <string>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/testing/reported.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/rules.hpp>
-#include <tfpp/testing/reported.hpp>
 
 #include <string>
 #include <string_view>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/testing/round_trip.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
-#include <tfpp/testing/round_trip.hpp>
 #include <tfpp/verify.hpp>
 
 #include <string>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/testing/selector.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
-#include <tfpp/testing/selector.hpp>
 
 #include <cstddef>
 #include <string>

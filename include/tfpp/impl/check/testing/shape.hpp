@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/schema/item.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/check/testing/outcomes.hpp>
 #include <tfpp/impl/document/model/path_step.hpp>
 #include <tfpp/impl/document/view/path.hpp>
-#include <tfpp/schema/item.hpp>
 
 #include <set>
 #include <string>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/testing/subject.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/system.hpp>
 #include <tfpp/impl/check/stamp.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
 #include <tfpp/impl/check/testing/module_tree.hpp>
-#include <tfpp/testing/subject.hpp>
 
 #include <memory>
 #include <string_view>

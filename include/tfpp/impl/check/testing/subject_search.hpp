@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/api/grammar/backend_settings.hpp>
+#include <tfpp/api/testing/selector.hpp>
+#include <tfpp/api/testing/subject.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/check/testing/block_index.hpp>
 #include <tfpp/impl/check/testing/block_search.hpp>
@@ -11,8 +13,6 @@
 #include <tfpp/impl/check/testing/subject_secrets.hpp>
 #include <tfpp/impl/document/tape/loaded_file.hpp>
 #include <tfpp/impl/meaning/edit/rewriter.hpp>
-#include <tfpp/testing/selector.hpp>
-#include <tfpp/testing/subject.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -2,14 +2,14 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/evaluate/value.hpp>
+#include <tfpp/api/evaluate/value.hpp>
+#include <tfpp/api/schema/item.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/check/module/open_text.hpp>
 #include <tfpp/impl/check/testing/outcomes.hpp>
 #include <tfpp/impl/document/view/path.hpp>
 #include <tfpp/impl/language/credentials/credential_names.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
-#include <tfpp/schema/item.hpp>
 
 #include <cstddef>
 #include <cstdint>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/references.hpp>
+#include <tfpp/api/expr/references.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/check/module/open_text.hpp>
 #include <tfpp/impl/check/testing/match_record.hpp>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/testing/verdict.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
 #include <tfpp/impl/base/printable.hpp>
-#include <tfpp/testing/verdict.hpp>
 
 #include <algorithm>
 #include <cstddef>

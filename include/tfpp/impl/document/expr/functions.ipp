@@ -3,7 +3,7 @@
 // edit.
 #pragma once
 
-#include <tfpp/expr/functions.hpp>
+#include <tfpp/api/expr/functions.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
 namespace tfpp {

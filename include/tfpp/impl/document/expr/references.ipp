@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/references.hpp>
+#include <tfpp/api/expr/references.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/language/syntax/address/object_steps.hpp>

@@ -4,9 +4,9 @@
 // Deduces the Terraform type of a C++ type at compile time.
 // See https://developer.hashicorp.com/terraform/language/expressions/types#type-conversion
 
-#include <tfpp/expr/known_type.hpp>
-#include <tfpp/expr/value_view.hpp>
-#include <tfpp/grammar/type_conversion.hpp>
+#include <tfpp/api/expr/known_type.hpp>
+#include <tfpp/api/expr/value_view.hpp>
+#include <tfpp/api/grammar/type_conversion.hpp>
 
 #include <concepts>
 #include <cstddef>

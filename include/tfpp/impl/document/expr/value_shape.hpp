@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/value_sink.hpp>
-#include <tfpp/text/number.hpp>
+#include <tfpp/api/expr/value_sink.hpp>
+#include <tfpp/api/text/number.hpp>
 
 #include <concepts>
 #include <optional>

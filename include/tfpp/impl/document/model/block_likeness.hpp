@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/model/comment_slots.hpp>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/model/name.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/model/argument_encoder.hpp>
 #include <tfpp/impl/document/model/body_errors.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/document/tape/value_comments.hpp>
-#include <tfpp/model/name.hpp>
 
 #include <cstddef>
 #include <initializer_list>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/model/name.hpp>
 #include <tfpp/fwd.hpp>
 #include <tfpp/impl/base/alive.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/base/included.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/model/body_storage.hpp>
-#include <tfpp/model/name.hpp>
 #include <tfpp/value.hpp>
 
 #include <concepts>

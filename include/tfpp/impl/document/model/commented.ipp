@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/model/commented.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/body_blocks.hpp>
 #include <tfpp/impl/document/model/body_errors.hpp>
@@ -8,7 +9,6 @@
 #include <tfpp/impl/document/model/comment_functions.hpp>
 #include <tfpp/impl/document/model/item_paths.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
-#include <tfpp/model/commented.hpp>
 
 #include <cstddef>
 #include <string>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/model/name.hpp>
 #include <tfpp/impl/document/model/argument_check.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 #include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/document/tape/item_encoder.hpp>
-#include <tfpp/model/name.hpp>
 
 #include <string_view>
 

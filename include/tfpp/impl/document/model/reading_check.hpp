@@ -3,9 +3,9 @@
 
 // Decides whether a value fits the reading of its position, for both the builder and the loader.
 
-#include <tfpp/expr/native.hpp>
+#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/grammar/type_keywords.hpp>
 #include <tfpp/grammar.hpp>
-#include <tfpp/grammar/type_keywords.hpp>
 #include <tfpp/impl/base/text/trim.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>
 #include <tfpp/impl/language/syntax/address/step_scanner.hpp>

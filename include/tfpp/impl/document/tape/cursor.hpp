@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/tables/files.hpp>
+#include <tfpp/api/grammar/tables/files.hpp>
+#include <tfpp/api/syntax/precedence.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/text/key_text.hpp>
 #include <tfpp/impl/base/text/short_text.hpp>
 #include <tfpp/impl/base/text/text_scan.hpp>
 #include <tfpp/impl/document/tape/node.hpp>
 #include <tfpp/impl/document/tape/node_range.hpp>
-#include <tfpp/syntax/precedence.hpp>
 
 #include <compare>
 #include <cstddef>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/grammar/types.hpp>
 #include <tfpp/error.hpp>
-#include <tfpp/grammar/types.hpp>
 
 #include <cstddef>
 #include <cstdint>

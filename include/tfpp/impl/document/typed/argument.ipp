@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/typed/argument.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/blocks/replacement.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/impl/document/typed/placement.hpp>
-#include <tfpp/typed/argument.hpp>
 
 #include <optional>
 #include <string_view>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/typed/blocks_argument.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/blocks/replacement.hpp>
 #include <tfpp/impl/document/model/body_object.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/document/typed/placement.hpp>
-#include <tfpp/typed/blocks_argument.hpp>
 
 #include <utility>
 

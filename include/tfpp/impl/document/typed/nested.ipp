@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/typed/nested.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/generated_order.hpp>
-#include <tfpp/typed/nested.hpp>
 
 #include <string_view>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/native.hpp>
+#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/syntax/address.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
-#include <tfpp/syntax/address.hpp>
 
 #include <optional>
 #include <string>

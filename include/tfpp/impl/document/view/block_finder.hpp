@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/view/block_view.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
-#include <tfpp/view/block_view.hpp>
 
 #include <cstdint>
 #include <initializer_list>

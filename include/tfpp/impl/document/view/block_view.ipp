@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/view/block_view.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
@@ -11,7 +12,6 @@
 #include <tfpp/impl/document/tape/item_encoder.hpp>
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
-#include <tfpp/view/block_view.hpp>
 
 #include <cstddef>
 #include <source_location>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/view/block_view.hpp>
 #include <tfpp/debug.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/ostream.hpp>
-#include <tfpp/view/block_view.hpp>
 
 #include <exception>
 #include <string>

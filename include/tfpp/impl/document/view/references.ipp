@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/view/references.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>
 #include <tfpp/impl/document/view/block_walk.hpp>
-#include <tfpp/view/references.hpp>
 
 #include <string>
 #include <string_view>

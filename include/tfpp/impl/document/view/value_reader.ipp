@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/view/value_reader.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/nearest_double.hpp>
 #include <tfpp/impl/document/expr/native_printer.hpp>
@@ -9,7 +10,6 @@
 #include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/impl/document/view/text_role.hpp>
 #include <tfpp/impl/document/write/json_value_writer.hpp>
-#include <tfpp/view/value_reader.hpp>
 
 #include <cstddef>
 #include <cstdint>

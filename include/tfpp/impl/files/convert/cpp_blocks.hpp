@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/view/block_view.hpp>
 #include <tfpp/body.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/impl/document/write/assumed_blocks.hpp>
@@ -8,7 +9,6 @@
 #include <tfpp/impl/files/convert/cpp_types.hpp>
 #include <tfpp/impl/files/convert/cpp_values.hpp>
 #include <tfpp/type.hpp>
-#include <tfpp/view/block_view.hpp>
 
 #include <algorithm>
 #include <cstddef>

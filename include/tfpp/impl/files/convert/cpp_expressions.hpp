@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/references.hpp>
+#include <tfpp/api/expr/references.hpp>
 #include <tfpp/impl/document/expr/loop.hpp>
 #include <tfpp/impl/files/convert/cpp_comments.hpp>
 #include <tfpp/impl/files/convert/cpp_getters.hpp>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/schema/schemas.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/document/typed/placement.hpp>
-#include <tfpp/schema/schemas.hpp>
 
 #include <cstddef>
 #include <functional>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/view/block_view.hpp>
 #include <tfpp/impl/files/convert/cpp_scope.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
-#include <tfpp/view/block_view.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/load/loaded_directory.hpp>
 #include <tfpp/convert.hpp>
 #include <tfpp/impl/files/convert/cpp_object_names.hpp>
 #include <tfpp/impl/files/convert/cpp_typed_blocks.hpp>
-#include <tfpp/load/loaded_directory.hpp>
 #include <tfpp/save.hpp>
 
 #include <cstddef>

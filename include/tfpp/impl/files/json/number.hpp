@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/text/number.hpp>
+#include <tfpp/api/text/number.hpp>
 
 #include <bit>
 #include <cstddef>

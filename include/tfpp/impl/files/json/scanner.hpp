@@ -11,7 +11,7 @@
 //
 // Follows https://github.com/hashicorp/hcl/blob/main/json/parser.go
 
-#include <tfpp/diagnostic/finding.hpp>
+#include <tfpp/api/diagnostic/finding.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 
 #include <cstddef>

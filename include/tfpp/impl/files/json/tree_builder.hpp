@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/expr/value_sink.hpp>
 #include <tfpp/error.hpp>
-#include <tfpp/expr/value_sink.hpp>
 #include <tfpp/impl/base/text/nearest_double.hpp>
 
 #include <boost/json/value.hpp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/text/number.hpp>
 #include <tfpp/impl/files/json/tree_builder.hpp>
-#include <tfpp/text/number.hpp>
 
 #include <boost/json/basic_parser_impl.hpp>
 #include <boost/json/serialize.hpp>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/feature_versions.hpp>
-#include <tfpp/grammar/type_keywords.hpp>
-#include <tfpp/grammar/version_text.hpp>
+#include <tfpp/api/grammar/feature_versions.hpp>
+#include <tfpp/api/grammar/type_keywords.hpp>
+#include <tfpp/api/grammar/version_text.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/text/trim.hpp>
 #include <tfpp/impl/document/model/name_check.hpp>

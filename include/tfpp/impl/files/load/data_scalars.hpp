@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/text/number.hpp>
 #include <tfpp/impl/base/text/ascii_case.hpp>
 #include <tfpp/impl/base/text/trim.hpp>
 #include <tfpp/impl/meaning/structs/data_file.hpp>
-#include <tfpp/text/number.hpp>
 
 #include <algorithm>
 #include <charconv>

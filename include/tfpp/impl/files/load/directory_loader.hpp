@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/load/loaded_directory.hpp>
 #include <tfpp/impl/files/load/attribute_lists.hpp>
 #include <tfpp/impl/files/load/file_selection.hpp>
 #include <tfpp/impl/files/load/loss.hpp>
@@ -8,7 +9,6 @@
 #include <tfpp/impl/files/schema/bound_schemas.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/load.hpp>
-#include <tfpp/load/loaded_directory.hpp>
 
 #include <map>
 #include <memory>

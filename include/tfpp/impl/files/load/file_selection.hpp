@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/grammar/feature_versions.hpp>
+#include <tfpp/api/load/loaded_directory.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/grammar.hpp>
-#include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/impl/base/system.hpp>
-#include <tfpp/load/loaded_directory.hpp>
 
 #include <algorithm>
 #include <cerrno>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/references.hpp>
-#include <tfpp/expr/visit.hpp>
+#include <tfpp/api/expr/references.hpp>
+#include <tfpp/api/expr/visit.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>
 #include <tfpp/impl/files/load/reporter.hpp>
 #include <tfpp/impl/meaning/evaluate/number_operations.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/compare.hpp>
+#include <tfpp/api/expr/compare.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/string_arena.hpp>
 #include <tfpp/impl/document/write/hcl_strings.hpp>

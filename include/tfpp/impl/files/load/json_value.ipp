@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/load/json_value.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/document/tape/tape_encoder.hpp>
 #include <tfpp/impl/files/json/saved_output.hpp>
 #include <tfpp/impl/files/load/parse_value.hpp>
 #include <tfpp/impl/language/credentials/excerpt_screen.hpp>
-#include <tfpp/load/json_value.hpp>
 
 #include <string>
 #include <string_view>

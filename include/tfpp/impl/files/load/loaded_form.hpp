@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/types.hpp>
+#include <tfpp/api/grammar/types.hpp>
 
 #include <cstdint>
 

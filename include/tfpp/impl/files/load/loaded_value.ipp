@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/load/loaded_value.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/read_file.hpp>
-#include <tfpp/load/loaded_value.hpp>
 
 #include <string>
 #include <utility>

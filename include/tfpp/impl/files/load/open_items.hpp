@@ -3,12 +3,12 @@
 
 // The records that the loader keeps for the open bodies and the current property.
 
-#include <tfpp/grammar/types.hpp>
+#include <tfpp/api/grammar/types.hpp>
+#include <tfpp/api/schema/item.hpp>
 #include <tfpp/impl/files/load/loaded_form.hpp>
 #include <tfpp/impl/files/load/problem.hpp>
 #include <tfpp/impl/files/load/seen_names.hpp>
 #include <tfpp/impl/language/grammar/readings.hpp>
-#include <tfpp/schema/item.hpp>
 
 #include <cstddef>
 #include <cstdint>

@@ -3,8 +3,8 @@
 
 // Declares the parser for JSON that is plain data and not a Terraform file.
 
+#include <tfpp/api/grammar/types.hpp>
 #include <tfpp/diagnostic.hpp>
-#include <tfpp/grammar/types.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
 
 #include <string>

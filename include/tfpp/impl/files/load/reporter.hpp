@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/version_text.hpp>
+#include <tfpp/api/grammar/version_text.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/files/load/lazy_parts.hpp>
 #include <tfpp/impl/files/load/problem.hpp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/native.hpp>
-#include <tfpp/grammar/types.hpp>
+#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/grammar/types.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
 #include <tfpp/impl/files/load/loaded_form.hpp>

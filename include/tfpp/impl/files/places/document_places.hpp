@@ -11,12 +11,12 @@
 //
 // Follows https://github.com/hashicorp/hcl/blob/main/json/spec.md
 
+#include <tfpp/api/view/block_view.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/impl/files/json/layout.hpp>
 #include <tfpp/impl/files/json/source_text.hpp>
 #include <tfpp/impl/files/places/hcl_items.hpp>
 #include <tfpp/impl/files/places/item_places.hpp>
-#include <tfpp/view/block_view.hpp>
 
 #include <cstddef>
 #include <cstdint>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/native.hpp>
-#include <tfpp/expr/visit.hpp>
+#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/expr/visit.hpp>
 #include <tfpp/impl/files/load/reload.hpp>
 
 #include <cstddef>

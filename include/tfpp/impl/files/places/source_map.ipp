@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/load/json_value.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/base/replacement_file.hpp>
 #include <tfpp/impl/files/places/built_ranges.hpp>
-#include <tfpp/load/json_value.hpp>
 #include <tfpp/source_map.hpp>
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/visit.hpp>
+#include <tfpp/api/expr/visit.hpp>
 #include <tfpp/impl/document/tape/cursor.hpp>
 #include <tfpp/impl/language/hcl/text.hpp>
 

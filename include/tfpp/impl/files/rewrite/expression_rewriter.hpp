@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/compare.hpp>
+#include <tfpp/api/expr/compare.hpp>
 #include <tfpp/impl/files/rewrite/element_rewriter.hpp>
 #include <tfpp/impl/files/rewrite/heredoc_rewriter.hpp>
 

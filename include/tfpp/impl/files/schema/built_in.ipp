@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/schema/built_in.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/files/schema/image_builder.hpp>
 #include <tfpp/impl/files/schema/provider_source.hpp>
-#include <tfpp/schema/built_in.hpp>
 
 #include <string>
 #include <string_view>

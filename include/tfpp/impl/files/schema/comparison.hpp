@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/schema/change.hpp>
-#include <tfpp/schema/schemas.hpp>
+#include <tfpp/api/schema/change.hpp>
+#include <tfpp/api/schema/schemas.hpp>
 
 #include <cstddef>
 #include <functional>

@@ -13,7 +13,7 @@
 // An image starts with zeros, so index 0 is a valid empty record of every sort.
 #pragma once
 
-#include <tfpp/grammar/type_kind.hpp>
+#include <tfpp/api/grammar/type_kind.hpp>
 
 #include <cstddef>
 #include <cstdint>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/schema/kind.hpp>
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/schema/kind.hpp>
 
 #include <cstddef>
 #include <optional>

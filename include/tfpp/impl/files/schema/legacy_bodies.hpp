@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/schema/item.hpp>
+#include <tfpp/api/schema/item.hpp>
 
 #include <algorithm>
 #include <unordered_map>

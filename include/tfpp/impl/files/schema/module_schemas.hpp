@@ -2,11 +2,11 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/api/schema/built_in.hpp>
+#include <tfpp/api/schema/schemas.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/language/syntax/version_constraint.hpp>
 #include <tfpp/impl/meaning/secrets/sensitive_arguments.hpp>
-#include <tfpp/schema/built_in.hpp>
-#include <tfpp/schema/schemas.hpp>
 
 #include <cstddef>
 #include <cstdint>

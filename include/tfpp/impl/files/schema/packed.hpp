@@ -2,8 +2,8 @@
 // Reads and writes packed schemas: a header followed by an image.
 #pragma once
 
+#include <tfpp/api/schema/schemas.hpp>
 #include <tfpp/impl/files/schema/image_builder.hpp>
-#include <tfpp/schema/schemas.hpp>
 
 #include <algorithm>
 #include <cstddef>

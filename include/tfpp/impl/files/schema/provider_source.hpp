@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/diagnostic/finding.hpp>
-#include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/api/diagnostic/finding.hpp>
+#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/impl/language/grammar/registry.hpp>
 
 #include <optional>

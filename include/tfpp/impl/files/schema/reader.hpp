@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/schema/schemas.hpp>
 #include <tfpp/impl/base/compiler.hpp>
 #include <tfpp/impl/files/schema/image_builder.hpp>
 #include <tfpp/impl/files/schema/properties.hpp>
 #include <tfpp/impl/files/schema/provider_source.hpp>
 #include <tfpp/impl/language/syntax/version_constraint.hpp>
-#include <tfpp/schema/schemas.hpp>
 
 #include <algorithm>
 #include <charconv>

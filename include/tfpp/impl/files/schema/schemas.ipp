@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/schema/schemas.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/files/schema/provider_source.hpp>
 #include <tfpp/impl/language/syntax/version_matching.hpp>
-#include <tfpp/schema/schemas.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/schema/item.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/meaning/secrets/sensitive_arguments.hpp>
-#include <tfpp/schema/item.hpp>
 
 #include <set>
 #include <string_view>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/visit.hpp>
+#include <tfpp/api/expr/visit.hpp>
+#include <tfpp/api/schema/change.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
-#include <tfpp/schema/change.hpp>
 
 #include <algorithm>
 #include <cstddef>

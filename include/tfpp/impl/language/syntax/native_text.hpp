@@ -3,12 +3,12 @@
 
 // Embeds the text of one expression in another, adding quotes and parentheses as needed.
 
+#include <tfpp/api/syntax/precedence.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/language/syntax/lexer.hpp>
 #include <tfpp/impl/language/syntax/parser.hpp>
 #include <tfpp/impl/language/syntax/printer.hpp>
-#include <tfpp/syntax/precedence.hpp>
 
 #include <cstddef>
 #include <cstdint>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/type_kind.hpp>
+#include <tfpp/api/grammar/type_kind.hpp>
+#include <tfpp/api/syntax/tree.hpp>
 #include <tfpp/impl/base/exchange.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
-#include <tfpp/syntax/tree.hpp>
 
 #include <cstddef>
 #include <cstdint>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/syntax/tree.hpp>
 #include <tfpp/impl/base/text/code_point.hpp>
 #include <tfpp/impl/language/syntax/lexer.hpp>
-#include <tfpp/syntax/tree.hpp>
 
 #include <cstddef>
 #include <cstdint>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/compare.hpp>
-#include <tfpp/grammar/type_keywords.hpp>
+#include <tfpp/api/expr/compare.hpp>
+#include <tfpp/api/grammar/type_keywords.hpp>
 #include <tfpp/impl/base/string_arena.hpp>
 #include <tfpp/impl/base/text/trim.hpp>
 #include <tfpp/impl/document/model/block_node.hpp>

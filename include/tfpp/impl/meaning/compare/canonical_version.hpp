@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/compare.hpp>
+#include <tfpp/api/expr/compare.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/language/syntax/version_constraint.hpp>
 

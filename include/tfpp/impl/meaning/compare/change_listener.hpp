@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/compare/change.hpp>
+#include <tfpp/api/compare/change.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/meaning/compare/value_comparison.hpp>
 

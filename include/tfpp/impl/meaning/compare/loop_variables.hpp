@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/syntax/tree.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
-#include <tfpp/syntax/tree.hpp>
 
 #include <cstddef>
 #include <cstdint>

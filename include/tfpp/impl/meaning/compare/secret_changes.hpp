@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/compare/change.hpp>
+#include <tfpp/api/compare/change.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/impl/meaning/compare/compared_files.hpp>
 #include <tfpp/impl/meaning/compare/report/reported_file.hpp>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/view/block_view.hpp>
 #include <tfpp/blocks/module.hpp>
 #include <tfpp/blocks/output.hpp>
 #include <tfpp/blocks/provider.hpp>
 #include <tfpp/blocks/resource.hpp>
 #include <tfpp/blocks/variable.hpp>
-#include <tfpp/view/block_view.hpp>
 
 #include <concepts>
 #include <string_view>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/view/block_view.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/impl/base/watch.hpp>
 #include <tfpp/impl/document/model/document_watch.hpp>
-#include <tfpp/view/block_view.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/edit/comments.hpp>
+#include <tfpp/api/edit/comments.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/comment_lines.hpp>
 #include <tfpp/impl/document/tape/item_encoder.hpp>

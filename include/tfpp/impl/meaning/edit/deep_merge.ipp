@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/edit/deep_merge.hpp>
-#include <tfpp/edit/nested.hpp>
+#include <tfpp/api/edit/deep_merge.hpp>
+#include <tfpp/api/edit/nested.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/meaning/edit/marked_keys.hpp>
 #include <tfpp/impl/meaning/edit/merge_call.hpp>

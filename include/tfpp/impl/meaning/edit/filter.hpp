@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/view/block_view.hpp>
 #include <tfpp/impl/document/model/placement.hpp>
-#include <tfpp/view/block_view.hpp>
 
 #include <string_view>
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/view/value_reader.hpp>
 #include <tfpp/impl/document/model/block_likeness.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/value.hpp>
-#include <tfpp/view/value_reader.hpp>
 
 #include <cstddef>
 #include <optional>

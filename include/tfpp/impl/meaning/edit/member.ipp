@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/edit/member.hpp>
-#include <tfpp/edit/nested.hpp>
+#include <tfpp/api/edit/member.hpp>
+#include <tfpp/api/edit/nested.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/attribute_positions.hpp>
 #include <tfpp/impl/document/model/body_object.hpp>

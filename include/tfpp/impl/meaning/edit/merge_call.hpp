@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/functions.hpp>
-#include <tfpp/expr/native.hpp>
+#include <tfpp/api/expr/functions.hpp>
+#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/view/value_reader.hpp>
 #include <tfpp/impl/language/hcl/text.hpp>
 #include <tfpp/impl/language/syntax/printer.hpp>
 #include <tfpp/impl/meaning/edit/marked_keys.hpp>
 #include <tfpp/value.hpp>
-#include <tfpp/view/value_reader.hpp>
 
 #include <cstddef>
 #include <optional>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/edit/nested.hpp>
+#include <tfpp/api/edit/nested.hpp>
+#include <tfpp/api/view/walk.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/attribute_positions.hpp>
 #include <tfpp/impl/document/model/blocks_of_value.hpp>
@@ -13,7 +14,6 @@
 #include <tfpp/impl/document/model/unlisted_blocks.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/meaning/edit/marked_keys.hpp>
-#include <tfpp/view/walk.hpp>
 
 #include <cstddef>
 #include <string>

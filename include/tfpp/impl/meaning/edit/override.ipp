@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/edit/override.hpp>
+#include <tfpp/api/edit/override.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/document/model/block_origins.hpp>
 #include <tfpp/impl/document/tape/list_views.hpp>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/edit/override_problem.hpp>
-#include <tfpp/grammar/override_rules.hpp>
+#include <tfpp/api/edit/override_problem.hpp>
+#include <tfpp/api/grammar/override_rules.hpp>
+#include <tfpp/api/view/block_view.hpp>
 #include <tfpp/impl/document/model/unlisted_blocks.hpp>
-#include <tfpp/view/block_view.hpp>
 
 #include <set>
 #include <string>

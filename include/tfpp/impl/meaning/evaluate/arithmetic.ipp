@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/evaluate/number.hpp>
+#include <tfpp/api/evaluate/number.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/meaning/evaluate/number_operations.hpp>
 

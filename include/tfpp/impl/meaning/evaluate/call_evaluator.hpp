@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/grammar/feature_versions.hpp>
 #include <tfpp/error.hpp>
-#include <tfpp/expr/native.hpp>
-#include <tfpp/grammar/feature_versions.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/language/grammar/function_table.hpp>
 #include <tfpp/impl/language/syntax/type_checker.hpp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/syntax/tree.hpp>
 #include <tfpp/impl/language/grammar/function_table.hpp>
-#include <tfpp/syntax/tree.hpp>
 
 #include <algorithm>
 #include <span>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/evaluate/budget.hpp>
+#include <tfpp/api/evaluate/value.hpp>
 #include <tfpp/error.hpp>
-#include <tfpp/evaluate/budget.hpp>
-#include <tfpp/evaluate/value.hpp>
 
 #include <cstdint>
 #include <optional>

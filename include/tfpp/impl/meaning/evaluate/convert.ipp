@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/type_conversion.hpp>
+#include <tfpp/api/grammar/type_conversion.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/impl/meaning/evaluate/mismatch.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/evaluate/value.hpp>
+#include <tfpp/api/evaluate/value.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
 #include <cstddef>

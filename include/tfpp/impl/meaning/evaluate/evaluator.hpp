@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/evaluate/scope.hpp>
+#include <tfpp/api/evaluate/scope.hpp>
 #include <tfpp/impl/language/credentials/secret_wording.hpp>
 #include <tfpp/impl/meaning/evaluate/convert.hpp>
 #include <tfpp/impl/meaning/evaluate/syntax_place.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/evaluate/scope.hpp>
+#include <tfpp/api/evaluate/scope.hpp>
 
 #include <optional>
 #include <string>

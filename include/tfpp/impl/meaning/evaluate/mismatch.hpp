@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/evaluate/value.hpp>
 #include <tfpp/error.hpp>
-#include <tfpp/evaluate/value.hpp>
 #include <tfpp/impl/meaning/evaluate/unify.hpp>
 
 #include <string>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/evaluate/number.hpp>
-#include <tfpp/grammar/type_conversion.hpp>
+#include <tfpp/api/evaluate/number.hpp>
+#include <tfpp/api/grammar/type_conversion.hpp>
 #include <tfpp/impl/base/float_bits.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/nearest_double.hpp>

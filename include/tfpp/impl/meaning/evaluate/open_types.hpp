@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/evaluate/budget.hpp>
-#include <tfpp/evaluate/value.hpp>
+#include <tfpp/api/evaluate/budget.hpp>
+#include <tfpp/api/evaluate/value.hpp>
 #include <tfpp/impl/meaning/evaluate/rebuilt.hpp>
 
 #include <cstddef>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/function_versions.hpp>
+#include <tfpp/api/grammar/function_versions.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/similar_names.hpp>
 #include <tfpp/impl/meaning/evaluate/provider_functions.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/evaluate/type.hpp>
+#include <tfpp/api/evaluate/type.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/stable_sort.hpp>
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/evaluate/type.hpp>
-#include <tfpp/expr/native.hpp>
-#include <tfpp/grammar/type_kind.hpp>
+#include <tfpp/api/evaluate/type.hpp>
+#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/grammar/type_kind.hpp>
+#include <tfpp/api/syntax/tree.hpp>
 #include <tfpp/impl/language/syntax/type_default.hpp>
-#include <tfpp/syntax/tree.hpp>
 
 #include <cstddef>
 #include <string>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/view/value_reader.hpp>
 #include <tfpp/evaluate.hpp>
-#include <tfpp/view/value_reader.hpp>
 
 #include <string>
 #include <vector>

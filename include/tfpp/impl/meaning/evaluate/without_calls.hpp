@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/evaluate/budget.hpp>
-#include <tfpp/evaluate/scope.hpp>
+#include <tfpp/api/evaluate/budget.hpp>
+#include <tfpp/api/evaluate/scope.hpp>
 
 #include <string_view>
 

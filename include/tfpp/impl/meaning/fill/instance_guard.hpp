@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/visit.hpp>
+#include <tfpp/api/expr/visit.hpp>
 #include <tfpp/impl/language/grammar/function_table.hpp>
 #include <tfpp/impl/meaning/evaluate/evaluator.hpp>
 #include <tfpp/impl/meaning/fill/filled_variables.hpp>

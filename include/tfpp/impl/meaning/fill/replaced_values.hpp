@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/view/value_reader.hpp>
 #include <tfpp/impl/document/model/argument_comments.hpp>
 #include <tfpp/impl/document/tape/tape_builder.hpp>
-#include <tfpp/view/value_reader.hpp>
 
 #include <cstddef>
 #include <string_view>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/edit/rename_options.hpp>
 #include <tfpp/blocks/changes.hpp>
-#include <tfpp/edit/rename_options.hpp>
 #include <tfpp/impl/document/tape/content_key.hpp>
 #include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/impl/meaning/edit/document_editor.hpp>

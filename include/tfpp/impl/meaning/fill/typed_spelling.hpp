@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/call.hpp>
-#include <tfpp/expr/operators.hpp>
+#include <tfpp/api/expr/call.hpp>
+#include <tfpp/api/expr/operators.hpp>
 #include <tfpp/impl/meaning/edit/marked_keys.hpp>
 #include <tfpp/impl/meaning/evaluate/type_constraint.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/visit.hpp>
+#include <tfpp/api/expr/visit.hpp>
 #include <tfpp/impl/language/credentials/secret_filter.hpp>
 #include <tfpp/impl/meaning/secrets/secret_nodes.hpp>
 #include <tfpp/impl/meaning/secrets/secret_walk.hpp>

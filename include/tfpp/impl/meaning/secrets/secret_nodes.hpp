@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/syntax/tree.hpp>
 #include <tfpp/impl/document/model/comment_lines.hpp>
 #include <tfpp/impl/document/tape/cursor.hpp>
 #include <tfpp/impl/language/credentials/secret_filter.hpp>
-#include <tfpp/syntax/tree.hpp>
 
 #include <map>
 #include <memory>

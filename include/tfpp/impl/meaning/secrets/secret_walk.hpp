@@ -2,7 +2,7 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/impl/document/model/generated_content.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/language/grammar/provider_habits.hpp>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/view/value_reader.hpp>
 #include <tfpp/impl/document/tape/tape.hpp>
 #include <tfpp/impl/meaning/structs/tables.hpp>
-#include <tfpp/view/value_reader.hpp>
 
 #include <cstdint>
 #include <map>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/view/value_reader.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/document/view/value_path.hpp>
 #include <tfpp/impl/meaning/structs/tables.hpp>
-#include <tfpp/view/value_reader.hpp>
 
 #include <cstddef>
 #include <initializer_list>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/project/project.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/project/lone_folder.hpp>
 #include <tfpp/impl/project/offline/combined_plan.hpp>
 #include <tfpp/impl/project/plan/offline_session.hpp>
-#include <tfpp/project/project.hpp>
 
 #include <map>
 #include <string>

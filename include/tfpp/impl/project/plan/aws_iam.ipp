@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/plan/aws_iam.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/json_text.hpp>
 #include <tfpp/impl/project/plan/aws_iam_source.hpp>
-#include <tfpp/plan/aws_iam.hpp>
 
 #include <algorithm>
 #include <cstddef>

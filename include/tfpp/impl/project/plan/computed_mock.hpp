@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/address_words.hpp>
+#include <tfpp/api/grammar/address_words.hpp>
+#include <tfpp/api/plan/mocks.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/meaning/evaluate/text_parts.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
 #include <tfpp/impl/project/plan/mock_values.hpp>
 #include <tfpp/impl/project/plan/planned_json.hpp>
-#include <tfpp/plan/mocks.hpp>
 
 #include <exception>
 #include <map>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/address_words.hpp>
-#include <tfpp/grammar/feature_versions.hpp>
+#include <tfpp/api/grammar/address_words.hpp>
+#include <tfpp/api/grammar/feature_versions.hpp>
 #include <tfpp/impl/check/instances/module_instance.hpp>
 #include <tfpp/impl/check/module/referenced_block.hpp>
 

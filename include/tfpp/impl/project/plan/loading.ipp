@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/plan/loading.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/project/plan/reader.hpp>
-#include <tfpp/plan/loading.hpp>
 
 #include <string_view>
 #include <utility>

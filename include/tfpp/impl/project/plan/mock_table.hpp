@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/expr/visit.hpp>
+#include <tfpp/api/grammar/backend_settings.hpp>
+#include <tfpp/api/plan/mocks.hpp>
 #include <tfpp/diagnostic.hpp>
-#include <tfpp/expr/visit.hpp>
-#include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/base/stable_sort.hpp>
@@ -15,7 +16,6 @@
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
 #include <tfpp/impl/project/plan/computed_mock.hpp>
 #include <tfpp/impl/project/plan/mock_values.hpp>
-#include <tfpp/plan/mocks.hpp>
 
 #include <algorithm>
 #include <cstddef>

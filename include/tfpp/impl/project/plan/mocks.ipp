@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/plan/mocks.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
 #include <tfpp/impl/language/syntax/address/traversal.hpp>
-#include <tfpp/plan/mocks.hpp>
 
 #include <source_location>
 #include <string>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/plan/offline.hpp>
 #include <tfpp/check.hpp>
 #include <tfpp/impl/check/loaded_check.hpp>
 #include <tfpp/impl/files/places/built_lines.hpp>
 #include <tfpp/impl/project/plan/plan_origin.hpp>
 #include <tfpp/impl/project/plan/test_comparison.hpp>
 #include <tfpp/load.hpp>
-#include <tfpp/plan/offline.hpp>
 
 #include <algorithm>
 #include <functional>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/plan/values.hpp>
 #include <tfpp/impl/base/text/trim.hpp>
 #include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
 #include <tfpp/impl/project/plan/plan_scope.hpp>
-#include <tfpp/plan/values.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/load/json_value.hpp>
+#include <tfpp/api/plan/values.hpp>
 #include <tfpp/document.hpp>
 #include <tfpp/impl/base/memo.hpp>
-#include <tfpp/load/json_value.hpp>
-#include <tfpp/plan/values.hpp>
 
 #include <cstddef>
 #include <functional>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/evaluate/budget.hpp>
+#include <tfpp/api/evaluate/budget.hpp>
 #include <tfpp/impl/check/diagnostics.hpp>
 #include <tfpp/impl/check/instances/module_instance.hpp>
 #include <tfpp/impl/check/module/folders.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/impl/check/instances/instance_scope.hpp>
 #include <tfpp/impl/check/module/allowance.hpp>
 #include <tfpp/impl/check/module/value_problem.hpp>

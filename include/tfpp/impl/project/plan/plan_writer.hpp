@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/plan/values.hpp>
 #include <tfpp/impl/project/plan/nullable_arguments.hpp>
 #include <tfpp/impl/project/plan/object_shape.hpp>
 #include <tfpp/impl/project/plan/plan_context.hpp>
 #include <tfpp/impl/project/plan/planned_json.hpp>
 #include <tfpp/impl/project/plan/reader.hpp>
 #include <tfpp/impl/project/plan/used_provider.hpp>
-#include <tfpp/plan/values.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/type_conversion.hpp>
+#include <tfpp/api/grammar/type_conversion.hpp>
+#include <tfpp/api/load/json_value.hpp>
 #include <tfpp/impl/check/rules/body_report.hpp>
 #include <tfpp/impl/language/grammar/default_switches.hpp>
 #include <tfpp/impl/meaning/evaluate/argument_rules.hpp>
@@ -9,7 +10,6 @@
 #include <tfpp/impl/project/plan/pending_changes.hpp>
 #include <tfpp/impl/project/plan/plan_scope.hpp>
 #include <tfpp/impl/project/plan/planned_json.hpp>
-#include <tfpp/load/json_value.hpp>
 
 #include <cstddef>
 #include <map>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/evaluate/value.hpp>
-#include <tfpp/expr/value_view.hpp>
+#include <tfpp/api/evaluate/value.hpp>
+#include <tfpp/api/expr/value_view.hpp>
 
 #include <cstddef>
 #include <cstdint>

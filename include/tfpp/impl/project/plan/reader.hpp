@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/plan/values.hpp>
+#include <tfpp/api/plan/values.hpp>
 
 #include <string>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/plan/offline.hpp>
 #include <tfpp/impl/project/plan/offline_planner.hpp>
 #include <tfpp/load.hpp>
-#include <tfpp/plan/offline.hpp>
 
 #include <algorithm>
 #include <cstddef>

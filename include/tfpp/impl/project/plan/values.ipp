@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/plan/values.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
-#include <tfpp/plan/values.hpp>
 
 #include <string>
 #include <string_view>

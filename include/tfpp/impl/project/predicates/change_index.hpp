@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/plan/values.hpp>
 #include <tfpp/impl/base/text/misspelling.hpp>
 #include <tfpp/impl/check/stamp.hpp>
 #include <tfpp/impl/check/testing/name_index.hpp>
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
 #include <tfpp/impl/project/plan/plan_origin.hpp>
 #include <tfpp/impl/project/predicates/plan_sources.hpp>
-#include <tfpp/plan/values.hpp>
 
 #include <algorithm>
 #include <cstddef>

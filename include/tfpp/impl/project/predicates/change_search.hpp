@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/predicates/plans.hpp>
+#include <tfpp/api/schema/built_in.hpp>
 #include <tfpp/impl/base/glob.hpp>
 #include <tfpp/impl/check/instances/addresses.hpp>
 #include <tfpp/impl/check/testing/block_search.hpp>
@@ -11,8 +13,6 @@
 #include <tfpp/impl/project/predicates/object_context.hpp>
 #include <tfpp/impl/project/predicates/plan_secrets.hpp>
 #include <tfpp/impl/project/predicates/tested_plans.hpp>
-#include <tfpp/predicates/plans.hpp>
-#include <tfpp/schema/built_in.hpp>
 
 #include <algorithm>
 #include <cstddef>

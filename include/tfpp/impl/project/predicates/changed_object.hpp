@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/plan/values.hpp>
 #include <tfpp/impl/check/testing/partial_json.hpp>
 #include <tfpp/impl/check/testing/tested_value.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/project/predicates/configured.hpp>
-#include <tfpp/plan/values.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/predicates/moves.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/check/testing/narrowing.hpp>
@@ -8,7 +9,6 @@
 #include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/project/predicates/state_comparison.hpp>
 #include <tfpp/impl/project/predicates/subject_versions.hpp>
-#include <tfpp/predicates/moves.hpp>
 
 #include <optional>
 #include <string>

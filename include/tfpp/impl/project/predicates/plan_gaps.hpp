@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/predicates/plans.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/check/testing/match_record.hpp>
 #include <tfpp/impl/language/diagnostic/cause.hpp>
 #include <tfpp/impl/language/syntax/address/address_pattern.hpp>
 #include <tfpp/impl/project/plan/plan_origin.hpp>
 #include <tfpp/impl/project/predicates/changed_object.hpp>
-#include <tfpp/predicates/plans.hpp>
 
 #include <algorithm>
 #include <cstddef>

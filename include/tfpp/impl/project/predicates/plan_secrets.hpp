@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/predicates/plans.hpp>
 #include <tfpp/impl/check/testing/block_search.hpp>
 #include <tfpp/impl/check/testing/subject_secrets.hpp>
 #include <tfpp/impl/project/plan/plan_origin.hpp>
 #include <tfpp/impl/project/predicates/changed_object.hpp>
-#include <tfpp/predicates/plans.hpp>
 #include <tfpp/variable_values.hpp>
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/plan/values.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 #include <tfpp/impl/language/syntax/address/instance_address.hpp>
-#include <tfpp/plan/values.hpp>
 
 #include <cstddef>
 #include <functional>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/predicates/plans.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/project/predicates/change_search.hpp>
 #include <tfpp/impl/project/predicates/data_search.hpp>
 #include <tfpp/impl/project/predicates/link_search.hpp>
-#include <tfpp/predicates/plans.hpp>
 
 #include <cstddef>
 #include <initializer_list>

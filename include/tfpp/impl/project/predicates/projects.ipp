@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/predicates/projects.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/impl/project/report_text.hpp>
 #include <tfpp/impl/project/save/save_outcome.hpp>
-#include <tfpp/predicates/projects.hpp>
 
 #include <string>
 #include <utility>

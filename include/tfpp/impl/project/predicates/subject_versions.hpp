@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/plan/offline.hpp>
+#include <tfpp/api/testing/subject.hpp>
 #include <tfpp/impl/check/testing/held_subject.hpp>
 #include <tfpp/impl/files/load/loss.hpp>
 #include <tfpp/impl/project/folder_access.hpp>
 #include <tfpp/impl/project/refactor/comparison.hpp>
 #include <tfpp/impl/project/refactor/surroundings.hpp>
 #include <tfpp/impl/project/save/manifest.hpp>
-#include <tfpp/plan/offline.hpp>
-#include <tfpp/testing/subject.hpp>
 
 #include <algorithm>
 #include <concepts>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/api/grammar/backend_settings.hpp>
+#include <tfpp/api/predicates/terraform.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/check/held_files.hpp>
 #include <tfpp/impl/project/coverage.hpp>
@@ -9,7 +10,6 @@
 #include <tfpp/impl/project/refactor/root_version.hpp>
 #include <tfpp/impl/project/staging.hpp>
 #include <tfpp/impl/project/states/shared_states.hpp>
-#include <tfpp/predicates/terraform.hpp>
 
 #include <algorithm>
 #include <filesystem>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/schema/built_in.hpp>
 #include <tfpp/impl/project/predicates/plan_gaps.hpp>
-#include <tfpp/schema/built_in.hpp>
 
 #include <algorithm>
 #include <cstddef>

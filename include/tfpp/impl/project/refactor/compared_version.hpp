@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/load/loaded_directory.hpp>
 #include <tfpp/impl/base/filesystem_path.hpp>
-#include <tfpp/load/loaded_directory.hpp>
 
 #include <filesystem>
 #include <map>

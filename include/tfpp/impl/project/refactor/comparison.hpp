@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/refactor/suggestions.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/project/refactor/compared_version.hpp>
-#include <tfpp/refactor/suggestions.hpp>
 
 #include <cstddef>
 #include <optional>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/backend_settings.hpp>
-#include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/api/grammar/backend_settings.hpp>
+#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/function_ref.hpp>
 #include <tfpp/impl/check/module/value_references.hpp>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/refactor/suggestions.hpp>
 #include <tfpp/impl/project/refactor/move_router.hpp>
 #include <tfpp/impl/project/refactor/outcome.hpp>
-#include <tfpp/refactor/suggestions.hpp>
 
 #include <algorithm>
 #include <cstddef>

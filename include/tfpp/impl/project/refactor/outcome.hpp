@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/refactor/suggestions.hpp>
 #include <tfpp/impl/check/instances/move_graph.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/project/refactor/object_matching.hpp>
-#include <tfpp/refactor/suggestions.hpp>
 
 #include <cstddef>
 #include <cstdint>

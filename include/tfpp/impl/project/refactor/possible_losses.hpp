@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/refactor/suggestions.hpp>
 #include <tfpp/impl/check/instances/move_graph.hpp>
 #include <tfpp/impl/language/grammar/module_sources.hpp>
 #include <tfpp/impl/project/refactor/inventory.hpp>
 #include <tfpp/impl/project/refactor/outcome.hpp>
 #include <tfpp/impl/project/refactor/variable_files.hpp>
-#include <tfpp/refactor/suggestions.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -2,14 +2,14 @@
 #pragma once
 
 #include <tfpp/access.hpp>
-#include <tfpp/evaluate/value.hpp>
+#include <tfpp/api/evaluate/value.hpp>
+#include <tfpp/api/load/loaded_directory.hpp>
 #include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/check/module/binding.hpp>
 #include <tfpp/impl/project/refactor/file_index.hpp>
 #include <tfpp/impl/project/refactor/folder_entries.hpp>
-#include <tfpp/load/loaded_directory.hpp>
 #include <tfpp/source_map.hpp>
 
 #include <filesystem>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/refactor/suggestions.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/output.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
-#include <tfpp/refactor/suggestions.hpp>
 
 #include <source_location>
 #include <string>

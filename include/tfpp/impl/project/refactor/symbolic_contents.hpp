@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/visit.hpp>
-#include <tfpp/grammar/built_ins.hpp>
+#include <tfpp/api/expr/visit.hpp>
+#include <tfpp/api/grammar/built_ins.hpp>
 #include <tfpp/impl/check/instances/addresses.hpp>
 #include <tfpp/impl/project/refactor/contents.hpp>
 #include <tfpp/impl/project/refactor/data_files.hpp>

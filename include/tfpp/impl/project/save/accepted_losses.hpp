@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/project/report.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/language/credentials/secret_text.hpp>
 #include <tfpp/impl/project/save/history.hpp>
-#include <tfpp/project/report.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/project/project.hpp>
 #include <tfpp/impl/project/save/unmanaged_roots.hpp>
 #include <tfpp/impl/project/states/shared_states.hpp>
-#include <tfpp/project/project.hpp>
 
 #include <algorithm>
 #include <optional>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/project/report.hpp>
 #include <tfpp/impl/project/save/file_difference.hpp>
 #include <tfpp/impl/project/save/save_diff.hpp>
 #include <tfpp/impl/project/save/saved_folder.hpp>
-#include <tfpp/project/report.hpp>
 
 #include <algorithm>
 #include <cerrno>

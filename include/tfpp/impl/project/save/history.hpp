@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/refactor/suggestions.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
-#include <tfpp/refactor/suggestions.hpp>
 
 #include <map>
 #include <set>

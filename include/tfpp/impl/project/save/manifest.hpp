@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/load/json_value.hpp>
+#include <tfpp/api/refactor/suggestions.hpp>
 #include <tfpp/impl/base/file_text.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/project/paths.hpp>
@@ -8,8 +10,6 @@
 #include <tfpp/impl/project/save/history.hpp>
 #include <tfpp/impl/project/save/manifest_version_1.hpp>
 #include <tfpp/impl/project/save/moved_file.hpp>
-#include <tfpp/load/json_value.hpp>
-#include <tfpp/refactor/suggestions.hpp>
 
 #include <algorithm>
 #include <cstddef>

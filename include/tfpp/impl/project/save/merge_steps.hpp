@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/project/report.hpp>
 #include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/project/save/saved_folder.hpp>
-#include <tfpp/project/report.hpp>
 
 #include <memory>
 #include <optional>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/project/project.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/shell_word.hpp>
 #include <tfpp/impl/project/assembly.hpp>
@@ -13,7 +14,6 @@
 #include <tfpp/impl/project/save/save_outcome.hpp>
 #include <tfpp/impl/project/states/apply_check.hpp>
 #include <tfpp/impl/project/states/apply_setup.hpp>
-#include <tfpp/project/project.hpp>
 
 #include <cstdio>
 #include <exception>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/project/project.hpp>
+#include <tfpp/api/project/project.hpp>
 
 #include <string>
 

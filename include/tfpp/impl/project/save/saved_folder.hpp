@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/edit.hpp>
-#include <tfpp/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/fingerprint.hpp>
 #include <tfpp/impl/base/leftovers.hpp>
 #include <tfpp/impl/project/assembly.hpp>

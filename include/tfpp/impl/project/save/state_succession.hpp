@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/refactor/suggestions.hpp>
 #include <tfpp/impl/project/save/project_version.hpp>
 #include <tfpp/impl/project/states/workspace_index.hpp>
-#include <tfpp/refactor/suggestions.hpp>
 
 #include <algorithm>
 #include <cstddef>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/api/grammar/backend_settings.hpp>
+#include <tfpp/api/load/json_value.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/base/read_file.hpp>
 #include <tfpp/impl/project/states/apply_setup.hpp>
 #include <tfpp/impl/project/states/shared_states.hpp>
-#include <tfpp/load/json_value.hpp>
 
 #include <cstddef>
 #include <filesystem>

@@ -2,11 +2,11 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/api/project/folders.hpp>
 #include <tfpp/impl/project/folder_content.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/impl/project/refactor/root_version.hpp>
 #include <tfpp/load.hpp>
-#include <tfpp/project/folders.hpp>
 
 #include <algorithm>
 #include <memory>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/native.hpp>
-#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/grammar/backend_settings.hpp>
 #include <tfpp/impl/base/filesystem_path.hpp>
 #include <tfpp/impl/project/real_path.hpp>
 #include <tfpp/impl/project/states/connection_text.hpp>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/terraform/options.hpp>
 #include <tfpp/error.hpp>
 #include <tfpp/impl/base/replacement_file.hpp>
 #include <tfpp/impl/document/write/json_value_writer.hpp>
 #include <tfpp/impl/project/terraform/backend_settings_file.hpp>
 #include <tfpp/save.hpp>
-#include <tfpp/terraform/options.hpp>
 #include <tfpp/value.hpp>
 
 #include <filesystem>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/load/json_value.hpp>
+#include <tfpp/api/terraform/error.hpp>
+#include <tfpp/api/terraform/results.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/impl/base/utf8.hpp>
 #include <tfpp/json.hpp>
-#include <tfpp/load/json_value.hpp>
-#include <tfpp/terraform/error.hpp>
-#include <tfpp/terraform/results.hpp>
 
 #include <boost/json/object.hpp>
 #include <boost/json/parse.hpp>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/terraform/program.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/base/text/lines.hpp>
 #include <tfpp/impl/project/terraform/environment.hpp>
 #include <tfpp/impl/project/terraform/json_output.hpp>
 #include <tfpp/impl/project/terraform/program_run.hpp>
 #include <tfpp/impl/project/terraform/text_output.hpp>
-#include <tfpp/terraform/program.hpp>
 
 #include <unistd.h>
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/backend_settings.hpp>
+#include <tfpp/api/grammar/backend_settings.hpp>
+#include <tfpp/api/terraform/project.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/project/paths.hpp>
 #include <tfpp/impl/project/states/apply_setup.hpp>
-#include <tfpp/terraform/project.hpp>
 
 #include <algorithm>
 #include <cstdlib>

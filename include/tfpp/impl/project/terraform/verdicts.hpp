@@ -3,13 +3,13 @@
 
 // Draws conclusions from what a command printed.
 
+#include <tfpp/api/terraform/options.hpp>
+#include <tfpp/api/terraform/program.hpp>
 #include <tfpp/diagnostic.hpp>
 #include <tfpp/file_kind.hpp>
 #include <tfpp/impl/base/printable.hpp>
 #include <tfpp/impl/language/credentials/excerpt_screen.hpp>
 #include <tfpp/impl/project/terraform/events.hpp>
-#include <tfpp/terraform/options.hpp>
-#include <tfpp/terraform/program.hpp>
 
 #include <string>
 #include <utility>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/terraform/working_directory.hpp>
 #include <tfpp/impl/base/inline.hpp>
 #include <tfpp/impl/files/places/secret_excerpts.hpp>
 #include <tfpp/impl/project/plan/reader.hpp>
@@ -10,7 +11,6 @@
 #include <tfpp/impl/project/terraform/events.hpp>
 #include <tfpp/impl/project/terraform/provider_directory.hpp>
 #include <tfpp/impl/project/terraform/verdicts.hpp>
-#include <tfpp/terraform/working_directory.hpp>
 
 #include <filesystem>
 #include <functional>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/call_cases.hpp"
 #include "support/hostile_text.hpp"
-#include <tfpp/expr/native.hpp>
+#include <tfpp/api/expr/native.hpp>
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "support/call_cases.hpp"
-#include <tfpp/expr/native.hpp>
+#include <tfpp/api/expr/native.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/template_scope.hpp>
 
 #include <boost/test/unit_test.hpp>

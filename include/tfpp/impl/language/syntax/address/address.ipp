@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/syntax/address.hpp>
 #include <tfpp/impl/base/inline.hpp>
-#include <tfpp/syntax/address.hpp>
 
 #include <string>
 #include <string_view>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/address_words.hpp>
+#include <tfpp/api/grammar/address_words.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/language/syntax/address/object_steps.hpp>
 #include <tfpp/impl/language/syntax/address/step_scanner.hpp>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include <tfpp/access.hpp>
+#include <tfpp/api/expr/visit.hpp>
 #include <tfpp/document.hpp>
-#include <tfpp/expr/visit.hpp>
 #include <tfpp/impl/base/likeness.hpp>
 #include <tfpp/impl/base/plain_array.hpp>
 #include <tfpp/impl/document/view/block_address.hpp>

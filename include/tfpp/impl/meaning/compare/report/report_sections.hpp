@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/compare/change.hpp>
+#include <tfpp/api/compare/change.hpp>
 #include <tfpp/impl/meaning/compare/report/report_text.hpp>
 #include <tfpp/impl/meaning/compare/report/reported_expression.hpp>
 #include <tfpp/impl/meaning/compare/report/reported_file.hpp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/native.hpp>
-#include <tfpp/expr/visit.hpp>
+#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/expr/visit.hpp>
 #include <tfpp/impl/document/view/path.hpp>
 #include <tfpp/impl/language/credentials/secret_lines.hpp>
 #include <tfpp/impl/language/syntax/printer.hpp>

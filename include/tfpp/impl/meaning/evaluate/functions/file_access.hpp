@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/evaluate/scope.hpp>
 #include <tfpp/error.hpp>
-#include <tfpp/evaluate/scope.hpp>
 #include <tfpp/grammar.hpp>
 #include <tfpp/impl/base/utf8.hpp>
 #include <tfpp/impl/language/grammar/function_table.hpp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/evaluate/budget.hpp>
 #include <tfpp/error.hpp>
-#include <tfpp/evaluate/budget.hpp>
 #include <tfpp/impl/base/utf8.hpp>
 
 #include <algorithm>

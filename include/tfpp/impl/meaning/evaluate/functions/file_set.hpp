@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/evaluate/scope.hpp>
+#include <tfpp/api/evaluate/scope.hpp>
 #include <tfpp/impl/base/utf8.hpp>
 #include <tfpp/impl/language/grammar/working_data.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>

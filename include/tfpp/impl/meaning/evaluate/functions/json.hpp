@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/text/number.hpp>
 #include <tfpp/impl/base/text/escape.hpp>
 #include <tfpp/impl/base/text/json_string.hpp>
 #include <tfpp/impl/base/text/normalization.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/coding.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/json_text.hpp>
-#include <tfpp/text/number.hpp>
 
 #include <cstddef>
 #include <optional>

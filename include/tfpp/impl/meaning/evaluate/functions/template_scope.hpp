@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/evaluate/scope.hpp>
+#include <tfpp/api/evaluate/scope.hpp>
 #include <tfpp/impl/language/grammar/function_table.hpp>
 #include <tfpp/impl/meaning/evaluate/forwarding_scope.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/file_access.hpp>

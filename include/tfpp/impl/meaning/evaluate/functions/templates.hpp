@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
+#include <tfpp/api/expr/native.hpp>
+#include <tfpp/api/expr/references.hpp>
 #include <tfpp/error.hpp>
-#include <tfpp/expr/native.hpp>
-#include <tfpp/expr/references.hpp>
 #include <tfpp/impl/base/text/identifier.hpp>
 #include <tfpp/impl/base/text/normalization.hpp>
 #include <tfpp/impl/document/expr/reference_walk.hpp>

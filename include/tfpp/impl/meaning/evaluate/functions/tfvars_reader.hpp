@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/evaluate/scope.hpp>
+#include <tfpp/api/evaluate/scope.hpp>
 #include <tfpp/impl/language/hcl/body_parser.hpp>
 #include <tfpp/impl/meaning/evaluate/certain_references.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>

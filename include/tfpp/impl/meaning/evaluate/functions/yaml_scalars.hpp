@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/grammar/type_conversion.hpp>
+#include <tfpp/api/grammar/type_conversion.hpp>
 #include <tfpp/impl/base/text/byte_encodings.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/call.hpp>
 #include <tfpp/impl/meaning/evaluate/functions/yaml_timestamp.hpp>

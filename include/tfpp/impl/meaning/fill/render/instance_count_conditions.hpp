@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-#include <tfpp/expr/references.hpp>
+#include <tfpp/api/expr/references.hpp>
 #include <tfpp/impl/meaning/fill/render/reduction.hpp>
 
 #include <cstddef>

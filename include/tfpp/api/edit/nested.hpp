@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/api/view/block_view.hpp>
+#include <tfpp/body.hpp>
+#include <tfpp/impl/base/function_ref.hpp>
+
+#include <string_view>
+
+/// Defines `erase_blocks` and `edit_blocks`, which work on both built and loaded nested blocks.
+namespace tfpp {
+inline namespace v1 {
+
+namespace detail {
+
+using BodyEdit = FunctionRef<void(Body&)>;
+
+/// Throws that one cannot do `action` if `type` names static or `dynamic` blocks of `block`, and
+/// not one argument.
+void reject_nested(const BodyStore& block, std::string_view type, std::string_view action);
+
+void erase_nested(BodyStore& block, std::string_view type);
+
+void edit_nested(BodyStore& block, std::string_view type, BodyEdit edit);
+
+}  // namespace detail
+
+/// Removes any nested blocks of one type, including `dynamic` blocks that generate them and those
+/// that are stored as an argument (see `BlockView::blocks`). Takes linear time.
+///
+///     doc.edit<Resource>("aws_instance.web", [](Resource& r) { r.erase_blocks("timeouts"); });
+///
+/// @throws Error if `type` is a path to an existing item, such as `ingress[0]`; use `set_in` for
+/// that.
+template <class Derived>
+template <detail::Included>
+Derived& FluentBody<Derived>::erase_blocks(std::string_view type) {
+  detail::erase_nested(*this, type);
+  return self();
+}
+
+/// Calls `edit(Body&)` for each nested block of one type, including those that a loaded document
+/// stores as an argument, and for the `content` of each `dynamic` block of that type. The blocks
+/// keep their positions, labels and source locations. `edit` may change the enclosing block; blocks
+/// that it adds are not visited. Takes linear time.
+///
+///     r.edit_blocks("ebs_block_device", [](Body& disk) { disk.set("encrypted", true); });
+///
+/// @throws Error if an edited block is invalid, if `edit` also changes or erases it through the
+///   enclosing block, if an expression supplies the blocks, or if it adds a `dynamic` block from
+///   another shared library that shadows an iterator. Exceptions from `edit` propagate. The
+///   enclosing block is then unchanged.
+template <class Derived>
+template <detail::BodyFunction F, detail::Included>
+Derived& FluentBody<Derived>::edit_blocks(std::string_view type, const F& edit) {
+  static_assert(!detail::takes_copy<F, Body>(),
+                "take the body by reference: [](Body& body) { ... }");
+  const auto edit_one = [&edit](Body& body) { edit(body); };
+  detail::edit_nested(*this, type, edit_one);
+  return self();
+}
+
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/meaning/edit/nested.ipp>
+#endif

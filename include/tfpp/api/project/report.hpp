@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/api/refactor/suggestions.hpp>
+#include <tfpp/write_options.hpp>
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace tfpp {
+inline namespace v1 {
+
+/// Says how long the `moved` blocks that `Project::save` adds are kept. Keep them until every state
+/// has been applied.
+struct MoveHistory {
+  /// Your project's version. New moves are recorded with it.
+  unsigned version = 1;
+  /// Moves that were recorded with a lower version than this are dropped.
+  unsigned drop_before = 0;
+};
+
+/// Options for `Project::save` and `Project::is_current`.
+///
+///     std::cout << project.save("out", {.dry_run = true}).diff;
+struct ProjectOptions {
+  WriteOptions write{};
+  /// Changes nothing, and fills in `SaveReport::diff`.
+  bool dry_run = false;
+  /// Replaces and removes files even if someone else wrote or changed them.
+  bool overwrite_edits = false;
+  /// Writes a source map next to each document; see <tfpp/source_map.hpp>.
+  bool source_map = false;
+  /// Compares each root with its saved version, and records what `suggest_moves` finds in the
+  /// root's `moved.tf.json`. Moves that were recorded earlier are kept with or without this option.
+  std::optional<MoveHistory> moves{};
+  /// Makes `save` throw before it writes, if an object would be destroyed that is not among
+  /// `accepted_losses` or in a `removed` block. It needs `moves`.
+  bool refuse_losses = false;
+  /// The addresses that may be destroyed: `aws_sqs_queue.old` in any root, or
+  /// `dev:aws_sqs_queue.old` in one. An address covers its instances, and all that is in a module.
+  std::vector<std::string> accepted_losses{};
+  /// Updates each existing file as `rewrite` does, so that only the lines of a change differ. A
+  /// change of layout by hand is then no edit. New files are written as `write` says.
+  bool keep_layout = false;
+  /// Makes `save` throw before it deletes a configuration file, unless each block of that file is
+  /// still in its folder, has moved, or is among `accepted_losses`. It protects a variable file
+  /// too, unless its values have only moved to another that Terraform reads in the same way.
+  bool refuse_deletions = false;
+};
+
+/// What `Project::save` did, or would do. Paths are relative to the project's folder, and sorted.
+///
+///     const SaveReport report = project.save("out");
+///     if (report.has_changes()) std::cout << report;
+struct SaveReport {
+  std::vector<std::string> written{};
+  std::vector<std::string> unchanged{};
+  std::vector<std::string> removed{};
+  /// The files among `written` and `removed` that someone else wrote or changed.
+  std::vector<std::string> edited{};
+  /// For each root that has any: the new moves, the refused ones, and the objects that would be
+  /// destroyed. A recorded move that Terraform no longer accepts is listed as refused.
+  std::map<std::string, MoveSuggestions> moves{};
+  /// For a dry run, how each file would change.
+  std::string diff{};
+  /// The states that `copy` left out, by the paths of their sources.
+  std::vector<std::string> skipped{};
+  /// The roots that may share a state, the hand-written ones that cannot be read or may lose
+  /// objects, the states that stay behind, and the blocks that an edit of a secret may change
+  /// unnoticed.
+  std::vector<std::string> warnings{};
+  /// For a dry run: a line for each loss or deletion that would stop the save.
+  std::vector<std::string> unaccepted{};
+  /// The files that are hand-written from now on; see `Project::hand_back`.
+  std::vector<std::string> handed_back{};
+  /// What `overwrite_edits` has discarded: how each `edited` file differed, with secrets hidden.
+  std::string discarded{};
+
+  /// Returns whether any file is written or removed.
+  [[nodiscard]] bool has_changes() const noexcept { return !written.empty() || !removed.empty(); }
+
+  /// Returns the losses, a line for each change, the doubts, and a summary: `1 written, 4
+  /// unchanged, 0 removed`.
+  [[nodiscard]] std::string text() const;
+
+  /// Prints `text()`.
+  template <detail::TextStream Stream>
+  friend Stream& operator<<(Stream& stream, const SaveReport& report) {
+    return detail::write_text(stream, report.text());
+  }
+};
+
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/project/report.ipp>
+#endif

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: BSL-1.0
+#pragma once
+
+#include <tfpp/api/testing/subject.hpp>
+
+#include <string_view>
+
+namespace tfpp {
+inline namespace v1 {
+
+namespace testing {
+
+/// Passes if the block `from` of `subject` refers to `to` in an expression, in `depends_on` or in
+/// `provider`. Both are address patterns, where `*` matches any string and `?` matches one byte.
+/// `to` does not have to be declared in the document.
+///
+///     BOOST_TEST(references(doc, "aws_subnet.a", "aws_vpc.main"));
+///     BOOST_TEST(references(doc, "output.*", "var.env"));
+///     BOOST_TEST(references(doc, "output.arn", "aws_kms_key.main.arn"));
+///
+/// The address in `to` may be followed by attributes and keys. The result is "cannot tell" if
+/// `from` only uses the whole object, or a computed key, that may lead there.
+///
+/// The failure message lists the references that were found.
+Verdict references(const Subject& subject, std::string_view from, std::string_view to);
+
+}  // namespace testing
+}  // namespace v1
+}  // namespace tfpp
+
+#ifndef TFPP_SEPARATE_COMPILATION
+#include <tfpp/impl/check/testing/references.ipp>
+#endif
