@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: BSL-1.0
-# The documentation site. `./dev docs` builds it; tools/site/build_site.py prepares the pages,
+# The documentation site. `./dev docs` builds it; scripts/site/build_site.py prepares the pages,
 # and adds the site's name and the navigation, which comes from the table of pages in docs/README.md.
 docs_dir: !ENV TFPP_PAGES
 use_directory_urls: false

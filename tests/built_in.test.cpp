@@ -39,7 +39,7 @@ BOOST_AUTO_TEST_CASE(a_remote_state_fits_its_target_and_has_no_literal_credentia
 }
 
 BOOST_AUTO_TEST_CASE(every_sensitive_backend_setting_counts_as_a_credential) {
-  const Schemas described = *load_schemas(TFPP_TEST_CASES "/../../tools/generate/backends.json");
+  const Schemas described = *load_schemas(TFPP_TEST_CASES "/../../scripts/generate/backends.json");
   for (const SchemaItem item : described.providers().at(0).all(SchemaKind::state_store)) {
     BOOST_TEST(grammar::find_backend(item.name()) != nullptr);
     for (const SchemaItem setting : item.type().attributes())
@@ -49,7 +49,7 @@ BOOST_AUTO_TEST_CASE(every_sensitive_backend_setting_counts_as_a_credential) {
 }
 
 BOOST_AUTO_TEST_CASE(the_grammar_has_the_settings_of_the_typed_backends) {
-  const Schemas described = *load_schemas(TFPP_TEST_CASES "/../../tools/generate/backends.json");
+  const Schemas described = *load_schemas(TFPP_TEST_CASES "/../../scripts/generate/backends.json");
   const auto compare = [](const std::string& path, const SchemaItem& item) {
     std::set<std::string_view> typed;
     for (const SchemaItem setting : item.items()) typed.insert(setting.name());
@@ -94,7 +94,7 @@ Value example_of(SchemaType type) {
 }
 
 BOOST_AUTO_TEST_CASE(terraform_knows_every_backend_setting, *tfpp_test::needs_terraform()) {
-  const Schemas described = *load_schemas(TFPP_TEST_CASES "/../../tools/generate/backends.json");
+  const Schemas described = *load_schemas(TFPP_TEST_CASES "/../../scripts/generate/backends.json");
   Document doc;
   doc.add(built_in::remote_state("control", backend::Local().set("wrong", 1)));
   for (const SchemaItem item : described.providers().at(0).all(SchemaKind::state_store))

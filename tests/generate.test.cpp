@@ -54,10 +54,10 @@ BOOST_AUTO_TEST_CASE(two_runs_give_the_same_bytes) {
 }
 
 BOOST_AUTO_TEST_CASE(the_built_in_classes_are_up_to_date) {
-  gen({"--built-in", "--schemas=" + repository + "tools/generate/backends.json"});
+  gen({"--built-in", "--schemas=" + repository + "scripts/generate/backends.json"});
   BOOST_TEST((files_in(folder.path() / "tfpp/api/built_in") ==
               files_in(repository + "include/tfpp/api/built_in")),
-             "run: tfpp gen --built-in --schemas tools/generate/backends.json -o include");
+             "run: tfpp gen --built-in --schemas scripts/generate/backends.json -o include");
 }
 
 BOOST_AUTO_TEST_CASE(lists_what_the_patterns_select) {

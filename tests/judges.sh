@@ -20,7 +20,7 @@ export CHECKPOINT_DISABLE=1 GOGC=400 GOMAXPROCS=1
 # verify_recording TITLE PROGRAM [OPTION...]
 verify_recording() {
   local name="recorded cases with $1" output code=0
-  output=$(TFPP_TERRAFORM=$2 "$root/tools/generate/record_cases.py" --verify "$root/tests/cases" "${@:3}" 2>&1) || code=$?
+  output=$(TFPP_TERRAFORM=$2 "$root/scripts/generate/record_cases.py" --verify "$root/tests/cases" "${@:3}" 2>&1) || code=$?
   case $code in
     0) echo "$name: passed" ;;
     77) echo "$name: skipped ($output)" ;;
@@ -39,7 +39,7 @@ judge_with() {
   fi
   echo "Runner and examples with $1"
   # aws_web_stack and tour are judged by the program that replays provider schemas, whatever TFPP_TERRAFORM says.
-  TFPP_TERRAFORM=$2 "$root/tools/checks/counted_ctest.py" --test-dir "$build" -C conformance --output-on-failure --no-tests=error \
+  TFPP_TERRAFORM=$2 "$root/scripts/checks/counted_ctest.py" --test-dir "$build" -C conformance --output-on-failure --no-tests=error \
     --parallel "$(getconf _NPROCESSORS_ONLN)" -R '^(functions|runner)_judged$|^examples/.*/terraform$' \
     -E '^examples/(aws_web_stack|tour)/' || status=1
   TFPP_TERRAFORM=$2 "$build/tests/tfpp_laws_judged_tests" --run_test='laws_modules/*provider*' || status=1

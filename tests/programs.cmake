@@ -82,5 +82,5 @@ foreach(test IN LISTS found_tests)
   list(APPEND tests_of_${program} ${test})
   string(APPEND assignments "${test} ${program}\n")
 endforeach()
-# For tools/checks/select_tests.py.
+# For scripts/checks/select_tests.py.
 file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/programs.txt "${assignments}")

@@ -68,7 +68,7 @@ void add_module(Library& library, const tfpp::detail::ModuleInterface& module,
                     joined({"A call of the module `", source, "`."}));
 }
 
-/// Terraform cannot print the schemas of its backends, so tools/generate/backends.json describes
+/// Terraform cannot print the schemas of its backends, so scripts/generate/backends.json describes
 /// them as state stores.
 void add_built_in(Library& library, const tfpp::Schemas& backends) {
   NameSet headers = add_entries(library, offered_by(tfpp::built_in_schema(), library.root()));

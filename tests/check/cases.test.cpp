@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Compares `check` with the recorded verdicts of three programs (tools/generate/record_cases.py).
+// Compares `check` with the recorded verdicts of three programs (scripts/generate/record_cases.py).
 // Errors that need no provider must have the same summary and line, and valid cases must have no
 // errors. The verdict must agree in 99 % of the cases, and never be a false alarm.
 // `TFPP_SHOW_AGREEMENT=1` prints the figures.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Compares the loader with Terraform's recorded verdicts (tools/generate/record_cases.py). Both
+// Compares the loader with Terraform's recorded verdicts (scripts/generate/record_cases.py). Both
 // must accept the same files, and report syntax and structure errors with the same summary and
 // line.
 #include "known_differences.hpp"

@@ -15,7 +15,7 @@ add_test(NAME readme/predicates COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/predicates.t
 set_tests_properties(readme/predicates PROPERTIES LABELS readme)
 if(TARGET tfpp_command)
   add_test(NAME readme/commands
-    COMMAND ${PROJECT_SOURCE_DIR}/tools/generate/command_reference.py --check $<TARGET_FILE:tfpp_command>)
+    COMMAND ${PROJECT_SOURCE_DIR}/scripts/generate/command_reference.py --check $<TARGET_FILE:tfpp_command>)
   set_tests_properties(readme/commands PROPERTIES LABELS readme)
 endif()
 

@@ -17,7 +17,7 @@
 namespace tfpp_test {
 
 /// Prints each skipped case with its reason, and the program's totals. Boost.Test mentions neither
-/// at its default log level. tools/checks/counted_ctest.py reads these lines.
+/// at its default log level. scripts/checks/counted_ctest.py reads these lines.
 class CaseReport : public boost::unit_test::test_observer {
  public:
   CaseReport() { boost::unit_test::framework::register_observer(*this); }

@@ -4,7 +4,7 @@
 # package writes a file that every available Terraform and OpenTofu accepts. `./dev newest` runs the whole suite.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
-source tools/setup/newest.sh
+source scripts/setup/newest.sh
 use_newest_toolchain || {
   (($? == 77)) || exit 1
   echo 'the newest toolchain: skipped (install micromamba)'

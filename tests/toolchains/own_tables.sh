@@ -16,4 +16,4 @@ cmake --preset dev -DTFPP_STRICT=OFF -DCMAKE_CXX_FLAGS=-w -DTFPP_BUILD_EXAMPLES=
 cmake --build build/dev --target tfpp_unit_tests
 copies=$(nm -C build/dev/tests/tfpp_check_tests | grep -c 'grammar::resource_block$')
 ((copies > 3)) || { echo 'The object files still share their tables.' && exit 1; }
-tools/checks/counted_ctest.py --preset dev --parallel "$(nproc)" -R '^(syntax|expr|document|edit|laws|load|check|functions|project)$'
+scripts/checks/counted_ctest.py --preset dev --parallel "$(nproc)" -R '^(syntax|expr|document|edit|laws|load|check|functions|project)$'

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# tools/checks/check_dependencies.py must notice a library or a source file that is not declared.
+# scripts/checks/check_dependencies.py must notice a library or a source file that is not declared.
 set -euo pipefail
 top=$(dirname "${BASH_SOURCE[0]}")/../..
 root=$(mktemp -d)
 trap 'rm -rf "$root"' EXIT
 cp -r "$top"/{CMakeLists.txt,cmake,docs,include,packaging,src} "$root"
-check=("$top/tools/checks/check_dependencies.py" "$root")
+check=("$top/scripts/checks/check_dependencies.py" "$root")
 
 "${check[@]}"
 echo '#include <boost/uuid/uuid.hpp>' >>"$root/include/tfpp/load.hpp"

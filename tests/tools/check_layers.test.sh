@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# tools/checks/check_layers.py must accept a valid tree and reject each kind of violation.
+# scripts/checks/check_layers.py must accept a valid tree and reject each kind of violation.
 set -uo pipefail
-check=$(dirname "${BASH_SOURCE[0]}")/../../tools/checks/check_layers.py
+check=$(dirname "${BASH_SOURCE[0]}")/../../scripts/checks/check_layers.py
 root=$(mktemp -d)
 trap 'rm -rf "$root"' EXIT
 failed=0
@@ -13,7 +13,7 @@ header() {
   { printf '#pragma once\n'; printf '#include <%s>\n' "${@:2}"; } >"$root/include/tfpp/$1"
 }
 tidy_tree() {
-  rm -rf "${root:?}/include" && mkdir -p "$root"/{tools/checks,docs/reference,src}
+  rm -rf "${root:?}/include" && mkdir -p "$root"/{scripts/checks,docs/reference,src}
   header error.hpp string
   header api/text/utf8.hpp tfpp/error.hpp string_view
   header api/tape/tape.hpp tfpp/api/text/utf8.hpp
@@ -23,9 +23,9 @@ tidy_tree() {
   header src.hpp tfpp/impl/files/load/load.ipp
   echo '#include <tfpp/impl/files/load/load.ipp>' >"$root/src/load.cpp"
   printf '%s\n' 'base: base text' 'document: tape' 'files: load' 'check: testing' 'project: plan' \
-    >"$root/tools/checks/layers.txt"
+    >"$root/scripts/checks/layers.txt"
   echo 'auto node = read_node(at);' >>"$root/include/tfpp/api/tape/tape.hpp"
-  echo api/tape/tape.hpp >"$root/tools/checks/raw_tape_files.txt"
+  echo api/tape/tape.hpp >"$root/scripts/checks/raw_tape_files.txt"
   echo '| values | `tfpp/value.hpp` (core) |' >"$root/docs/reference/headers.md"
 }
 # expect pass|fail WORDS
@@ -85,9 +85,9 @@ for use in 'after_item(item)' 'block.first_byte()' 'tape.bytes_at(0)' 'flags & B
   echo "auto x = $use;" >>"$root/include/tfpp/value.hpp"
   expect fail 'is private to the tape; use a cursor'
 done
-echo value.hpp >>"$root/tools/checks/raw_tape_files.txt"
+echo value.hpp >>"$root/scripts/checks/raw_tape_files.txt"
 expect fail 'remove include/tfpp/value.hpp, which has no raw access'
-seq 35 >>"$root/tools/checks/raw_tape_files.txt"
+seq 35 >>"$root/scripts/checks/raw_tape_files.txt"
 expect fail 'at most 35 files'
 printf '%s\n' 'namespace tfpp {' 'struct Shown {};' '}  // namespace tfpp' >>"$root/include/tfpp/impl/files/load/load.ipp"
 expect fail 'load.ipp:6: a public type belongs in a public header'

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# tools/checks/check_names.py must accept names that exist and reject each kind of misspelling.
+# scripts/checks/check_names.py must accept names that exist and reject each kind of misspelling.
 # It must also reject a private header in a page for users or in an example.
 # shellcheck disable=SC2016  # the backticks are Markdown
 set -uo pipefail
-check=$(dirname "${BASH_SOURCE[0]}")/../../tools/checks/check_names.py
+check=$(dirname "${BASH_SOURCE[0]}")/../../scripts/checks/check_names.py
 root=$(mktemp -d)
 trap 'rm -rf "$root"' EXIT
 mkdir -p "$root/include/tfpp/text" "$root/docs"

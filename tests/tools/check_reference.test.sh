@@ -1,18 +1,18 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# tools/checks/check_reference.py must accept a documented header and report each kind of gap. Skipped (77)
+# scripts/checks/check_reference.py must accept a documented header and report each kind of gap. Skipped (77)
 # without doxygen.
 set -uo pipefail
 command -v doxygen >/dev/null || { echo 'install doxygen'; exit 77; }
 repository=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 root=$(mktemp -d)
 trap 'rm -rf "$root"' EXIT
-cd "$root" && mkdir -p include/tfpp pages && ln -s "$repository"/{docs,tools} . || exit
+cd "$root" && mkdir -p include/tfpp pages && ln -s "$repository"/{docs,scripts} . || exit
 
 check() {
   # reference.dox describes the library's own classes, which these headers lack.
   { cat docs/Doxyfile; echo 'GENERATE_HTML = NO'; echo 'EXCLUDE += docs/reference.dox'; } | TFPP_PAGES=pages doxygen - &&
-    tools/checks/check_reference.py xml .
+    scripts/checks/check_reference.py xml .
 }
 
 cat >include/tfpp/good.hpp <<'END'

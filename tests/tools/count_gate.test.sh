@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# Tests how tools/checks/count_gate.awk counts the log of a gate.
+# Tests how scripts/checks/count_gate.awk counts the log of a gate.
 set -euo pipefail
-tool=$(dirname "${BASH_SOURCE[0]}")/../../tools/checks/count_gate.awk
+tool=$(dirname "${BASH_SOURCE[0]}")/../../scripts/checks/count_gate.awk
 
 # counts STATUS LOG EXPECTED
 counts() {

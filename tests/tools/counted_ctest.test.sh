@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# Tests tools/checks/counted_ctest.py on ctest entries whose results are known.
+# Tests scripts/checks/counted_ctest.py on ctest entries whose results are known.
 #   counted_ctest.test.sh PROGRAM    PROGRAM is built from counted_cases.cpp
 set -euo pipefail
-tool=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../../tools/checks/counted_ctest.py")
+tool=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../../scripts/checks/counted_ctest.py")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cat >"$work/CTestTestfile.cmake" <<END

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# Tests which attributes tools/generate/generate_attribute_blocks.py lists, and how it joins versions.
+# Tests which attributes scripts/generate/generate_attribute_blocks.py lists, and how it joins versions.
 set -euo pipefail
-tool=$(dirname "${BASH_SOURCE[0]}")/../../tools/generate/generate_attribute_blocks.py
+tool=$(dirname "${BASH_SOURCE[0]}")/../../scripts/generate/generate_attribute_blocks.py
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 

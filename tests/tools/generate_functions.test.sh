@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# functions.hpp, functions.ipp and function_table.def must match the output of tools/generate/generate_functions.py.
+# functions.hpp, functions.ipp and function_table.def must match the output of scripts/generate/generate_functions.py.
 # Skipped (77) without the same Terraform version, python3 or clang-format.
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit
@@ -27,16 +27,16 @@ print(json.load(sys.stdin)["terraform_version"])')
 [[ -n $made_from ]] || { printf '%s does not say what it was made from\n' "$header"; exit 1; }
 [[ $made_from == "$installed" ]] || skip "$header is from $made_from, terraform is $installed"
 
-if ! diff -u "$header" <(tools/generate/generate_functions.py | clang-format-14 --assume-filename="$header"); then
-  printf 'please run: tools/generate/generate_functions.py | clang-format-14 --assume-filename=%s\n' "$header"
+if ! diff -u "$header" <(scripts/generate/generate_functions.py | clang-format-14 --assume-filename="$header"); then
+  printf 'please run: scripts/generate/generate_functions.py | clang-format-14 --assume-filename=%s\n' "$header"
   exit 1
 fi
 definitions=include/tfpp/impl/document/expr/functions.ipp
-if ! diff -u $definitions <(tools/generate/generate_functions.py --definitions | clang-format-14 --assume-filename="$header"); then
-  printf 'please run: tools/generate/generate_functions.py --definitions > %s; ./dev format\n' $definitions
+if ! diff -u $definitions <(scripts/generate/generate_functions.py --definitions | clang-format-14 --assume-filename="$header"); then
+  printf 'please run: scripts/generate/generate_functions.py --definitions > %s; ./dev format\n' $definitions
   exit 1
 fi
-if ! diff -u "$table" <(tools/generate/generate_functions.py --table); then
-  printf 'please run: tools/generate/generate_functions.py --table > %s\n' "$table"
+if ! diff -u "$table" <(scripts/generate/generate_functions.py --table); then
+  printf 'please run: scripts/generate/generate_functions.py --table > %s\n' "$table"
   exit 1
 fi

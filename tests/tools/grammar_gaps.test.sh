@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# tools/checks/grammar_gaps.py must find exactly the gaps in a made-up source tree.
+# scripts/checks/grammar_gaps.py must find exactly the gaps in a made-up source tree.
 # Skipped (77) without python3.
 # usage: grammar_gaps.test.sh COMPILER
 set -uo pipefail
 command -v python3 >/dev/null || { echo 'install python3' && exit 77; }
-tool=$(dirname "${BASH_SOURCE[0]}")/../../tools/checks/grammar_gaps.py
+tool=$(dirname "${BASH_SOURCE[0]}")/../../scripts/checks/grammar_gaps.py
 root=$(mktemp -d)
 trap 'rm -rf "$root"' EXIT
 mkdir -p "$root/version" "$root/internal/configs" "$root/internal/encryption/config"

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# Tests what tools/setup/packages.sh says on machines that lack something. Functions stand in for their programs.
+# Tests what scripts/setup/packages.sh says on machines that lack something. Functions stand in for their programs.
 # shellcheck disable=SC2317
 set -euo pipefail
-# shellcheck source=tools/setup/packages.sh
-source "$(dirname "${BASH_SOURCE[0]}")/../../tools/setup/packages.sh"
+# shellcheck source=scripts/setup/packages.sh
+source "$(dirname "${BASH_SOURCE[0]}")/../../scripts/setup/packages.sh"
 
 apt-get() { echo "apt-get $*" >&2 && false; }
 apt-cache() { printf 'g++:\n  Installed: (none)\n  Candidate: 4:11.2.0-1ubuntu1\n'; }

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# Tests what tools/checks/select_tests.py selects for a folder, a file and a suite.
+# Tests what scripts/checks/select_tests.py selects for a folder, a file and a suite.
 set -euo pipefail
-tool=$(dirname "${BASH_SOURCE[0]}")/../../tools/checks/select_tests.py
+tool=$(dirname "${BASH_SOURCE[0]}")/../../scripts/checks/select_tests.py
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 mkdir -p "$work/impl/plan"

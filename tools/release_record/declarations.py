@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: BSL-1.0
 """Reads the public declarations of a source tree from Doxygen's XML.
 
-Public is what the reference shows (see tools/checks/check_reference.py), and the classes of <tfpp/built_in.hpp>.
+Public is what the reference shows (see scripts/checks/check_reference.py), and the classes of <tfpp/built_in.hpp>.
 """
 from __future__ import annotations
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: BSL-1.0
 #pragma once
 
-// What the settings of Terraform's backends mean. tools/generate/backends.json has their names and
-// types.
+// What the settings of Terraform's backends mean. scripts/generate/backends.json has their names
+// and types.
 
 #include <tfpp/api/grammar/built_ins.hpp>
 

@@ -159,7 +159,7 @@ BOOST_AUTO_TEST_CASE(backend_settings_are_passed_in_a_private_file) {
 
 BOOST_AUTO_TEST_CASE(every_collection_setting_of_a_backend_takes_an_expression) {
   const auto tables = detail::read_json(
-      tfpp_test::read_file(TFPP_TEST_CASES "/../../tools/generate/backends.json"));
+      tfpp_test::read_file(TFPP_TEST_CASES "/../../scripts/generate/backends.json"));
   BOOST_TEST_REQUIRE(tables.has_value());
   const auto& backends =
       tables->at_pointer("/provider_schemas/terraform.io~1builtin~1terraform/state_store_schemas");

@@ -11,8 +11,8 @@
 #include <string_view>
 #include <type_traits>
 
-/// The byte format of a tape. Only the files in tools/checks/raw_tape_files.txt may decode it; all
-/// other code uses cursor.hpp and tape_builder.hpp.
+/// The byte format of a tape. Only the files in scripts/checks/raw_tape_files.txt may decode it;
+/// all other code uses cursor.hpp and tape_builder.hpp.
 ///
 /// A node is an 8-byte header followed by a payload. Nodes never point to each other, so copying a
 /// tape takes one allocation and one memcpy, and nesting a body is a plain append. The tag

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: BSL-1.0
 """Checks that the C++ names in the prose of the top pages and docs/ exist in the sources.
 
-Usage: tools/checks/check_names.py [ROOT]
+Usage: scripts/checks/check_names.py [ROOT]
 
 The check reads the spans in `backticks` outside code blocks. It ignores comments in the sources.
 
@@ -21,7 +21,7 @@ import sys
 from collections.abc import Iterator
 from pathlib import Path
 
-FOLDERS = ["include", "src", "tools", "tests", "examples", "benchmarks", "cmake", "packaging", ".ci"]
+FOLDERS = ["include", "src", "tools", "scripts", "tests", "examples", "benchmarks", "cmake", "packaging", ".ci"]
 CODE_OR_SPAN = re.compile(r"^ *```.*?^ *```|^ {4}[^\n]*|`([^`]+)`", re.M | re.S)
 COMMENT = re.compile(r"^\s*(//|# ).*", re.M)
 WORD = re.compile(r"(?:-D)?(\w+)")

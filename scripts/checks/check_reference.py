@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: BSL-1.0
 """Checks that the doc comments cover the public API.
 
-Usage: tools/checks/check_reference.py XML [ROOT]
+Usage: scripts/checks/check_reference.py XML [ROOT]
 
 XML is the folder of Doxygen's XML output. `./dev docs` creates it and runs this check.
 
@@ -17,7 +17,7 @@ XML is the folder of Doxygen's XML output. `./dev docs` creates it and runs this
 - A function has an example, which is an indented block. Its class or header may have it instead.
 - The comment of a @name group counts for its functions, except as their description.
 
-Only what the reference shows is checked. That excludes `detail` (but see tools/site/doxygen_filter.pl), the
+Only what the reference shows is checked. That excludes `detail` (but see scripts/site/doxygen_filter.pl), the
 generated classes in built_in/, private members, @cond sections, and members whose comment starts
 with "Internal". These functions need no comment: protected members, overrides, destructors, default, copy
 and move constructors, copy and move assignments, deleted and defaulted functions, comparisons, `begin`,

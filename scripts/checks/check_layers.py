@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: BSL-1.0
 """Checks every #include in include/tfpp against the order of the layers.
 
-Usage: tools/checks/check_layers.py [ROOT]
+Usage: scripts/checks/check_layers.py [ROOT]
 
-- tools/checks/layers.txt lists the parts and their layers, lowest first. The layer L of the part P is the
+- scripts/checks/layers.txt lists the parts and their layers, lowest first. The layer L of the part P is the
   folders tfpp/api/L and tfpp/impl/P/L, or tfpp/impl/P if L is named like P.
 - Besides api/ and impl/, blocks/ is the only folder in tfpp/.
 - A header includes only its own layer and lower ones, directly or through a public header.
@@ -12,7 +12,7 @@ Usage: tools/checks/check_layers.py [ROOT]
 - Each .ipp is compiled by exactly one file in src/, and, unless it runs Terraform, by tfpp/src.hpp.
 - Headers that docs/reference/headers.md assigns to tfpp::core reach neither Boost nor a standard header that
   is expensive to compile.
-- Only the files in tools/checks/raw_tape_files.txt, at most 35, name the byte format of a tape.
+- Only the files in scripts/checks/raw_tape_files.txt, at most 35, name the byte format of a tape.
 - No file in impl/ defines a public type.
 - Only impl/base/compiler.hpp uses the extensions of a compiler.
 - No header uses a name that Qt or <windows.h> defines as a macro.
@@ -106,7 +106,7 @@ def layer_problems(headers, layers):
         own = layer_of(header, layers)
         if own is None:
             if not is_at_root(header):
-                yield f"include/{header}: its folder is not listed in tools/checks/layers.txt"
+                yield f"include/{header}: its folder is not listed in scripts/checks/layers.txt"
             continue
         for included, line in includes.items():
             reached = reachable(headers, [included], lambda name: layer_of(name, layers) is None)
@@ -148,11 +148,12 @@ def definition_problems(root, headers):
 
 
 def raw_access_problems(root):
-    lines = (root / "tools/checks/raw_tape_files.txt").read_text(encoding="utf-8").splitlines()
+    lines = (root / "scripts/checks/raw_tape_files.txt").read_text(encoding="utf-8").splitlines()
     allowed = {f"include/tfpp/{line}" for line in lines if line and not line.startswith("#")}
     if len(allowed) > MOST_RAW_FILES:
-        yield f"tools/checks/raw_tape_files.txt: at most {MOST_RAW_FILES} files may be listed"
-    for path in sorted(path for folder in ("include", "src", "tools") for path in root.glob(f"{folder}/**/*.[chi]pp")):
+        yield f"scripts/checks/raw_tape_files.txt: at most {MOST_RAW_FILES} files may be listed"
+    folders = ("include", "src", "tools", "scripts")
+    for path in sorted(path for folder in folders for path in root.glob(f"{folder}/**/*.[chi]pp")):
         name = path.relative_to(root).as_posix()
         code = enumerate((line.split("//")[0] for line in path.read_text(encoding="utf-8").splitlines()), 1)
         uses = [(number, match[0].strip(".(){")) for number, line in code if (match := RAW_ACCESS.search(line))]
@@ -161,7 +162,7 @@ def raw_access_problems(root):
         elif uses:
             yield f"{name}:{uses[0][0]}: {uses[0][1]} is private to the tape; use a cursor or TapeBuilder"
     for name in sorted(allowed):
-        yield f"tools/checks/raw_tape_files.txt: remove {name}, which has no raw access"
+        yield f"scripts/checks/raw_tape_files.txt: remove {name}, which has no raw access"
 
 
 def public_type_problems(root):
@@ -204,7 +205,7 @@ def testing_problems(headers, layers):
 
 def main():
     root = Path(sys.argv[1]) if len(sys.argv) > 1 else Path(__file__).resolve().parents[2]
-    layers = read_layers((root / "tools/checks/layers.txt").read_text())
+    layers = read_layers((root / "scripts/checks/layers.txt").read_text())
     headers = read_includes(root)
     declarations = without_definitions(headers)
     problems = [

@@ -3,7 +3,7 @@
 """Builds the documentation site with MkDocs and Doxygen. Fails if a link is broken, if a page names
 code that does not exist or is missing from docs/README.md, or if the reference is incomplete.
 
-Usage: tools/site/build_site.py OUTPUT
+Usage: scripts/site/build_site.py OUTPUT
 
 The pages also link to source files and directories, which a code host can show but MkDocs cannot.
 This script copies the pages and adds one for each such target.
@@ -191,9 +191,9 @@ def main():
     for path, lines in doxyfiles.items():
         path.write_text(f"@INCLUDE = docs/Doxyfile\n{lines}\n", encoding="utf-8")
     environment = {**os.environ, "TFPP_PAGES": str(pages.folder)}
-    for command in (["tools/checks/check_names.py"],
+    for command in (["scripts/checks/check_names.py"],
                     *(["doxygen", path] for path in doxyfiles),
-                    ["tools/checks/check_reference.py", output / "xml"],
+                    ["scripts/checks/check_reference.py", output / "xml"],
                     ["mkdocs", "build", "--strict", "--config-file", settings, "--site-dir", output / "site"]):
         if subprocess.run(command, cwd=ROOT, env=environment, check=False).returncode != 0:
             sys.exit(f"{command[0]} failed")

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// Prints the grammar for tools/checks/grammar_gaps.py, one argument or block per line:
+// Prints the grammar for scripts/checks/grammar_gaps.py, one argument or block per line:
 //
 //     PATH KIND NAME LABELS TERRAFORM OPENTOFU
 //

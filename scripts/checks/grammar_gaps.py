@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: BSL-1.0
 """Lists the Terraform or OpenTofu arguments and blocks that are missing from tfpp's grammar.
 
-    tools/checks/grammar_gaps.py SOURCES [--revision REVISION] [--compiler COMPILER]
+    scripts/checks/grammar_gaps.py SOURCES [--revision REVISION] [--compiler COMPILER]
 
 SOURCES is a checkout of hashicorp/terraform or opentofu/opentofu, or a git directory of one. The schemas of
 blocks are literals of hcl.BodySchema in its Go files, and tags of structs for OpenTofu's encryption. Each is checked
@@ -189,7 +189,7 @@ class Grammar:
         with tempfile.TemporaryDirectory() as folder:
             program = pathlib.Path(folder) / "grammar_rows"
             subprocess.run([compiler, "-std=c++20", f"-I{root / 'include'}", "-o", str(program),
-                            str(root / "tools/checks/grammar_rows.cpp")], check=True)
+                            str(root / "scripts/checks/grammar_rows.cpp")], check=True)
             lines = subprocess.run([str(program)], check=True, capture_output=True, text=True).stdout
         self.rows = {}
         for line in lines.splitlines():

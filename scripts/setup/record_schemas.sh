@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: BSL-1.0
 # Asks the real providers of the guides and examples for their schemas, and writes JUDGES/schemas.json.
 #
-#     tools/setup/record_schemas.sh JUDGES
+#     scripts/setup/record_schemas.sh JUDGES
 #
 # JUDGES is the directory of judges.sh. The AWS provider is deleted afterwards: it is large, and no test may run it.
 set -euo pipefail

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: BSL-1.0
 """Compares the outside headers that tfpp includes with what it declares.
 
-Usage: tools/checks/check_dependencies.py [ROOT]
+Usage: scripts/checks/check_dependencies.py [ROOT]
 
 Each library must be in the right feature of the vcpkg port, in the Conan recipe and in docs/installing.md, and
 the port must have no other. Each source file must be listed in a CMake file.

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: BSL-1.0
 """Finds the unit tests of a folder, a file or a suite, for `./dev test NAME`.
 
-    tools/checks/select_tests.py TESTS PROGRAMS.txt NAME
+    scripts/checks/select_tests.py TESTS PROGRAMS.txt NAME
 
 Prints a pattern of programs for `ctest -R`, and a filter for Boost.Test. Prints nothing if NAME selects no test.
 tests/programs.cmake writes PROGRAMS.txt, which has a file below TESTS and its program on each line.

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: BSL-1.0
 """Compiles each file of src/ by itself, and each program of the conformance tests, without generating code.
 
-    tools/checks/check_sources.py BUILD_DIR
+    scripts/checks/check_sources.py BUILD_DIR
 
 BUILD_DIR is a configured build with the flags of an installation; nothing in it has to be built. The usual builds
 join the files of src/, which hides a missing include or a wrong order. Run it in the top folder of the repository.

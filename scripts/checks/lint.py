@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: BSL-1.0
 """Lints every file that unlinted_files.txt does not list, including files that are not committed yet.
 
-    tools/checks/lint.py [--changed-since COMMIT] [--only PROGRAM]
+    scripts/checks/lint.py [--changed-since COMMIT] [--only PROGRAM]
 
 C++ goes through clang-tidy, shell scripts through shellcheck, and Python through flake8 and, outside tests/, mypy.
 With --changed-since, the files that are the same as in that commit are left alone, unless the clone lacks it.
@@ -17,7 +17,7 @@ import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-UNLINTED = Path("tools/checks/unlinted_files.txt")
+UNLINTED = Path("scripts/checks/unlinted_files.txt")
 # Copies of what a release shipped, and what was generated from one. They must stay as they were.
 FROZEN = re.compile(r"tests/compat/(0\.1|[\d.]+/generated|[\d.]+/record)/")
 CXX_FLAGS = ["-std=c++20", "-Iinclude", "-Isrc", "-Itests", "-Ibuild/tidy/tests/tfpp_generated",

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: BSL-1.0
 # Installs a newer Terraform, OpenTofu and five providers from conda-forge, for tests/judges.sh.
 #
-#     tools/setup/judges.sh [DIRECTORY]
+#     scripts/setup/judges.sh [DIRECTORY]
 #
 # DIRECTORY is build/judges by default. It gets:
 #
@@ -66,5 +66,5 @@ for program in terraform tofu; do
   echo "${version%%$'\n'*}: $judges/bin/$program"
 done
 echo "providers: $judges/providers"
-[[ -f $judges/schemas.json ]] || "$root/tools/setup/record_schemas.sh" "$judges"
+[[ -f $judges/schemas.json ]] || "$root/scripts/setup/record_schemas.sh" "$judges"
 echo "schemas: $judges/schemas.json"

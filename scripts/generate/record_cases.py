@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: BSL-1.0
 """Records the verdict of Terraform or OpenTofu on every configuration in a directory.
 
-    tools/generate/record_cases.py SOURCE TARGET [-j N]
-    tools/generate/record_cases.py --verify TARGET [--every N] [-j N]
+    scripts/generate/record_cases.py SOURCE TARGET [-j N]
+    scripts/generate/record_cases.py --verify TARGET [--every N] [-j N]
 
 TFPP_TERRAFORM names the program; the default is the `terraform` on PATH.
 
