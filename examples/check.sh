@@ -59,7 +59,7 @@ if [[ $mode == schemas ]]; then
   for needed in terraform node npm openssl; do
     command -v "$needed" >/dev/null || [[ ${TFPP_REQUIRE_TERRAFORM:-} == 1 ]] || skip "install $needed"
   done
-  terraform=("${TFPP_TERRAFORM_OFFLINE:-$here/../tests/replay/terraform-offline}" -schemas "$TFPP_REAL_SCHEMAS")
+  terraform=("${TFPP_TERRAFORM_OFFLINE:-$here/../tests/terraform/replay/terraform-offline}" -schemas "$TFPP_REAL_SCHEMAS")
 elif ! command -v "${terraform[0]}" >/dev/null; then
   if [[ ${TFPP_REQUIRE_TERRAFORM:-} == 1 || -n ${TFPP_TERRAFORM:-} ]]; then
     echo "cannot find the program ${terraform[0]}"

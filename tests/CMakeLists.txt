@@ -21,7 +21,7 @@ target_include_directories(tfpp_test_support PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_compile_definitions(tfpp_test_support PUBLIC
   $<$<NOT:$<PLATFORM_ID:Windows>>:BOOST_TEST_DYN_LINK>
   TFPP_TEST_HAS_FUNCTIONS=$<TARGET_EXISTS:tfpp_functions>
-  TFPP_TEST_CASES="${CMAKE_CURRENT_SOURCE_DIR}/cases")
+  TFPP_TESTS="${CMAKE_CURRENT_SOURCE_DIR}")
 target_link_libraries(tfpp_test_support
   PUBLIC tfpp::compiled tfpp_found_functions tfpp_developer_warnings Boost::unit_test_framework)
 # Newer g++ blames each `BOOST_TEST(condition, a << b)` for a conversion inside Boost.Test. The option
@@ -31,9 +31,9 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_G
   target_compile_options(tfpp_boost_test_options INTERFACE -Wno-conversion)
   target_link_libraries(tfpp_test_support PUBLIC tfpp_boost_test_options)
 endif()
-# On Windows, `main` comes from windows/BoostConfig.cmake.
+# On Windows, `main` comes from build/windows/BoostConfig.cmake.
 if(WIN32)
-  target_sources(tfpp_test_support PRIVATE windows/no_terraform.cpp)
+  target_sources(tfpp_test_support PRIVATE build/windows/no_terraform.cpp)
 else()
   target_sources(tfpp_test_support PRIVATE support/main.cpp support/process.cpp support/terraform.cpp)
   target_link_libraries(tfpp_test_support PRIVATE tfpp_run_program)
@@ -107,7 +107,7 @@ tfpp_add_test(check RANDOM)
 target_compile_definitions(tfpp_check_tests PRIVATE TFPP_DOCS="${PROJECT_SOURCE_DIR}/docs")
 tfpp_add_test(functions)
 tfpp_add_test(project RANDOM)
-# impl/project/save/folder_update.test.cpp makes each of these calls fail in turn.
+# unit/project/save/folder_update.test.cpp makes each of these calls fail in turn.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
   foreach(call IN ITEMS open read write close fchmod chmod rename unlink mkdir rmdir)
     target_link_options(tfpp_project_tests PRIVATE LINKER:--wrap=${call})
@@ -121,7 +121,7 @@ endif()
 
 # This program uses destroyed objects on purpose, which a sanitizer would report.
 if(NOT CMAKE_CXX_FLAGS MATCHES fsanitize)
-  add_executable(tfpp_finished_chains toolchains/finished_chains.cpp)
+  add_executable(tfpp_finished_chains build/toolchains/finished_chains.cpp)
   target_compile_definitions(tfpp_finished_chains PRIVATE BOOST_TEST_DYN_LINK)
   target_link_libraries(tfpp_finished_chains PRIVATE tfpp::compiled Boost::unit_test_framework)
   add_test(NAME finished_chains COMMAND tfpp_finished_chains)
@@ -132,7 +132,7 @@ tfpp_add_test(check_judged CONFORMANCE RANDOM)
 tfpp_add_test(expr_judged CONFORMANCE RANDOM)
 tfpp_add_test(files_judged CONFORMANCE RANDOM)
 tfpp_add_test(laws_judged CONFORMANCE RANDOM)
-# judges.sh runs these two again with other versions of Terraform and with OpenTofu.
+# terraform/judges.sh runs these two again with other versions of Terraform and with OpenTofu.
 tfpp_add_test(functions_judged CONFORMANCE RANDOM)
 target_sources(tfpp_functions_judged_tests PRIVATE support/call_judge.cpp support/console_text.cpp)
 tfpp_add_test(runner_judged JUDGED)
@@ -141,16 +141,17 @@ tfpp_add_test(runner_judged JUDGED)
 set_tests_properties(check expr_judged files_judged laws_judged load project PROPERTIES COST 30)
 
 if(TARGET tfpp_command)
-  tfpp_generate(fixtures SCHEMA schema/shapes.json typed/collisions.json typed/required.json)
-  tfpp_generate(network MODULE typed/network SOURCE ./network)
+  tfpp_generate(fixtures SCHEMA unit/files/schema/shapes.json
+    unit/document/typed/collisions.json unit/document/typed/required.json)
+  tfpp_generate(network MODULE unit/document/typed/network SOURCE ./network)
   tfpp_add_test(tool RANDOM)
   target_link_libraries(tfpp_tool_tests PRIVATE fixtures network)
   target_compile_definitions(tfpp_tool_tests PRIVATE TFPP_COMMAND="$<TARGET_FILE:tfpp_command>")
   add_dependencies(tfpp_tool_tests tfpp_command)
 endif()
 
-add_subdirectory(constraints)
-add_subdirectory(headers)
-add_subdirectory(readme)
-add_subdirectory(testing/frameworks)
-add_subdirectory(tools)
+add_subdirectory(build/constraints)
+add_subdirectory(build/headers)
+add_subdirectory(build/scripts)
+add_subdirectory(docs)
+add_subdirectory(unit/check/testing/frameworks)

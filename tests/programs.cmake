@@ -10,57 +10,60 @@ function(tfpp_assign program)
 endfunction()
 
 tfpp_assign(syntax
-  grammar/ impl/base/ impl/language/ syntax/ text/
-  expr/literal file_kind grammar version)
+  unit/base/ unit/language/grammar/ unit/language/syntax/
+  unit/document/expr/literal unit/language/file_kind unit/language/grammar)
 tfpp_assign(expr
-  expr/ impl/document/expr/ impl/document/tape/
-  identifiers impl/base/exchange impl/base/plain_array impl/language/syntax/address/traversal
-  impl/language/syntax/native_text model/name syntax/address type value)
+  unit/document/expr/ unit/document/tape/
+  unit/base/exchange unit/base/plain_array unit/document/identifiers unit/document/model/name unit/document/type
+  unit/document/value unit/language/syntax/address unit/language/syntax/address/traversal
+  unit/language/syntax/native_text)
 tfpp_assign(document
-  blocks/ impl/document/
-  body document error impl/base/output ostream stream_writer write write_options)
+  unit/document/
+  unit/base/error unit/base/output unit/document/write/json_writer unit/document/write/variable_default)
 tfpp_assign(edit
-  impl/document/view/
-  impl/document/model/joined_requirements)
+  unit/document/view/
+  unit/document/backend_config unit/document/model/commented unit/document/model/joined_requirements
+  unit/document/query_file unit/document/test_file unit/document/variable_values unit/files/json)
 tfpp_assign(laws
   laws/
-  edit/callbacks edit/nested load/comments)
+  unit/files/load/comments unit/meaning/edit/callbacks unit/meaning/edit/nested)
 tfpp_assign(load
-  diagnostic/ impl/files/ impl/language/diagnostic/ impl/language/hcl/ impl/language/credentials/ load/ native/ write/
-  convert diagnostic impl/base/mapped_file impl/base/system impl/document/write/hcl_writer load load_directory rewrite
-  save verify)
+  unit/document/write/ unit/files/ unit/language/
+  unit/base/mapped_file unit/base/system unit/document/save)
 tfpp_assign(check
-  check/ evaluate/ impl/check/ impl/files/schema/ impl/meaning/evaluate/ render/ schema/
-  check evaluate example_values fill impl/base/opaque impl/files/places/built_lines impl/files/places/document_places
-  implied_providers minimum_version rules schema schema_diff)
+  unit/check/ unit/files/schema/ unit/meaning/evaluate/ unit/meaning/fill/
+  unit/base/opaque unit/files/places/built_lines unit/files/places/document_places unit/files/schema
+  unit/files/schema_diff unit/language/rules unit/meaning/evaluate unit/meaning/fill)
 tfpp_assign(functions
-  impl/meaning/evaluate/functions/
-  impl/meaning/evaluate/number_format impl/meaning/evaluate/unknown_values)
+  unit/meaning/evaluate/functions/
+  unit/meaning/evaluate/number_format unit/meaning/evaluate/unknown_values)
 tfpp_assign(project
-  compat/ impl/project/ plan/ structs/ testing/
-  edit/deep_merge holders impl/check/built_lint laws/policies laws/references laws/states load/broken_files plan
-  project project_like_document refactor scope source_map structs)
+  unit/check/testing/ unit/meaning/structs/ unit/project/
+  laws/policies laws/references laws/states stored/stored_data unit/check/built_lint unit/files/load/broken_files
+  unit/files/source_map unit/meaning/edit/deep_merge unit/meaning/scope unit/meaning/structs)
 tfpp_assign(running
-  impl/project/terraform/
-  impl/base/read_file impl/base/replacement_file impl/project/save/folder_boundary laws/crashes terraform/options
-  terraform/program terraform/results)
+  unit/project/terraform/
+  laws/crashes unit/base/read_file unit/base/replacement_file unit/project/save/folder_boundary)
 tfpp_assign(check_judged
-  conformance/bug_cases conformance/check_verdicts conformance/grammar_acceptance conformance/mutations)
+  terraform/conformance/bug_cases terraform/conformance/check_verdicts terraform/conformance/grammar_acceptance
+  terraform/conformance/mutations)
 tfpp_assign(expr_judged
-  conformance/escaping conformance/evaluate conformance/evaluation conformance/identifiers conformance/loops
-  conformance/numbers conformance/syntax_corpus conformance/syntax_evaluation conformance/syntax_verdicts
-  conformance/typed conformance/types)
+  terraform/conformance/escaping terraform/conformance/evaluate terraform/conformance/evaluation
+  terraform/conformance/identifiers terraform/conformance/loops terraform/conformance/numbers
+  terraform/conformance/syntax_corpus terraform/conformance/syntax_evaluation terraform/conformance/syntax_verdicts
+  terraform/conformance/typed terraform/conformance/types)
 tfpp_assign(files_judged
-  conformance/)
+  terraform/conformance/)
 tfpp_assign(laws_judged
   laws/composition laws/deployments laws/guards laws/kept_work laws/merges laws/modules laws/syntaxes laws/templates)
 tfpp_assign(functions_judged
-  conformance/functions/)
+  terraform/conformance/functions/)
 tfpp_assign(runner_judged
-  support/ terraform/)
+  terraform/runner/
+  support/terraform)
 tfpp_assign(tool
-  command/ typed/
-  built_in command_line generate laws/secrets required_providers)
+  command/ unit/document/typed/
+  laws/secrets unit/document/built_in unit/document/required_providers)
 
 file(GLOB_RECURSE found_tests RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.test.cpp)
 list(FILTER found_tests EXCLUDE REGEX "^compat/0\\.[0-9]+/")

@@ -16,7 +16,7 @@ from examples import HERE, Example, Recording, read_json, write_json
 from install import Checkouts, NotRecorded, argument, blocks, install
 
 PROVIDER_META = re.compile(r"^  provider_meta .*?^  \}", re.M | re.S)
-OFFLINE = os.environ.get("TFPP_TERRAFORM_OFFLINE") or str(HERE.parents[1] / "tests/replay/terraform-offline")
+OFFLINE = os.environ.get("TFPP_TERRAFORM_OFFLINE") or str(HERE.parents[1] / "tests/terraform/replay/terraform-offline")
 SCHEMA_FILES = {
     "archive": "archive-v2__rebuilt.json",
     "aws": "aws-v6-full__assembled.json",

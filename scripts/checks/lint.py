@@ -23,7 +23,7 @@ FROZEN = re.compile(r"tests/compat/(0\.1|[\d.]+/generated|[\d.]+/record)/")
 CXX_FLAGS = ["-std=c++20", "-Iinclude", "-Isrc", "-Itests", "-Ibuild/tidy/tests/tfpp_generated",
              *(f"-I{folder}" for folder in sorted(Path("tests/compat").glob("*/generated"))),
              "-DBOOST_TEST_DYN_LINK", "-DTFPP_SEPARATE_COMPILATION", "-DTFPP_TEST_HAS_FUNCTIONS=1",
-             '-DTFPP_TEST_CASES=""', '-DTFPP_DOCS=""', '-DTFPP_COMMAND=""', '-DGUARD_SCHEMAS=""']
+             '-DTFPP_TESTS=""', '-DTFPP_DOCS=""', '-DTFPP_COMMAND=""', '-DGUARD_SCHEMAS=""']
 LIBRARY_FOLDERS = ("core", "files", "functions", "project")
 
 INCLUDE = re.compile(r'^#include "(.*)"', re.MULTILINE)
@@ -75,7 +75,7 @@ def tidy_commands(files: list[Path], scratch: Path) -> list[Command]:
             units.insert(0, scratch / f"{name}.cpp")
             units[0].write_text("".join(f'#include "{file.resolve()}"  // NOLINT\n' for file in group))
     program = next((name for name in (f"clang-tidy-{n}" for n in range(16, 31)) if shutil.which(name)), "clang-tidy-16")
-    # The compiler spells a path as it was included, such as `tests/check/../support/x.hpp`.
+    # The compiler spells a path as it was included, such as `tests/unit/check/../support/x.hpp`.
     names = "|".join(re.escape("/".join(file.parts[-2:])) for file in sources)
     return [[program, "--quiet", "--config-file=.clang-tidy", f"--header-filter=(^|/)({names})$", str(unit),
              "--", *CXX_FLAGS, *["-DTFPP_API_0_1"] * unit.stem.endswith("_0_1")] for unit in units]

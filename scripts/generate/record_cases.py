@@ -8,12 +8,12 @@
 TFPP_TERRAFORM names the program; the default is the `terraform` on PATH.
 
 SOURCE has pairs of files NAME.tf.json and NAME.expect.json, or it is an earlier TARGET, such as
-tests/cases. NAME.expect.json can have these keys:
+tests/terraform/cases. NAME.expect.json can have these keys:
 
     as      the name under which Terraform sees the file (main.tf.json)
     files   other files of the module, path -> text
     init    true: `terraform init` comes first
-    stub    true: the provider `stub` of tests/cases/stub-provider.js is available (needs Node.js)
+    stub    true: the provider `stub` of tests/terraform/cases/stub-provider.js is available (needs Node.js)
 
 TARGET gets the configurations and a file of verdicts: verdicts.json for Terraform 1.11, and for
 example verdicts/opentofu-1.11.json for another program. For each case it holds the keys above, the
@@ -36,7 +36,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 TERRAFORM = shutil.which(os.environ.get("TFPP_TERRAFORM") or "terraform")
-STUB = Path(__file__).resolve().parents[2] / "tests/cases/stub-provider.js"
+STUB = Path(__file__).resolve().parents[2] / "tests/terraform/cases/stub-provider.js"
 SKIPPED = 77
 CRASH = {"severity": "error", "summary": "(the program crashes)"}
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: BSL-1.0
-# Installs a newer Terraform, OpenTofu and five providers from conda-forge, for tests/judges.sh.
+# Installs a newer Terraform, OpenTofu and five providers from conda-forge, for tests/terraform/judges.sh.
 #
 #     scripts/setup/judges.sh [DIRECTORY]
 #

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: BSL-1.0
-// `tfpp init` with schemas from a file. tests/package/providers.sh builds a project with real
+// `tfpp init` with schemas from a file. tests/build/package/providers.sh builds a project with real
 // providers.
 #include "command/sandbox.hpp"
 #include <tfpp/version.hpp>

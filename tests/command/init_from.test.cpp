@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// `tfpp init --from`, without a compiler. tests/package/adoption.sh builds and applies a project.
+// `tfpp init --from`, without a compiler. tests/build/package/adoption.sh builds and applies a
+// project.
 #include "command/conversion.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: BSL-1.0
-// `tfpp init --from --in-place` and `--only`. tests/package/in_place.sh builds such a project.
+// `tfpp init --from --in-place` and `--only`. tests/build/package/in_place.sh builds such a
+// project.
 #include "command/conversion.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -6,7 +6,7 @@
 
 namespace tfpp_test {
 
-/// Returns the path of the command under test. tests/windows/command.sh names another one.
+/// Returns the path of the command under test. tests/build/windows/command.sh names another one.
 inline std::string tested_command() {
   const char* other = std::getenv("TFPP_TESTED_COMMAND");  // NOLINT(concurrency-mt-unsafe)
   return other != nullptr ? other : TFPP_COMMAND;

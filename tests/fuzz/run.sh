@@ -24,11 +24,11 @@ fuzz() {
 
 fuzz syntax 400 "$here/corpus" "$@" &
 syntax=$!
-fuzz load 1200 "$here/../cases" "$@" &
+fuzz load 1200 "$here/../terraform/cases" "$@" &
 load=$!
-fuzz schema 1200 "$here/../schema" "$@" &
+fuzz schema 1200 "$here/../unit/files/schema" "$@" &
 schema=$!
-fuzz native 600 "$here/../native/module" "$@" &
+fuzz native 600 "$here/../terraform/native/module" "$@" &
 native=$!
 status=0
 wait "$syntax" || status=$?

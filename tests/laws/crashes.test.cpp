@@ -191,7 +191,7 @@ BOOST_AUTO_TEST_CASE(the_table_has_every_released_call) {
       "save_as_command", "write_pieces",
       // These only return a member.
       "diagnostics", "directory", "document", "problem", "visit"};
-  const std::filesystem::path tests = std::filesystem::path(TFPP_TEST_CASES).parent_path();
+  const std::filesystem::path tests = TFPP_TESTS;
   const std::string table = tfpp_test::read_file(tests / "laws/operations.hpp") +
                             tfpp_test::read_file(tests / "laws/operation_state.hpp");
   std::set<std::string> calls;

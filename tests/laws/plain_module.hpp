@@ -64,8 +64,7 @@ inline std::vector<PlainItem> read_items(std::istream& lines) {
 inline const std::map<std::string, PlainItem>& sample_modules() {
   static const auto all = [] {
     std::map<std::string, PlainItem> modules;
-    for (const auto& file :
-         std::filesystem::directory_iterator(TFPP_TEST_CASES "/../laws/samples")) {
+    for (const auto& file : std::filesystem::directory_iterator(TFPP_TESTS "/laws/samples")) {
       std::istringstream lines(read_file(file.path()));
       modules[file.path().stem().string()].items = read_items(lines);
     }

@@ -2,10 +2,10 @@
 // Law T1: a rendered template means what the template means with those values, and holds nothing
 // that the values have decided.
 #include "laws/random_template.hpp"
-#include "render/rendering.hpp"
 #include "support/sample.hpp"
 #include "support/terraform.hpp"
 #include "support/without_settings.hpp"
+#include "unit/meaning/fill/rendering.hpp"
 #include <tfpp/access.hpp>
 #include <tfpp/api/terraform/program.hpp>
 #include <tfpp/scope.hpp>

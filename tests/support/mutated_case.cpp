@@ -164,7 +164,7 @@ void append_keyed(JsonTree& tree, std::string_view key, std::vector<Keyed>& out)
 }  // namespace
 
 std::vector<RecordedCase> recorded_cases() {
-  const std::filesystem::path folder = TFPP_TEST_CASES;
+  const std::filesystem::path folder = TFPP_TESTS "/terraform/cases";
   const json::value verdicts =
       json::parse(read_file(folder / "verdicts.json"), {}, {.max_depth = 100});
   std::vector<RecordedCase> out;

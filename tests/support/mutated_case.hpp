@@ -11,7 +11,7 @@
 
 namespace tfpp_test {
 
-/// A recorded case from tests/cases that has a `main.tf.json`.
+/// A recorded case from tests/terraform/cases that has a `main.tf.json`.
 struct RecordedCase {
   std::string name{};
   JsonTree root{};

@@ -24,7 +24,7 @@ inline tfpp::testing::Matcher with_statement(const tfpp::testing::Matcher& state
 /// Returns the recorded schemas of a few AWS types.
 inline const tfpp::Schemas* aws_schemas() {
   static const tfpp::Schemas schemas =
-      *tfpp::load_schemas(TFPP_TEST_CASES "/../../examples/guards/aws.json");
+      *tfpp::load_schemas(TFPP_TESTS "/../examples/guards/aws.json");
   return &schemas;
 }
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: BSL-1.0
 #include "terraform.hpp"
 
-#include "known_differences.hpp"
 #include "preconditions.hpp"
 #include "process.hpp"
+#include "terraform/known_differences.hpp"
 #include "without_settings.hpp"
 #include <tfpp/api/terraform/program.hpp>
 #include <tfpp/impl/project/terraform/json_output.hpp>
@@ -114,7 +114,7 @@ Verdict plan_in(const Workspace& workspace) {
 
 std::string replay_program() {
   const std::string chosen = environment_variable("TFPP_TERRAFORM_OFFLINE");
-  return chosen.empty() ? TFPP_TEST_CASES "/../replay/terraform-offline" : chosen;
+  return chosen.empty() ? TFPP_TESTS "/terraform/replay/terraform-offline" : chosen;
 }
 
 tfpp::TerraformProgram offline_terraform(const std::string& schemas) {

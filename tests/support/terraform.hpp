@@ -103,7 +103,7 @@ class TerraformJudge {
 
 /// Runs Terraform with recorded provider schemas, to test real resource types offline.
 /// Environment: TFPP_SCHEMAS names the folder of schema files. TFPP_TERRAFORM_OFFLINE replaces
-/// tests/replay/terraform-offline.
+/// tests/terraform/replay/terraform-offline.
 class ReplayJudge {
  public:
   /// @param schemas a file name in the schema directory, or an absolute path. Small files load

@@ -1,0 +1,12 @@
+# SPDX-License-Identifier: BSL-1.0
+# Lets project.sh build a project against the library in the build folder TFPP_BUILD, without an installation.
+cmake_path(SET source NORMALIZE ${CMAKE_CURRENT_LIST_DIR}/../../..)
+find_package(Boost REQUIRED CONFIG COMPONENTS json)
+add_library(tfpp::core INTERFACE IMPORTED)
+target_include_directories(tfpp::core INTERFACE ${source}/include)
+target_compile_features(tfpp::core INTERFACE cxx_std_20)
+add_library(tfpp::compiled INTERFACE IMPORTED)
+target_compile_definitions(tfpp::compiled INTERFACE TFPP_SEPARATE_COMPILATION)
+target_link_libraries(tfpp::compiled INTERFACE ${TFPP_BUILD}/libtfpp_compiled.a tfpp::core Boost::json)
+include(${source}/cmake/tfppGenerate.cmake)
+include(${source}/cmake/tfppModules.cmake)
