@@ -10,7 +10,7 @@ from typing import Iterator, Optional
 import gdb
 
 FUNCTION = "(const char* (*)(const char*, const void*)) &tfpp_debug_text"
-PRINTED = re.compile(r"tfpp::v1::(?:detail::)?(Document|BodyStore|StoredValue|Expr|ValueReader|BlockView)")
+PRINTED = re.compile(r"tfpp::(?:detail::)?(Document|BodyStore|StoredValue|Expr|ValueReader|BlockView)")
 
 
 def printed_base(kind: gdb.Type) -> Optional[gdb.Type]:

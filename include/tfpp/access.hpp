@@ -37,7 +37,6 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/cli/state/resource-addressing
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -232,7 +231,6 @@ std::vector<BlockReference> Document::references_to(std::string_view address) co
   return detail::references_to_address(*this, address);
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -8,7 +8,6 @@
 
 /// Files that supply backend settings to `terraform init`, instead of a `backend` block's body.
 namespace tfpp {
-inline namespace v1 {
 
 /// A file of backend settings for `terraform init -backend-config=FILE`. Not included by
 /// <tfpp/tfpp.hpp>.
@@ -36,5 +35,4 @@ class BackendConfig : public detail::ValuesFile<BackendConfig, FileKind::backend
   explicit BackendConfig(Document document) : ValuesFile(std::move(document)) {}
 };
 
-}  // namespace v1
 }  // namespace tfpp

@@ -21,7 +21,6 @@
 
 /// Block bodies: the setters that all blocks share, standalone bodies, and `dynamic` blocks.
 namespace tfpp {
-inline namespace v1 {
 
 class Body;
 class Dynamic;
@@ -706,7 +705,6 @@ Derived& FluentBody<Derived>::dynamic(const Dynamic& blocks) {
   return self();
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

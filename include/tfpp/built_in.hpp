@@ -16,7 +16,6 @@
 ///
 /// @see docs/typed-classes.md
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 /// Returns the `config` of a `terraform_remote_state` block for a backend's `settings`.
@@ -54,7 +53,6 @@ template <tfpp::detail::GeneratedFrom<Body> Backend>
 }
 
 }  // namespace built_in
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

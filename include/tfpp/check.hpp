@@ -16,7 +16,6 @@
 
 /// Finds mistakes in a document, a loaded file or a module without running Terraform.
 namespace tfpp {
-inline namespace v1 {
 
 /// Checks a document against the rules that Terraform applies without consulting a provider: that
 /// references are declared, that `each`, `count` and `self` are in scope, and the rest of
@@ -69,7 +68,6 @@ inline namespace v1 {
 /// unknown rule.
 [[nodiscard]] Diagnostics check(const ModuleFiles& files, const CheckOptions& options = {});
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

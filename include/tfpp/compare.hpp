@@ -17,7 +17,6 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json
 namespace tfpp {
-inline namespace v1 {
 
 /// Options for `equal` and `diff`.
 struct CompareOptions {
@@ -117,7 +116,6 @@ struct Equality {
 };
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -13,7 +13,6 @@
 /// @see docs/editing.md
 /// @see docs/converting.md
 namespace tfpp {
-inline namespace v1 {
 
 /// Returns a warning for each guess that writing a loaded `document` in the other syntax involves.
 /// There are none for the blocks that `schemas` describes. Takes linear time.
@@ -69,7 +68,6 @@ struct CppFile {
 std::vector<CppFile> cpp_files(std::vector<LoadedFile> files, const CppOptions& options);
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -6,15 +6,11 @@
 
 #include <tfpp/impl/base/compiler.hpp>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 const char* debug_text(const char* type, const void* object) noexcept;
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 /// Returns the text of an `object` whose class has the name `type`, or why it has none. The text
 /// lasts until this thread calls the function again. It is kept even if the program never calls it.

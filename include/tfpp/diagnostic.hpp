@@ -26,7 +26,6 @@
 ///
 ///     for (const Diagnostic& each : check(doc)) std::cerr << each.summary << '\n';
 namespace tfpp {
-inline namespace v1 {
 
 /// A position in source text.
 struct SourcePosition {
@@ -77,7 +76,7 @@ struct Diagnostic {
   /// The byte offset of `snippet` in the source text.
   std::size_t snippet_offset = 0;
   /// Internal: see `detail::Cause`.
-  v1::detail::Cause cause{};
+  tfpp::detail::Cause cause{};
   /// The name that this is about, such as that of a missing variable. Only some rules set it.
   /// Unlike the wording, it is stable across releases, because files of known findings store it.
   std::string subject{};
@@ -241,7 +240,6 @@ Stream& operator<<(Stream& stream, const Diagnostics& diagnostics) {
   return detail::write_text(stream, diagnostics.text());
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

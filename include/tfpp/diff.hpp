@@ -21,7 +21,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// Options for `diff`, which are the same as those for `equal`.
 using DiffOptions = CompareOptions;
@@ -121,7 +120,6 @@ template <std::derived_from<Document> T>
   return detail::with_conformed(before, after, options, detail::difference_between);
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

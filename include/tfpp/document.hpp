@@ -23,7 +23,6 @@
 
 /// `Document`, the model of one Terraform file.
 namespace tfpp {
-inline namespace v1 {
 
 class Document;
 
@@ -356,7 +355,6 @@ struct DocumentAccess {
 };
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -33,7 +33,6 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/modules/develop/refactoring
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -208,7 +207,6 @@ Document& Document::add_or_replace(const B& block) TFPP_LIFETIMEBOUND {
 ///   unchanged.
 void move_block(Document& from, std::string_view address, Document& to);
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

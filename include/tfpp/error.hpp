@@ -18,7 +18,6 @@
 
 /// The exception that reports misuse of the API.
 namespace tfpp {
-inline namespace v1 {
 
 /// The exception that tfpp throws for invalid input, such as a bad name, invalid UTF-8 or a
 /// duplicate block. Where possible, the message names the block, the C++ line that created it, the
@@ -71,7 +70,6 @@ TFPP_RESTORE_WARNINGS
 #endif
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -10,7 +10,6 @@
 
 /// Computes the values and types of expressions without running Terraform.
 namespace tfpp {
-inline namespace v1 {
 
 /// Evaluates an expression or template as far as possible without running Terraform, and reports
 /// the errors that Terraform would report.
@@ -34,7 +33,6 @@ Evaluated evaluate(const SyntaxTree& tree, std::string_view source, EvaluationSc
 /// Evaluates with the default budget.
 Evaluated evaluate(const SyntaxTree& tree, std::string_view source, EvaluationScope& scope);
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

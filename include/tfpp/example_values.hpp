@@ -8,7 +8,6 @@
 
 /// Generates a sample file of variable values from a document's `variable` blocks.
 namespace tfpp {
-inline namespace v1 {
 
 /// Returns a value for each variable of a document: its default, or an empty placeholder of its
 /// type. The variables' descriptions become the file's comment.
@@ -22,7 +21,6 @@ inline namespace v1 {
 /// @see https://developer.hashicorp.com/terraform/language/values/variables
 [[nodiscard]] VariableValues example_values(const Document& document);
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

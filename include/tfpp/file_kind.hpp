@@ -9,7 +9,6 @@
 
 /// The kinds of files that Terraform reads, and the suffixes that select a kind and a syntax.
 namespace tfpp {
-inline namespace v1 {
 
 /// The purpose of a file, which Terraform derives from its name.
 ///
@@ -141,5 +140,4 @@ constexpr bool holds_values(const grammar::BlockType& file) noexcept { return fi
 constexpr bool holds_values(FileKind kind) noexcept { return holds_values(*file_row(kind).row); }
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp

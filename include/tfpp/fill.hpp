@@ -7,7 +7,6 @@
 /// Renders a template: a Terraform file whose variables are the placeholders, and whose own
 /// conditions and loops are the logic.
 namespace tfpp {
-inline namespace v1 {
 
 /// Returns `model` with `values` in place of its variables. It evaluates the conditions and loops
 /// that depend only on those values, and removes null arguments and blocks without instances. The
@@ -66,7 +65,6 @@ void fill_variables(Document& document, const ValueView& values);
 ///   unchanged.
 void remove_single_counts(Document& document, const RenameOptions& options = {});
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -5,7 +5,6 @@
 
 /// Forward declarations of tfpp's main types. This header includes no standard header.
 namespace tfpp {
-inline namespace v1 {
 
 class Error;
 class Expr;
@@ -32,5 +31,4 @@ struct BlockReference;
 struct RenameOptions;
 class Schemas;
 
-}  // namespace v1
 }  // namespace tfpp

@@ -21,9 +21,7 @@
 /// label, an object key or (in a `required_providers` entry) an error.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json
-namespace tfpp {
-inline namespace v1 {
-namespace grammar {
+namespace tfpp::grammar {
 
 // Versions.
 
@@ -289,6 +287,4 @@ constexpr bool is_top_level(const BlockType& row) {
   return similar.best();
 }
 
-}  // namespace grammar
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::grammar

@@ -11,7 +11,6 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/configuration#identifiers
 namespace tfpp {
-inline namespace v1 {
 
 /// Converts `text` to an identifier. Invalid characters become `_`, and `_` is prepended if the
 /// first character is allowed only later in an identifier.
@@ -39,7 +38,6 @@ class Identifiers {
   std::unordered_map<std::string, std::string> texts_{};
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

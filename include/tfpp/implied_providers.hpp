@@ -8,7 +8,6 @@
 
 /// Derives `required_providers` entries from a document. Not part of <tfpp/tfpp.hpp>.
 namespace tfpp {
-inline namespace v1 {
 
 /// Returns a `required_providers` entry for each provider that the document uses but does not
 /// declare. Like Terraform, it assumes the source `hashicorp/NAME`.
@@ -22,7 +21,6 @@ inline namespace v1 {
 /// @see https://developer.hashicorp.com/terraform/language/providers/requirements
 [[nodiscard]] Body implied_providers(const Document& document);
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

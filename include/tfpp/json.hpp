@@ -33,7 +33,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -164,5 +163,4 @@ D tag_invoke(detail::DocumentTag /*tag*/, const Json& tree) {
   return detail::load_tree(tree);
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -18,7 +18,6 @@
 /// Reads a file or a string, in JSON or native syntax, into a document. Mistakes in the text are
 /// returned as diagnostics.
 namespace tfpp {
-inline namespace v1 {
 
 /// Options for `load`, `load_file` and `load_directory`.
 ///
@@ -150,7 +149,6 @@ struct LoadHeader {
 };
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

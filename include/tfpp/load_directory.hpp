@@ -13,7 +13,6 @@
 
 /// Reads the files of a directory as one module.
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -58,7 +57,6 @@ LoadedDirectory with_schemas(const LoadedDirectory& directory, const LoadOptions
 /// @see https://developer.hashicorp.com/terraform/language/files
 [[nodiscard]] LoadedDirectory load_directory(const PathText& path, const LoadOptions& options = {});
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -14,7 +14,6 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/files
 namespace tfpp {
-inline namespace v1 {
 
 /// A declaration that `merge` skipped because the destination already has a conflicting one.
 struct MergeConflict {
@@ -59,7 +58,6 @@ Stream& operator<<(Stream& stream, const MergeConflict& conflict) {
 /// @throws Error if the file kinds differ, or if the files contain values instead of blocks.
 [[nodiscard]] std::vector<MergeConflict> merge(Document& into, const Document& from);
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -10,7 +10,6 @@
 
 /// Finds the oldest version of Terraform or OpenTofu that a configuration works with.
 namespace tfpp {
-inline namespace v1 {
 
 /// Returns the oldest version of Terraform or OpenTofu that supports every block, argument,
 /// function and expression in a document. Use the result for `required_version` or as a target.
@@ -31,7 +30,6 @@ inline namespace v1 {
 ///     minimum_version({&network, &services}, opentofu)
 [[nodiscard]] std::string minimum_version(const ModuleFiles& files, Product product = terraform);
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -27,7 +27,6 @@
 /// The results of loading, comparing, checking and running Terraform can be printed without this
 /// header.
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -128,7 +127,6 @@ Stream& operator<<(Stream& stream, const T& reference) {
                               ": ", reference.to}));
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

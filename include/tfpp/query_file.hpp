@@ -12,7 +12,6 @@
 
 /// Query files, which tell `terraform query` which existing objects to list.
 namespace tfpp {
-inline namespace v1 {
 
 /// A block class that is allowed in query files.
 template <class B>
@@ -38,5 +37,4 @@ class QueryFile : public Document {
   }
 };
 
-}  // namespace v1
 }  // namespace tfpp

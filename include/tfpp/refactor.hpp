@@ -21,7 +21,6 @@
 #include <optional>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// Suggests the `moved` blocks that carry the state of `before` over to `after`.
 ///
@@ -44,7 +43,6 @@ inline namespace v1 {
                                             const testing::Subject& after,
                                             const std::optional<Target>& target = {});
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -12,7 +12,6 @@
 
 /// Completes a document's `required_providers`. Not part of <tfpp/tfpp.hpp>.
 namespace tfpp {
-inline namespace v1 {
 
 /// The source address and version constraint that belong to a provider's local name.
 struct KnownProvider {
@@ -70,7 +69,6 @@ void require_used_providers(Document& document, std::initializer_list<KnownProvi
 void require_used_providers(DocumentsRef documents, std::initializer_list<KnownProvider> known,
                             std::source_location where = std::source_location::current());
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

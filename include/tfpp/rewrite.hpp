@@ -21,7 +21,6 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json
 namespace tfpp {
-inline namespace v1 {
 
 /// Returns `text`, edited to describe `document`. Unchanged parts are preserved byte for byte, and
 /// new parts are formatted like their neighbors. Anything that the document lacks is removed,
@@ -68,7 +67,6 @@ struct RewriteHeader {
 };
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -11,7 +11,6 @@
 
 /// The rules that loading and checking apply. Each has an id and a page in `docs/rules`.
 namespace tfpp {
-inline namespace v1 {
 
 /// Who requires a rule.
 enum class RuleLevel : std::uint8_t {
@@ -74,7 +73,6 @@ inline constexpr Rule all_rules[] = {
   return nullptr;
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -8,7 +8,6 @@
 
 /// Saves documents to files.
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -55,7 +54,6 @@ bool Document::save(const PathText& path, const SaveOptions& options) const {
   }
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

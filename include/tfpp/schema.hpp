@@ -23,7 +23,6 @@
 /// Loads provider schemas, which describe the arguments and blocks of each resource type, and
 /// applies them to documents.
 namespace tfpp {
-inline namespace v1 {
 
 /// The result of loading schemas.
 ///
@@ -121,7 +120,6 @@ struct SchemaHeader {
 };
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -12,7 +12,6 @@
 
 /// Compares two versions of provider schemas, to show what an upgrade changes or breaks.
 namespace tfpp {
-inline namespace v1 {
 
 /// Options for comparing schemas.
 struct SchemaDiffOptions {
@@ -68,7 +67,6 @@ class SchemaDifference {
 [[nodiscard]] SchemaDifference diff(const Schemas& before, const Schemas& after,
                                     const SchemaDiffOptions& options = {});
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

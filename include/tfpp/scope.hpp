@@ -13,7 +13,6 @@
 
 /// Name prefixes that let a reusable component add its blocks to one document several times.
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 class ScopeAddition;
 struct ScopeMention;
@@ -125,7 +124,6 @@ class Scope {  // Write ::Scope for a type of your own.
   std::shared_ptr<Scope*> self_ = std::make_shared<Scope*>(this);
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

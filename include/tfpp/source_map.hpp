@@ -20,7 +20,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// The source map of a file has the file's name, followed by this suffix.
 inline constexpr std::string_view source_map_suffix = ".map";
@@ -44,7 +43,6 @@ struct SourceMapHeader {  // See base/included.hpp.
 };
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

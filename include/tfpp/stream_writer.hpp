@@ -13,7 +13,6 @@
 
 /// Writes very large configurations without building a `Document` first.
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -86,7 +85,6 @@ class StreamWriter {
   detail::BlockStreamHandle stream_;
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

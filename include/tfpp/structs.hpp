@@ -32,7 +32,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 struct StructsHeader {};
@@ -114,7 +113,6 @@ template <detail::PlainStruct T>
   return detail::variables_for(Members(object).initial(), Members::types(), where);
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #define TFPP_HAS_STRUCTS

@@ -9,7 +9,6 @@
 
 /// A scratch directory that deletes itself, for tests and for running Terraform.
 namespace tfpp {
-inline namespace v1 {
 
 /// Creates a directory that only the current user can access. The destructor deletes it and its
 /// contents.
@@ -33,7 +32,6 @@ class TemporaryDirectory {
   std::filesystem::path path_{};
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

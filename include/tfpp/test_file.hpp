@@ -13,7 +13,6 @@
 
 /// Test files and mock data files for `terraform test`. Not included by <tfpp/tfpp.hpp>.
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -74,5 +73,4 @@ class MockFile : public Document {
   }
 };
 
-}  // namespace v1
 }  // namespace tfpp

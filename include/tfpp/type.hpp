@@ -21,7 +21,6 @@
 
 /// Type constraints for variables: `Type`, the functions in `types` that build them, and a parser.
 namespace tfpp {
-inline namespace v1 {
 
 class Type;
 
@@ -252,7 +251,6 @@ namespace fn {
 [[nodiscard]] Expr convert(const ValueView& value, const Type& type);
 
 }  // namespace fn
-}  // namespace v1
 }  // namespace tfpp
 
 /// @cond

@@ -20,7 +20,6 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/expressions/types
 namespace tfpp {
-inline namespace v1 {
 
 /// The kind of a value. `text` is a literal string.
 enum class ValueKind : std::uint8_t { null, boolean, number, text, expression, list, object };
@@ -352,7 +351,6 @@ List(std::initializer_list<ValueView>)->List<0>;
 template <int Nesting>
 explicit List(List<Nesting>) -> List<Nesting + 1>;
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

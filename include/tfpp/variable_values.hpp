@@ -8,7 +8,6 @@
 
 /// Files that assign values to input variables.
 namespace tfpp {
-inline namespace v1 {
 
 /// A file of input variable values: `terraform.tfvars.json`, `*.auto.tfvars.json`, or a file for
 /// `-var-file`. Not included by <tfpp/tfpp.hpp>.
@@ -40,7 +39,6 @@ class VariableValues : public detail::ValuesFile<VariableValues, FileKind::varia
   explicit VariableValues(Document document) : ValuesFile(std::move(document)) {}
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -14,7 +14,6 @@
 ///
 ///     if (const Verification verified = verify(doc); !verified) std::cerr << verified;
 namespace tfpp {
-inline namespace v1 {
 
 /// The result of `verify`.
 class Verification {
@@ -63,7 +62,6 @@ class Verification {
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json
 [[nodiscard]] Verification verify(const Document& document, const WriteOptions& options = {});
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

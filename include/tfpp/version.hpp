@@ -13,13 +13,11 @@
 
 /// The version of tfpp, as a string and as macros for the preprocessor.
 namespace tfpp {
-inline namespace v1 {
 
 /// The library version as a string, such as "1.2.3".
 inline constexpr std::string_view version =
     TFPP_DOTTED(TFPP_VERSION_MAJOR, TFPP_VERSION_MINOR, TFPP_VERSION_PATCH);
 
-}  // namespace v1
 }  // namespace tfpp
 
 #undef TFPP_DOTTED

@@ -13,7 +13,6 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -71,7 +70,6 @@ void write(Stream& stream, const Document& document, const WriteOptions& options
       options);
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -11,7 +11,6 @@
 ///
 /// @see docs/editing.md
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -48,7 +47,6 @@ std::string text_in_syntax(const Document& document, const WriteOptions& options
   return detail::text_in_syntax(document, options, Syntax::native);
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

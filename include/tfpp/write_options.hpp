@@ -13,7 +13,6 @@
 
 /// Options for writing and saving documents.
 namespace tfpp {
-inline namespace v1 {
 
 using grammar::Product;
 using grammar::Target;
@@ -229,7 +228,6 @@ struct SaveOptions {
   SourceMapOption source_map{};
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

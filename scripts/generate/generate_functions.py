@@ -148,7 +148,7 @@ def print_example(name, results):
     print(f"///\n/// @see https://developer.hashicorp.com/terraform/language/functions/{page}")
 
 
-NAMESPACE_ENDS = "}  // namespace fn\n}  // namespace v1\n}  // namespace tfpp"
+NAMESPACE_ENDS = "}  // namespace tfpp::fn"
 
 
 # A template cannot deduce braces, and an object in braces is the usual argument of merge.
@@ -215,9 +215,7 @@ def print_definitions() -> None:
 #include <tfpp/api/expr/functions.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
-namespace tfpp {{
-inline namespace v1 {{
-namespace fn {{
+namespace tfpp::fn {{
 """)
     for name in sorted(functions):
         if not is_variadic(name):
@@ -251,9 +249,7 @@ print(f"""// SPDX-License-Identifier: BSL-1.0
 /// arguments, or if an argument's C++ type shows that Terraform cannot convert it. A call throws
 /// `Error` if an argument is NaN or infinite. Other invalid values, such as a malformed CIDR
 /// prefix, are detected only when the expression is evaluated.
-namespace tfpp {{
-inline namespace v1 {{
-namespace fn {{
+namespace tfpp::fn {{
 """)
 example_results = evaluate_examples()
 for name in sorted(functions):

@@ -46,9 +46,7 @@ print <<'END';
 
 /// Sorted (first, last) ranges of non-ASCII code points. They are string literals because those are
 /// much cheaper to compile than initializer lists.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::text {
+namespace tfpp::detail::text {
 
 // clang-format off
 END
@@ -61,4 +59,4 @@ print "\n";
 table('SpacingMark', 'spacing_mark', 'Spacing marks, which also belong to the cluster before them.');
 print "\n";
 table('Extended_Pictographic', 'pictograph', 'Emoji, which can be combined with a zero width joiner.');
-print "// clang-format on\n\n}  // namespace detail::text\n}  // namespace v1\n}  // namespace tfpp\n";
+print "// clang-format on\n\n}  // namespace tfpp::detail::text\n";

@@ -42,9 +42,7 @@ print <<'END';
 
 /// Sorted (first, last) ranges of code points. They are string literals because those are much
 /// cheaper to compile than initializer lists.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::text {
+namespace tfpp::detail::text {
 
 // clang-format off
 /// The non-ASCII part of ID_Start.
@@ -52,4 +50,4 @@ END
 table('identifier_start_ranges', ranges(sub { !$not_start{$_[0]} && chr($_[0]) =~ /\p{ID_Start}/ }));
 print "\n/// The non-ASCII part of ID_Continue.\n";
 table('identifier_continue_ranges', ranges(sub { !$not_continue{$_[0]} && chr($_[0]) =~ /\p{ID_Continue}/ }));
-print "// clang-format on\n\n}  // namespace detail::text\n}  // namespace v1\n}  // namespace tfpp\n";
+print "// clang-format on\n\n}  // namespace tfpp::detail::text\n";

@@ -56,9 +56,7 @@ print <<"END";
 
 /// Canonical normalization data, excluding Hangul. Each table has three columns and is sorted by
 /// the first. The tables are string literals because those are cheap to compile.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::text {
+namespace tfpp::detail::text {
 
 // clang-format off
 /// A composed code point and its two parts.
@@ -70,4 +68,4 @@ print "\n/// The first and last code point of a range, and its canonical combini
 table('combining_classes', @classes);
 print "\n/// A range whose marks Go counts differently: 4 for each leading mark, or else 1 for each trailing.\n";
 table('mark_counts', @counts);
-print "// clang-format on\n\n}  // namespace detail::text\n}  // namespace v1\n}  // namespace tfpp\n";
+print "// clang-format on\n\n}  // namespace tfpp::detail::text\n";

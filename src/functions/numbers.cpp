@@ -18,9 +18,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::boost_numbers {
+namespace tfpp::detail::boost_numbers {
 namespace {
 
 using Integer = boost::multiprecision::number<boost::multiprecision::cpp_int_backend<>,
@@ -217,6 +215,4 @@ constexpr Library library;
 TFPP_AT_START(link_numbers) { static const tfpp::detail::Link<BigNumbers> link(library); }
 
 }  // namespace
-}  // namespace detail::boost_numbers
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::boost_numbers

@@ -15,9 +15,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::with_re2 {
+namespace tfpp::detail::with_re2 {
 
 inline std::string_view described(RE2::ErrorCode code) {
   switch (code) {
@@ -151,6 +149,4 @@ constexpr Library library{};
 
 TFPP_AT_START(link_patterns) { static const tfpp::detail::Link<PatternLibrary> link(library); }
 
-}  // namespace detail::with_re2
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::with_re2

@@ -8,9 +8,7 @@
 
 #include <cstdint>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::with_utf8proc {
+namespace tfpp::detail::with_utf8proc {
 
 class Library final : public UnicodeLibrary {
  public:
@@ -34,6 +32,4 @@ constexpr Library library{};
 
 TFPP_AT_START(link_unicode) { static const tfpp::detail::Link<UnicodeLibrary> link(library); }
 
-}  // namespace detail::with_utf8proc
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::with_utf8proc

@@ -17,9 +17,7 @@
 #include <system_error>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// An open file that no child process inherits, and that is never a standard stream.
 class PrivateDescriptor {
@@ -153,6 +151,4 @@ class Interrupter {
   ::pid_t process_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -71,9 +71,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 namespace {
 
 namespace asio = boost::asio;
@@ -355,6 +353,4 @@ TFPP_WEAK std::vector<std::pair<std::string, std::string>> process_variables(
   return found;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -18,9 +18,7 @@
 #include <cstdlib>
 #include <optional>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Keeps a program's exit status where this process cannot: the system discards it if SIGCHLD is
 /// ignored, and a handler of SIGCHLD may take it.
@@ -83,6 +81,4 @@ class StatusKeeper {
   long file_limit_ = std::clamp(::sysconf(_SC_OPEN_MAX), 1024L, 1L << 20U);
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -30,8 +30,8 @@ add_library(tfpp_record_documents STATIC EXCLUDE_FROM_ALL record_documents.cpp)
 target_link_libraries(tfpp_record_documents PRIVATE tfpp::compiled_library tfpp_developer_warnings)
 set(recorder -Wl,--whole-archive $<TARGET_FILE:tfpp_record_documents> -Wl,--no-whole-archive)
 # The destructors and assignments of Document.
-foreach(member D1Ev D2Ev aSERKS1_ aSEOS1_)
-  list(APPEND recorder -Wl,--wrap=_ZN4tfpp2v18Document${member})
+foreach(member D1Ev D2Ev aSERKS0_ aSEOS0_)
+  list(APPEND recorder -Wl,--wrap=_ZN4tfpp8Document${member})
 endforeach()
 set(records ${CMAKE_CURRENT_BINARY_DIR}/records)
 

@@ -11,7 +11,7 @@ run -ex 'python import sys' -ex run "$1" | grep -q 'exited normally' ||
   { echo 'this gdb cannot call functions on this processor; install a newer one'; exit 77; }
 
 commands=("source $root/src/tfpp_printers.py" 'break main' run 'print doc' 'break inspect' continue
-  'break tfpp::v1::detail::debug_text' backtrace 'print given' up)
+  'break tfpp::detail::debug_text' backtrace 'print given' up)
 for name in name tags typed all view team; do commands+=("echo $name:" "print $name"); done
 arguments=()
 for command in "${commands[@]}" continue; do arguments+=(-ex "$command"); done

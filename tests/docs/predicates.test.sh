@@ -8,7 +8,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 declared() {
   local type='(testing::)?((Terraform)?Verdict|(Change)?Selector|Expectation|Matcher)'
   find include/tfpp -name '*.hpp' -not -path '*/impl/*' -exec sed -nE \
-    -e '/^namespace detail \{/,/^\}  \/\/ namespace detail/d' \
+    -e '/^namespace (tfpp::)?detail \{/,/^\}  \/\/ namespace (tfpp::)?detail/d' \
     -e "s/^ *(\[\[nodiscard\]\] )?(inline )?$type (\w+)\(.*/\7/p" {} + | sort -u
 }
 

@@ -51,14 +51,13 @@ void record(const Document& document) noexcept {
 }
 
 // CMakeLists.txt lists the same symbols.
-void real_destroy(Document* self) asm("__real__ZN4tfpp2v18DocumentD1Ev");
-void destroy(Document* self) asm("__wrap__ZN4tfpp2v18DocumentD1Ev");
-void destroy_base(Document* self) asm("__wrap__ZN4tfpp2v18DocumentD2Ev");
-Document* real_copy(Document* self,
-                    const Document* from) asm("__real__ZN4tfpp2v18DocumentaSERKS1_");
-Document* copy(Document* self, const Document* from) asm("__wrap__ZN4tfpp2v18DocumentaSERKS1_");
-Document* real_move(Document* self, Document* from) asm("__real__ZN4tfpp2v18DocumentaSEOS1_");
-Document* move(Document* self, Document* from) asm("__wrap__ZN4tfpp2v18DocumentaSEOS1_");
+void real_destroy(Document* self) asm("__real__ZN4tfpp8DocumentD1Ev");
+void destroy(Document* self) asm("__wrap__ZN4tfpp8DocumentD1Ev");
+void destroy_base(Document* self) asm("__wrap__ZN4tfpp8DocumentD2Ev");
+Document* real_copy(Document* self, const Document* from) asm("__real__ZN4tfpp8DocumentaSERKS0_");
+Document* copy(Document* self, const Document* from) asm("__wrap__ZN4tfpp8DocumentaSERKS0_");
+Document* real_move(Document* self, Document* from) asm("__real__ZN4tfpp8DocumentaSEOS0_");
+Document* move(Document* self, Document* from) asm("__wrap__ZN4tfpp8DocumentaSEOS0_");
 
 void destroy(Document* self) {
   record(*self);

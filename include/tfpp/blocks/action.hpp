@@ -9,7 +9,6 @@
 
 /// The `action` block, for provider operations outside the lifecycle of a resource.
 namespace tfpp {
-inline namespace v1 {
 
 /// An `action` block: a provider operation that is invoked by an `ActionTrigger` or from the
 /// command line (Terraform 1.14).
@@ -61,5 +60,4 @@ class Action : public FluentBody<Action>,  // Write ::Action for a type of your 
   [[nodiscard]] Expr operator[](const ValueView& key) const { return ref()[key]; }
 };
 
-}  // namespace v1
 }  // namespace tfpp

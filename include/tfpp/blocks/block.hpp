@@ -19,7 +19,6 @@
 ///
 /// @see docs/architecture/document.md
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 /// A program's class that has its own way to become a `Block`.
@@ -71,7 +70,6 @@ class Block : public FluentBody<Block> {
   static const grammar::BlockType& row_of(std::string_view type);
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -9,7 +9,6 @@
 
 /// Blocks that change how existing objects are managed: `moved`, `removed` and `import`.
 namespace tfpp {
-inline namespace v1 {
 
 /// A `moved` block, which records that an object has a new address (Terraform 1.1).
 ///
@@ -113,7 +112,6 @@ class Import : public FluentBody<Import>, public WithProvider<Import> {
   }
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

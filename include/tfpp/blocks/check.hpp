@@ -8,7 +8,6 @@
 
 /// The `check` block and its assertions.
 namespace tfpp {
-inline namespace v1 {
 
 /// A `check` block: assertions about the infrastructure that only warn on failure (Terraform 1.5).
 ///
@@ -42,7 +41,6 @@ class Check : public FluentBody<Check> {  // Write ::Check for a type of your ow
       TFPP_LIFETIMEBOUND;
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

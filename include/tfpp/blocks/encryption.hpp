@@ -11,7 +11,6 @@
 ///
 /// @see https://opentofu.org/docs/language/state/encryption/
 namespace tfpp {
-inline namespace v1 {
 
 /// A `key_provider` block, which supplies encryption keys.
 ///
@@ -150,7 +149,6 @@ class Encryption : public FluentBody<Encryption> {
       const std::source_location& where = std::source_location::current()) TFPP_LIFETIMEBOUND;
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

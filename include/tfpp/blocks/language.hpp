@@ -8,7 +8,6 @@
 
 /// OpenTofu's `language` block.
 namespace tfpp {
-inline namespace v1 {
 
 /// A `language` block, which declares the OpenTofu versions that a module supports (OpenTofu 1.12).
 /// Terraform does not have this block.
@@ -37,7 +36,6 @@ class Language : public FluentBody<Language> {
   }
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -13,7 +13,6 @@
 
 /// The `lifecycle` block and the conditions and action triggers that it contains.
 namespace tfpp {
-inline namespace v1 {
 
 /// A mixin that adds `precondition` to the block class `Derived`.
 ///
@@ -201,7 +200,6 @@ class Lifecycle : public FluentBody<Lifecycle>, public WithPreconditions<Lifecyc
       TFPP_LIFETIMEBOUND;
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -9,7 +9,6 @@
 
 /// The `list` block of query files.
 namespace tfpp {
-inline namespace v1 {
 
 /// A `list` block, which queries a provider for existing objects. It belongs in a `QueryFile`
 /// (Terraform 1.14).
@@ -79,5 +78,4 @@ class ListResource : public FluentBody<ListResource>,
   [[nodiscard]] Expr operator[](const ValueView& key) const { return ref()[key]; }
 };
 
-}  // namespace v1
 }  // namespace tfpp

@@ -9,7 +9,6 @@
 
 /// The `locals` block.
 namespace tfpp {
-inline namespace v1 {
 
 /// A `locals` block, which names values for use within a module. Add more values with `set`.
 ///
@@ -39,5 +38,4 @@ class Locals : public FluentBody<Locals> {
   [[nodiscard]] static Expr ref(std::string_view name) { return local(name); }
 };
 
-}  // namespace v1
 }  // namespace tfpp

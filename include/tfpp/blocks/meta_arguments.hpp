@@ -11,7 +11,6 @@
 
 /// Mixins for the meta-arguments that several block types share. `Derived` is the block class.
 namespace tfpp {
-inline namespace v1 {
 
 /// A reference to a provider configuration, for the `provider` and `providers` meta-arguments.
 ///
@@ -143,7 +142,6 @@ class WithProvider {
   }
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -12,7 +12,6 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/tests/mocking
 namespace tfpp {
-inline namespace v1 {
 
 /// A `mock_resource` block: the values that a mock provider returns for one resource type.
 ///
@@ -140,7 +139,6 @@ class MockProvider : public FluentBody<MockProvider>,
   [[nodiscard]] ProviderReference operator[](const ValueView& key) const { return ref()[key]; }
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

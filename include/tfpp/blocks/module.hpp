@@ -11,7 +11,6 @@
 
 /// The `module` block and the provider configurations that it passes to the child module.
 namespace tfpp {
-inline namespace v1 {
 
 /// One entry of `providers`: a name in the child module and the configuration passed under that
 /// name.
@@ -161,5 +160,4 @@ class Module : public FluentBody<Module>,  // Write ::Module for a type of your 
   [[nodiscard]] Expr splat(std::string_view name) const { return splat().attr(name); }
 };
 
-}  // namespace v1
 }  // namespace tfpp

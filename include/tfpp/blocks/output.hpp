@@ -10,7 +10,6 @@
 
 /// The `output` block.
 namespace tfpp {
-inline namespace v1 {
 
 /// An `output` block, which exports a value from a module.
 ///
@@ -73,5 +72,4 @@ class Output : public FluentBody<Output>,
   }
 };
 
-}  // namespace v1
 }  // namespace tfpp

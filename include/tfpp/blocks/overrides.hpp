@@ -12,7 +12,6 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/tests/mocking#overrides
 namespace tfpp {
-inline namespace v1 {
 
 /// A Terraform operation that a test can run.
 enum class Command : std::uint8_t { plan, apply };
@@ -157,5 +156,4 @@ class WithOverrides {
   Derived& self() noexcept TFPP_LIFETIMEBOUND { return static_cast<Derived&>(*this); }
 };
 
-}  // namespace v1
 }  // namespace tfpp

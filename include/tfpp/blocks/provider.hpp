@@ -8,7 +8,6 @@
 
 /// The `provider` block, which configures a provider.
 namespace tfpp {
-inline namespace v1 {
 
 /// A `provider` block. Each provider can have one default configuration and any number of aliased
 /// configurations.
@@ -64,7 +63,6 @@ class Provider : public FluentBody<Provider> {  // Write ::Provider for a type o
   [[nodiscard]] ProviderReference operator[](const ValueView& key) const { return ref()[key]; }
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

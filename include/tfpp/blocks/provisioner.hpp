@@ -9,7 +9,6 @@
 
 /// The `provisioner` and `connection` blocks of a resource.
 namespace tfpp {
-inline namespace v1 {
 
 /// When a provisioner runs.
 enum class When : std::uint8_t { create, destroy };
@@ -86,5 +85,4 @@ class Provisioner : public FluentBody<Provisioner> {
   }
 };
 
-}  // namespace v1
 }  // namespace tfpp

@@ -11,7 +11,6 @@
 
 /// The `resource`, `data` and `ephemeral` blocks.
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -188,5 +187,4 @@ class Ephemeral : public ProviderObject<Ephemeral> {
   }
 };
 
-}  // namespace v1
 }  // namespace tfpp

@@ -18,7 +18,6 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/tests
 namespace tfpp {
-inline namespace v1 {
 
 /// @name References that are valid only in test files
 /// @{
@@ -294,7 +293,6 @@ class Test : public FluentBody<Test> {
   }
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -10,7 +10,6 @@
 
 /// The `terraform` block and its nested blocks.
 namespace tfpp {
-inline namespace v1 {
 
 /// An entry of `required_providers`. Empty members are omitted.
 ///
@@ -214,7 +213,6 @@ class Terraform : public FluentBody<Terraform> {
   }
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -9,7 +9,6 @@
 
 /// The `variable` block and its validation rules.
 namespace tfpp {
-inline namespace v1 {
 
 /// A `variable` block, which declares an input of a module.
 ///
@@ -119,7 +118,6 @@ class Variable : public FluentBody<Variable> {  // Write ::Variable for a type o
   [[nodiscard]] Expr splat() const { return ref().splat(); }
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -40,8 +40,8 @@ done
 cd "$work"
 ar rcs libsrc.a src.o
 echo '{ global: _ZN5parts*; local: *; };' >only-parts
-echo '{ local: extern "C++" { tfpp::v1::detail::*; }; };' >no-details
-echo '{ global: _ZN5parts*; extern "C++" { tfpp::v1::detail::*; }; local: *; };' >only-details
+echo '{ local: extern "C++" { tfpp::detail::*; }; };' >no-details
+echo '{ global: _ZN5parts*; extern "C++" { tfpp::detail::*; }; local: *; };' >only-details
 echo '{ local: extern "C++" { tfpp::*; }; };' >no-tfpp
 
 # try WHAT EXPECTED LIBRARY-ARGUMENTS PROGRAM-ARGUMENTS

@@ -5,7 +5,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// A parameter type for a path: a UTF-8 string or a `std::filesystem::path`.
 ///
@@ -30,7 +29,6 @@ class PathText : public std::string {
   // NOLINTEND(google-explicit-constructor)
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -6,7 +6,7 @@
 
 // The class Data is at the end of this file, after its nested classes.
 
-namespace tfpp::inline v1::built_in::generated::data {
+namespace tfpp::built_in::generated::data {
 namespace tf = ::tfpp::typed;
 
 template <class Lazy = void>
@@ -142,11 +142,11 @@ struct Data
   using Base::triggers_replace;
 };
 
-}  // namespace tfpp::inline v1::built_in::generated::data
+}  // namespace tfpp::built_in::generated::data
 
-namespace tfpp::inline v1::built_in {
+namespace tfpp::built_in {
 
 /// The resource type `terraform_data`.
 using Data = generated::data::Data<>;
 
-}  // namespace tfpp::inline v1::built_in
+}  // namespace tfpp::built_in

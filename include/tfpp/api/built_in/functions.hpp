@@ -4,7 +4,7 @@
 
 #include <tfpp/api/built_in/common.hpp>
 
-namespace tfpp::inline v1::built_in::fn::generated::decode_tfvars {
+namespace tfpp::built_in::fn::generated::decode_tfvars {
 namespace tf = ::tfpp::typed;
 
 struct names {
@@ -17,11 +17,11 @@ inline tf::RefTo<tf::Any> decode_tfvars(
   return tf::RefTo<tf::Any>(tfpp::call("provider::terraform::decode_tfvars", src.value()));
 }
 
-}  // namespace tfpp::inline v1::built_in::fn::generated::decode_tfvars
+}  // namespace tfpp::built_in::fn::generated::decode_tfvars
 
-namespace tfpp::inline v1::built_in::fn { using generated::decode_tfvars::decode_tfvars; }
+namespace tfpp::built_in::fn { using generated::decode_tfvars::decode_tfvars; }
 
-namespace tfpp::inline v1::built_in::fn::generated::encode_expr {
+namespace tfpp::built_in::fn::generated::encode_expr {
 namespace tf = ::tfpp::typed;
 
 struct names {
@@ -34,11 +34,11 @@ inline tf::RefTo<tf::String> encode_expr(
   return tf::RefTo<tf::String>(tfpp::call("provider::terraform::encode_expr", value.value()));
 }
 
-}  // namespace tfpp::inline v1::built_in::fn::generated::encode_expr
+}  // namespace tfpp::built_in::fn::generated::encode_expr
 
-namespace tfpp::inline v1::built_in::fn { using generated::encode_expr::encode_expr; }
+namespace tfpp::built_in::fn { using generated::encode_expr::encode_expr; }
 
-namespace tfpp::inline v1::built_in::fn::generated::encode_tfvars {
+namespace tfpp::built_in::fn::generated::encode_tfvars {
 namespace tf = ::tfpp::typed;
 
 struct names {
@@ -51,6 +51,6 @@ inline tf::RefTo<tf::String> encode_tfvars(
   return tf::RefTo<tf::String>(tfpp::call("provider::terraform::encode_tfvars", value.value()));
 }
 
-}  // namespace tfpp::inline v1::built_in::fn::generated::encode_tfvars
+}  // namespace tfpp::built_in::fn::generated::encode_tfvars
 
-namespace tfpp::inline v1::built_in::fn { using generated::encode_tfvars::encode_tfvars; }
+namespace tfpp::built_in::fn { using generated::encode_tfvars::encode_tfvars; }

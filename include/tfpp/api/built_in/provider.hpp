@@ -6,7 +6,7 @@
 
 // The class Provider is at the end of this file, after its nested classes.
 
-namespace tfpp::inline v1::built_in::generated::provider {
+namespace tfpp::built_in::generated::provider {
 namespace tf = ::tfpp::typed;
 
 template <class Base, int Form = 0, class Owner = Base>
@@ -28,11 +28,11 @@ struct Provider
   template <class = void> explicit Provider(const provider::ProviderBraces<Provider>&);
 };
 
-}  // namespace tfpp::inline v1::built_in::generated::provider
+}  // namespace tfpp::built_in::generated::provider
 
-namespace tfpp::inline v1::built_in {
+namespace tfpp::built_in {
 
 /// The configuration of the provider `terraform.io/builtin/terraform`.
 using Provider = generated::provider::Provider<>;
 
-}  // namespace tfpp::inline v1::built_in
+}  // namespace tfpp::built_in

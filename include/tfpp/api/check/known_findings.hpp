@@ -7,7 +7,6 @@
 #include <string>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// Returns `found` without the diagnostics that `file` lists. Each error and warning that remains
 /// ends with the line that would accept it.
@@ -30,7 +29,6 @@ std::string line_of_finding(const Diagnostic& finding);
 std::string line_for_folder(const Diagnostic& finding);
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -10,7 +10,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// An in-memory file of a module.
 struct ModuleFile {
@@ -58,7 +57,6 @@ class ModuleFiles {
   std::vector<ModuleFile> files_;
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -10,7 +10,6 @@
 
 /// `Change`, one difference between two documents.
 namespace tfpp {
-inline namespace v1 {
 
 /// Whether something exists only in the second document, only in the first, or differs between
 /// them.
@@ -58,7 +57,6 @@ Stream& operator<<(Stream& stream, const Change& change) {
   return detail::write_text(stream, detail::change_line(change, subject));
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -9,7 +9,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// How serious a finding is.
 enum class Severity : std::uint8_t {  // Write ::Severity for a type of your own.
@@ -64,12 +63,12 @@ struct Finding {
   std::string detail;
   Severity severity = Severity::error;
   /// Internal: see `detail::Cause`.
-  v1::detail::Cause cause{};
+  tfpp::detail::Cause cause{};
   /// Becomes `Diagnostic::subject`. It must not be a secret.
   std::string subject{};
 
  private:
-  friend struct v1::detail::SecretWording;
+  friend struct tfpp::detail::SecretWording;
   /// The part of `detail` that quotes values, if any, and its wording without them.
   std::string shown_{};
   std::string hidden_{};
@@ -84,5 +83,4 @@ inline Finding about_name(std::string_view name, Finding finding) {
 }
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp

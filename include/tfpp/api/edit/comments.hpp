@@ -7,7 +7,6 @@
 
 /// Removing comments. Include <tfpp/edit.hpp>.
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 void erase_comment_lines(BodyStore& body, std::string_view start);
@@ -37,7 +36,6 @@ Document& Document::erase_comments(std::string_view start) TFPP_LIFETIMEBOUND {
   return *this;
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -6,7 +6,6 @@
 
 /// Defines `FluentBody::merge`.
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 void merge_into(BodyStore& body, const Name& name, const ValueView& members);
@@ -38,7 +37,6 @@ Derived& FluentBody<Derived>::merge(const Name& name, const ValueView& members) 
   return self();
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -10,7 +10,6 @@
 
 /// Defines `set_in`, which changes a value nested inside an argument.
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -50,7 +49,6 @@ Derived& FluentBody<Derived>::set_in(std::string_view path, const ValueView& val
   return self();
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

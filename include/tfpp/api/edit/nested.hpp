@@ -9,7 +9,6 @@
 
 /// Defines `erase_blocks` and `edit_blocks`, which work on both built and loaded nested blocks.
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -60,7 +59,6 @@ Derived& FluentBody<Derived>::edit_blocks(std::string_view type, const F& edit) 
   return self();
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -10,7 +10,6 @@
 
 /// Defines `apply_override`, which follows `Module.mergeFile` in Terraform's source.
 namespace tfpp {
-inline namespace v1 {
 
 /// Applies an override file to a module, as Terraform does for `override.tf.json` and
 /// `*_override.tf.json`. Apply several override files in the order of their names.
@@ -36,7 +35,6 @@ inline namespace v1 {
 /// @see https://developer.hashicorp.com/terraform/language/files/override
 [[nodiscard]] std::vector<OverrideProblem> apply_override(Document& base, const Document& override);
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -7,7 +7,6 @@
 #include <string>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// A part of an override file that Terraform rejects.
 struct OverrideProblem : Finding {
@@ -19,5 +18,4 @@ struct OverrideProblem : Finding {
   std::string item{};
 };
 
-}  // namespace v1
 }  // namespace tfpp

@@ -4,7 +4,6 @@
 #include <source_location>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// Options for `Document::rename`.
 struct RenameOptions {
@@ -17,5 +16,4 @@ struct RenameOptions {
   std::source_location where = std::source_location::current();
 };
 
-}  // namespace v1
 }  // namespace tfpp

@@ -5,7 +5,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// Limits the work of evaluation. Once the budget is exhausted, all remaining results are unknown,
 /// so even deeply nested loops finish quickly.
@@ -57,7 +56,6 @@ constexpr std::size_t of_text(std::string_view text) noexcept {
 }
 
 }  // namespace detail::cost
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -11,7 +11,6 @@
 #include <type_traits>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 class Numbers;
 struct WideNumber;
@@ -192,7 +191,6 @@ class EvaluatedNumber {
   State state_{};
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

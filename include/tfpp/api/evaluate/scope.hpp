@@ -16,7 +16,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// What is wrong with an expression, where Terraform reports it.
 struct EvaluationProblem : Finding {
@@ -170,5 +169,4 @@ struct Evaluated {
   [[nodiscard]] bool ok() const noexcept { return problems.empty(); }
 };
 
-}  // namespace v1
 }  // namespace tfpp

@@ -13,7 +13,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// The outermost kind of an `EvaluatedType`. It is `dynamic` if the type is unknown, or `any` in a
 /// constraint.
@@ -159,7 +158,6 @@ inline std::size_t EvaluatedType::depth() const noexcept { return inner_ ? inner
 
 bool operator==(const EvaluatedType& a, const EvaluatedType& b) noexcept;
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -16,7 +16,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 struct OpenParts;
@@ -339,7 +338,6 @@ inline bool EvaluatedValue::is_wholly_known() const noexcept {
   return is_known() && items().is_wholly_known;
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

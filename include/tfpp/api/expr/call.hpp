@@ -12,7 +12,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// A list to be expanded into the final arguments of a call. Created by `expand`.
 struct Expansion {
@@ -79,7 +78,6 @@ template <class... Arguments>
   return detail::call_variadic(name, {}, arguments...);
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -13,7 +13,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -90,7 +89,6 @@ struct ExprEqual {
   bool operator()(const Expr& a, const Expr& b) const { return same(a, b); }
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -12,7 +12,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -68,7 +67,6 @@ template <class Lambda>
   return loop.directive(text.view().text.substr(0, text.view().text.size() - end.size()));
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -24,7 +24,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// A non-owning view of an expression.
 struct ExprView {
@@ -356,7 +355,6 @@ struct ExprWriter {
 ///     to_native(var("a") + 1)   // var.a + 1
 std::string to_native(const Expr& e);
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -18,9 +18,7 @@
 /// arguments, or if an argument's C++ type shows that Terraform cannot convert it. A call throws
 /// `Error` if an argument is NaN or infinite. Other invalid values, such as a malformed CIDR
 /// prefix, are detected only when the expression is evaluated.
-namespace tfpp {
-inline namespace v1 {
-namespace fn {
+namespace tfpp::fn {
 
 /// Returns the absolute value of the given number.
 ///
@@ -1049,9 +1047,7 @@ template <class... More>
 [[nodiscard]] Expr zipmap(const Argument<types::list(types::string)>& keys,
                           const ValueView& values);
 
-}  // namespace fn
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::fn
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/document/expr/functions.ipp>

@@ -14,7 +14,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// The result of a `for_map` lambda. Created by `entry`.
 struct MapEntry {
@@ -187,5 +186,4 @@ template <class Lambda, class... Options>
   return loop.object();
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -9,7 +9,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 namespace types {
 
 /// The outermost keyword of a `KnownType`.
@@ -132,5 +131,4 @@ inline constexpr KnownType null{"null"};
 [[nodiscard]] constexpr KnownType map(const KnownType& element) { return element.inside("map"); }
 
 }  // namespace types
-}  // namespace v1
 }  // namespace tfpp

@@ -10,7 +10,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -67,5 +66,4 @@ template <detail::FixedText Native>
 }
 
 }  // namespace literals
-}  // namespace v1
 }  // namespace tfpp

@@ -15,7 +15,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// The result of `parse_expression` or `parse_template`: a syntax tree and any syntax errors.
 ///
@@ -94,7 +93,6 @@ Expr to_expr(const SyntaxTree& tree, bool is_template);
 /// @throws Error with the line, column and reason of each syntax error.
 [[nodiscard]] Expr template_expr(std::string_view text);
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

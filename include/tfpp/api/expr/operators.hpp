@@ -9,7 +9,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// Builds the conditional `condition ? yes : no`. Terraform converts both results to a common type.
 ///
@@ -39,7 +38,6 @@ inline namespace v1 {
 /// @see https://developer.hashicorp.com/terraform/language/expressions/types
 [[nodiscard]] Expr to_expr(const ValueView& value);
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

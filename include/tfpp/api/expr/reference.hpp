@@ -11,7 +11,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -118,7 +117,6 @@ class Iterator {
   Expr value;  // NOLINT(misc-non-private-member-variables-in-classes)
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -17,7 +17,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// One occurrence of a reference in an expression.
 struct Reference {
@@ -75,7 +74,6 @@ Expr replace_references(const Expr& e,
 /// @throws Error if a `for` variable in `e` would capture a name in `value`.
 [[nodiscard]] Expr substitute(const Expr& e, const Address& from, const Expr& value);
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -16,7 +16,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// Builds a template incrementally. Prefer `tmpl` if the format is known at compile time.
 ///
@@ -177,7 +176,6 @@ template <class... Arguments>
   return detail::format_template(format.parsed(), values, sizeof...(Arguments));
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -13,7 +13,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -389,5 +388,4 @@ requires((detail::Typed<Condition> || detail::Typed<Yes> ||
       cond(ValueView(condition), detail::view_of(yes), detail::view_of(no)));
 }
 
-}  // namespace v1
 }  // namespace tfpp

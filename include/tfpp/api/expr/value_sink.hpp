@@ -8,7 +8,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -118,5 +117,4 @@ class IgnoringSink : public ValueSink {
 };
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp

@@ -20,7 +20,6 @@
 #include <type_traits>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// The key of an object member: a string, or an expression that evaluates to a string. A string
 /// literal is not copied, and is checked for valid UTF-8 at compile time.
@@ -505,5 +504,4 @@ TFPP_NOINLINE inline void emit_view(ValueSink& sink, const LiteralView& value) {
 
 inline void ValueSink::value(const ValueView& value) { value.send(*this); }
 
-}  // namespace v1
 }  // namespace tfpp

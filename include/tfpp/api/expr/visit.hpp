@@ -11,7 +11,6 @@
 #include <cstdint>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// Parses an expression or template into a syntax tree, in linear time.
 ///
@@ -64,7 +63,6 @@ void visit(const SyntaxNode& root, Visitor&& visitor) {
   }
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -13,7 +13,6 @@
 /// @see https://developer.hashicorp.com/terraform/language/expressions/references
 /// @see https://github.com/hashicorp/terraform/blob/main/internal/addrs/parse_ref.go
 namespace tfpp {
-inline namespace v1 {
 
 // g++ wrongly warns that an enumerator shadows `tfpp::terraform`, the product.
 TFPP_SAVE_WARNINGS
@@ -172,5 +171,4 @@ constexpr bool is_reserved_in_targets(std::string_view word) noexcept {
 }
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp

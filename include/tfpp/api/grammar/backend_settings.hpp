@@ -10,9 +10,7 @@
 #include <initializer_list>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace grammar {
+namespace tfpp::grammar {
 
 /// Internal. The data source that reads the outputs in another root's state.
 inline constexpr std::string_view remote_state_type = "terraform_remote_state";
@@ -343,6 +341,4 @@ constexpr bool is_block_list(std::string_view backend, std::string_view setting,
   return backend != "kubernetes" || !available(Since{{1, 10}, never}, target);
 }
 
-}  // namespace grammar
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::grammar

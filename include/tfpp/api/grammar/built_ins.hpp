@@ -13,9 +13,7 @@
 ///     is_impure_function("uuid");                                 // true
 ///
 /// @see https://developer.hashicorp.com/terraform/language/resources/terraform-data
-namespace tfpp {
-inline namespace v1 {
-namespace grammar {
+namespace tfpp::grammar {
 
 /// The parts of `terraform.io/builtin/terraform`, the source address of the built-in provider.
 inline constexpr std::string_view built_in_host = "terraform.io";
@@ -76,6 +74,4 @@ inline constexpr BuiltInResource built_in_resources[] = {
   return has_word("try can", name);
 }
 
-}  // namespace grammar
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::grammar

@@ -11,9 +11,7 @@
 /// @see https://github.com/opentofu/opentofu/blob/main/CHANGELOG.md
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace grammar {
+namespace tfpp::grammar {
 
 /// The functions `list` and `map` exist only to report that they were removed.
 inline constexpr Since removed_functions_since{{0, 15}};
@@ -118,6 +116,4 @@ inline constexpr Since restored_output_marks_since{{1, 13}, never};
 /// The `experiments` argument is ignored rather than rejected.
 inline constexpr Since experiments_ignored_since{never, {1, 13}};
 
-}  // namespace grammar
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::grammar

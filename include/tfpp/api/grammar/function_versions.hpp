@@ -10,7 +10,6 @@
 
 /// The versions that introduced each built-in function.
 namespace tfpp {
-inline namespace v1 {
 namespace grammar {
 
 /// A built-in function and the versions that introduced it.
@@ -62,5 +61,4 @@ inline constexpr const auto& function_versions = detail::later_functions.rows;
 }
 
 }  // namespace grammar
-}  // namespace v1
 }  // namespace tfpp

@@ -14,9 +14,7 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/files/override
 /// @see https://github.com/hashicorp/terraform/blob/main/internal/configs/module_merge.go
-namespace tfpp {
-inline namespace v1 {
-namespace grammar {
+namespace tfpp::grammar {
 
 /// The effect of an item in an override file.
 enum class OverrideEffect : std::uint8_t {
@@ -117,6 +115,4 @@ inline constexpr ArgumentOverride argument_overrides[] = {
   return {.block = &block, .name = name};
 }
 
-}  // namespace grammar
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::grammar

@@ -5,9 +5,7 @@
 
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace grammar {
+namespace tfpp::grammar {
 
 /// Returns the type constraint of the argument `name` of a connection or a built-in provisioner, or
 /// an empty view if `row` is neither.
@@ -25,6 +23,4 @@ constexpr std::string_view provisioner_argument_type(const BlockType& row,
   return name == "environment" ? "map(string)" : "string";
 }
 
-}  // namespace grammar
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::grammar

@@ -13,9 +13,7 @@
 ///     converts_to_bool("yes");                        // false
 ///
 /// @see https://developer.hashicorp.com/terraform/language/expressions/types#type-conversion
-namespace tfpp {
-inline namespace v1 {
-namespace grammar {
+namespace tfpp::grammar {
 
 /// Returns whether some values of the kind `from` convert to the kind `to`. Whether a given value
 /// does also depends on its text or its elements.
@@ -74,6 +72,4 @@ namespace grammar {
   return kind_converts(TypeKind::string, to);
 }
 
-}  // namespace grammar
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::grammar

@@ -13,9 +13,7 @@
 ///     is_collection(type_keyword("set"));  // true
 ///
 /// @see https://developer.hashicorp.com/terraform/language/expressions/type-constraints
-namespace tfpp {
-inline namespace v1 {
-namespace grammar {
+namespace tfpp::grammar {
 
 /// A keyword of a type constraint. `none` stands for any other word.
 enum class TypeKeyword : std::uint8_t {
@@ -52,6 +50,4 @@ enum class TypeKeyword : std::uint8_t {
   return keyword == TypeKeyword::list || keyword == TypeKeyword::set || keyword == TypeKeyword::map;
 }
 
-}  // namespace grammar
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::grammar

@@ -12,9 +12,7 @@
 ///     type_word(TypeKind::boolean);       // "bool"
 ///
 /// @see https://developer.hashicorp.com/terraform/language/expressions/types
-namespace tfpp {
-inline namespace v1 {
-namespace grammar {
+namespace tfpp::grammar {
 
 /// The outermost kind of a type: `list` for a list of strings.
 enum class TypeKind : std::uint8_t {
@@ -66,6 +64,4 @@ inline constexpr std::string_view type_words[] = {"any", "bool", "number", "stri
   return kind == TypeKind::map || kind == TypeKind::object;
 }
 
-}  // namespace grammar
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::grammar

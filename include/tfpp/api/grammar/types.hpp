@@ -11,9 +11,7 @@
 
 /// The types that the grammar tables are written in. The tables are in `tables/`, and `grammar.hpp`
 /// queries them.
-namespace tfpp {
-inline namespace v1 {
-namespace grammar {
+namespace tfpp::grammar {
 
 /// A view of a constant array. With `std::span`, the tables take three times as long to compile.
 ///
@@ -325,6 +323,4 @@ struct BlockType {
   }
 };
 
-}  // namespace grammar
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::grammar

@@ -10,9 +10,7 @@
 /// Formats products and versions for messages.
 ///
 ///     target_text({Product::opentofu, {1, 8}});  // "OpenTofu 1.8"
-namespace tfpp {
-inline namespace v1 {
-namespace grammar {
+namespace tfpp::grammar {
 
 /// Formats a version: `1.5`.
 [[nodiscard]] inline std::string version_text(Version version) {
@@ -52,6 +50,4 @@ namespace grammar {
       {target_text(target), " does not support ", feature, ". ", since_text(since)});
 }
 
-}  // namespace grammar
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::grammar

@@ -9,7 +9,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// A value from Terraform's JSON output. It has all functions of `ValueReader`, and copies share
 /// its data. Numbers keep every digit, and strings are never templates.
@@ -56,7 +55,6 @@ inline std::size_t count_in(const ValueReader& object, std::string_view name) {
 }
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

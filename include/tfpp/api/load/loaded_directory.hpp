@@ -11,7 +11,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// One file of a loaded directory.
 struct LoadedFile {
@@ -72,5 +71,4 @@ class LoadedDirectory {
   Diagnostics diagnostics_;
 };
 
-}  // namespace v1
 }  // namespace tfpp

@@ -13,7 +13,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// Options for reading a settings file into C++ types.
 ///
@@ -95,7 +94,6 @@ requires std::is_convertible_v<const typename Paths::value_type&, PathText>
   return {all.data(), all.data() + all.size()};
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

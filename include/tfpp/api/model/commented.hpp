@@ -12,7 +12,6 @@
 ///
 /// @see docs/order-and-comments.md
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -74,7 +73,6 @@ template <class T = Object>
   return {{detail::CommentPlace::after, text}, value};
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -12,7 +12,6 @@
 #include <type_traits>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -92,5 +91,4 @@ class SoughtName : public Name {
 
 }  // namespace detail
 
-}  // namespace v1
 }  // namespace tfpp

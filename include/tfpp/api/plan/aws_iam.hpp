@@ -6,7 +6,6 @@
 #include <source_location>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// Returns `mocks` with one more, which computes `json` and `minified_json` of every
 /// `aws_iam_policy_document` from its arguments. The configuration need not have such a data
@@ -21,7 +20,6 @@ inline namespace v1 {
 [[nodiscard]] Mocks with_iam_policy_documents(
     Mocks mocks = {}, std::source_location where = std::source_location::current());
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

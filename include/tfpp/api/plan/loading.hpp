@@ -6,7 +6,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// @name Reading plans and states
 /// These functions read the output of `terraform show -json`, in version 0.x or 1.x of its format,
@@ -33,7 +32,6 @@ inline namespace v1 {
 ///     parse_outputs(text).outputs.at("services").value.as<std::vector<Service>>()
 [[nodiscard]] State parse_outputs(std::string_view text);
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -15,7 +15,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 class EvaluatedValue;
 
@@ -238,7 +237,6 @@ class Mocks {
   detail::TestSettings settings_{};
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -10,7 +10,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// Options for `plan_offline`.
 struct OfflineOptions {
@@ -73,7 +72,6 @@ LoadedDirectory as_module(const Document& document, const std::optional<Target>&
                           std::string directory = {});
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

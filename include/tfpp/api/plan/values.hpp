@@ -26,7 +26,6 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/internals/json-format
 namespace tfpp {
-inline namespace v1 {
 
 class EvaluatedValue;
 
@@ -324,7 +323,6 @@ Stream& operator<<(Stream& stream, const Plan& plan) {
   return detail::write_text(stream, detail::plan_text(plan));
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -5,9 +5,7 @@
 #include <tfpp/api/testing/subject.hpp>
 #include <tfpp/api/testing/verdict.hpp>
 
-namespace tfpp {
-inline namespace v1 {
-namespace testing {
+namespace tfpp::testing {
 
 /// Passes if every selected resource instance of `before` still exists in `after`, at the same
 /// address or by way of `moved` blocks. Resources in local modules are selected by their type and
@@ -25,9 +23,7 @@ namespace testing {
 Verdict keeps_addresses(const Subject& before, const Subject& after,
                         const Selector& selector = resources());
 
-}  // namespace testing
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::testing
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/project/predicates/moves.ipp>

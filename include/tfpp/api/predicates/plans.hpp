@@ -22,7 +22,6 @@
 /// value, or on something that the plan leaves out: the message then starts with "cannot tell".
 /// Messages hide sensitive values.
 namespace tfpp {
-inline namespace v1 {
 namespace testing {
 
 /// Selects changes by action and address. Created by `creates`, `destroys` and so on.
@@ -353,7 +352,6 @@ Verdict has_diagnostic(const detail::TestedPlans& plan, std::string_view rule,
 Verdict is_no_op(const Plan& plan);
 
 }  // namespace testing
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -19,7 +19,6 @@
 
 /// Test predicates that run Terraform on a document.
 namespace tfpp {
-inline namespace v1 {
 
 namespace testing {
 
@@ -141,7 +140,6 @@ TerraformVerdict accepted_by_terraform(const P& project, const AcceptOptions& op
 TerraformVerdict plans_in_terraform(const Document& document, const AcceptOptions& options = {});
 
 }  // namespace testing
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -20,7 +20,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 class LocalModule;
 class Project;
@@ -332,7 +331,6 @@ class Root : public ProjectFolder<Root> {
   static constexpr std::string_view file_suffix_of_tests = detail::file_suffix(FileKind::test);
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -18,7 +18,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 class TerraformProgram;
 class WorkingDirectory;
@@ -300,7 +299,6 @@ template <class Derived>
   return detail::plan_alone(folder.content(), options);
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

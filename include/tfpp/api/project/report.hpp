@@ -10,7 +10,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// Says how long the `moved` blocks that `Project::save` adds are kept. Keep them until every state
 /// has been applied.
@@ -92,7 +91,6 @@ struct SaveReport {
   }
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

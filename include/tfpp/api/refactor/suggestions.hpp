@@ -9,7 +9,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// A `moved` block that keeps an object from being destroyed and created again.
 struct SuggestedMove {
@@ -73,7 +72,6 @@ struct MoveSuggestions {
   }
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -7,7 +7,6 @@
 #include <tfpp/write_options.hpp>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// Returns the schema of the provider that is built into Terraform. `check` always uses it.
 ///
@@ -17,7 +16,6 @@ inline namespace v1 {
 /// @see https://developer.hashicorp.com/terraform/language/resources/terraform-data
 [[nodiscard]] const ProviderSchema& built_in_schema(const Target& target = {});
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -11,7 +11,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// One difference between two versions of a provider's schemas.
 ///
@@ -63,7 +62,6 @@ struct SchemaChange {
   friend bool operator==(const SchemaChange&, const SchemaChange&) = default;
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -11,7 +11,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 class SchemaItem;
 
@@ -276,7 +275,6 @@ class SchemaItem {
   Record record_{};
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -10,7 +10,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// A kind of thing that a provider defines. Each kind has its own set of names.
 enum class SchemaKind : std::uint8_t {
@@ -58,7 +57,6 @@ std::optional<SchemaKind> schema_kind_of(const grammar::BlockType& row) noexcept
 ///     schema_address(SchemaKind::data_source, "aws_ami");  // "data.aws_ami"
 [[nodiscard]] std::string schema_address(SchemaKind kind, std::string_view name);
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -15,7 +15,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// The schemas of one provider. Copies share their storage, which never changes.
 ///
@@ -137,7 +136,6 @@ Schemas schemas_in(const Shared<void>& storage, SchemaRecord root);
 Schemas schemas_in(std::vector<SchemaWord> image, SchemaWord root);
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

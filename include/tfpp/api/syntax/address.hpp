@@ -7,7 +7,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// The address by which expressions refer to an object in a module.
 ///
@@ -31,7 +30,6 @@ struct Address {
   [[nodiscard]] std::string_view prefix() const noexcept;
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -4,7 +4,6 @@
 #include <cstdint>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// The precedence of an expression's outermost operator, from lowest to highest.
 /// @see https://developer.hashicorp.com/terraform/language/expressions/operators
@@ -20,5 +19,4 @@ enum class Precedence : std::uint8_t {
   primary,
 };
 
-}  // namespace v1
 }  // namespace tfpp

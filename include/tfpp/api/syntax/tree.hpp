@@ -14,7 +14,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// The kind of a syntax node, which determines the meaning of its text and children.
 enum class SyntaxKind : std::uint8_t {
@@ -374,5 +373,4 @@ class ChildList {
 };
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp

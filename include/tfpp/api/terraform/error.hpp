@@ -12,7 +12,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// The reason why a Terraform command produced no result.
 enum class TerraformFailure : std::uint8_t {
@@ -63,5 +62,4 @@ class TerraformError : public Error {
   std::string err_;
 };
 
-}  // namespace v1
 }  // namespace tfpp

@@ -20,7 +20,6 @@
 #endif
 
 namespace tfpp {
-inline namespace v1 {
 
 /// A line of output from a running command. Valid only during the `on_progress` call.
 struct ProgressEvent {
@@ -160,5 +159,4 @@ struct FormatOptions {
   RunOptions run{};
 };
 
-}  // namespace v1
 }  // namespace tfpp

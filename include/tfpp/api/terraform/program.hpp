@@ -12,7 +12,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 /// A command's exit status and captured output.
 struct CommandOutput {
@@ -112,7 +111,6 @@ class TerraformProgram {
 /// @throws TerraformError if `TFPP_TERRAFORM` does not name an executable.
 [[nodiscard]] std::optional<TerraformProgram> find_terraform();
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

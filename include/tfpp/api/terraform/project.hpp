@@ -16,7 +16,6 @@
 ///     const ProjectApplyResult result = project.apply_in_order(terraform, "out");
 ///     if (!result) std::cerr << result;
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 struct TerraformHeader {};  // See base/included.hpp.
@@ -104,7 +103,6 @@ ProjectApplyResult Project::apply_in_order(const TerraformProgram& program,
   return apply_in_order(program, folder, {});
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -23,7 +23,6 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/internals/json-format
 namespace tfpp {
-inline namespace v1 {
 
 /// The result of `terraform version`.
 struct TerraformVersion {
@@ -194,5 +193,4 @@ Stream& operator<<(Stream& stream, const FormatResult& result) {
   return stream << result.diagnostics;
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -14,7 +14,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 class CommandLine;
@@ -202,7 +201,6 @@ class WorkingDirectory {
   bool is_scratch_ = false;
 };
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

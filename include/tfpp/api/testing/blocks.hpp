@@ -18,7 +18,6 @@
 /// In a directory, resources, data sources, ephemeral resources and actions are also selected in
 /// the local modules that it calls. A result that depends on any other module cannot tell.
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 /// The implementation of the predicates below.
@@ -131,7 +130,6 @@ Verdict none(const Subject& subject, const Selector& selector, const Expectation
 }
 
 }  // namespace testing
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

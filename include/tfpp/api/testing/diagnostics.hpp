@@ -8,10 +8,7 @@
 
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-
-namespace testing {
+namespace tfpp::testing {
 
 /// Passes if `check` reports no errors and no warnings. The failure message lists them all. The
 /// message also names what was not checked, which fails with `CheckOptions::fail_on_notes`.
@@ -42,9 +39,7 @@ Verdict has_diagnostic(const Subject& subject, std::string_view rule,
 Verdict has_diagnostic(const ModuleFiles& files, std::string_view rule,
                        std::string_view address = "*", const CheckOptions& options = {});
 
-}  // namespace testing
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::testing
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/testing/diagnostics.ipp>

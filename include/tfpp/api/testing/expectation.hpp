@@ -11,7 +11,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -84,7 +83,6 @@ class Expectation {
 [[nodiscard]] inline Expectation without(std::string_view path) { return {path, absent()}; }
 
 }  // namespace testing
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

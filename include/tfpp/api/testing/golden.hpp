@@ -6,10 +6,7 @@
 
 #include <filesystem>
 
-namespace tfpp {
-inline namespace v1 {
-
-namespace testing {
+namespace tfpp::testing {
 /// Passes if the text of `subject` equals the file at `path`, byte for byte. The file's extension
 /// selects JSON or HCL. The failure message shows the `diff`, or the first differing line if only
 /// the formatting differs. It hides the defaults of sensitive and ephemeral variables.
@@ -23,9 +20,7 @@ namespace testing {
 Verdict matches_golden(const Subject& subject, const std::filesystem::path& path,
                        const WriteOptions& options = {});
 
-}  // namespace testing
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::testing
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/testing/golden.ipp>

@@ -13,7 +13,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace testing {
 
@@ -133,7 +132,6 @@ struct MemberMatcher {
 };
 
 }  // namespace testing
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

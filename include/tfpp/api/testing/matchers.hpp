@@ -18,7 +18,6 @@
 /// Matchers for values. Plain values are matchers too; see `Matcher`. An invalid argument, such as
 /// a malformed pattern, does not throw: any predicate that uses the matcher fails and explains why.
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -257,7 +256,6 @@ template <class T>
 }
 
 }  // namespace testing
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

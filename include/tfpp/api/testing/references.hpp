@@ -5,10 +5,7 @@
 
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-
-namespace testing {
+namespace tfpp::testing {
 
 /// Passes if the block `from` of `subject` refers to `to` in an expression, in `depends_on` or in
 /// `provider`. Both are address patterns, where `*` matches any string and `?` matches one byte.
@@ -24,9 +21,7 @@ namespace testing {
 /// The failure message lists the references that were found.
 Verdict references(const Subject& subject, std::string_view from, std::string_view to);
 
-}  // namespace testing
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::testing
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/testing/references.ipp>

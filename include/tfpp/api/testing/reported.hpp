@@ -7,9 +7,7 @@
 #include <string_view>
 
 /// The predicate about diagnostics that a call has returned.
-namespace tfpp {
-inline namespace v1 {
-namespace testing {
+namespace tfpp::testing {
 
 /// Passes if `found` has an error, a warning or a note of `rule`, at `address`. In both patterns,
 /// `*` matches any string and `?` matches one byte.
@@ -18,9 +16,7 @@ namespace testing {
 Verdict has_diagnostic(const Diagnostics& found, std::string_view rule,
                        std::string_view address = "*");
 
-}  // namespace testing
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::testing
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/testing/reported.ipp>

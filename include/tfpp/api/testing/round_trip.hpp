@@ -4,10 +4,7 @@
 #include <tfpp/api/testing/subject.hpp>
 #include <tfpp/write_options.hpp>
 
-namespace tfpp {
-inline namespace v1 {
-
-namespace testing {
+namespace tfpp::testing {
 
 /// Passes if writing and reloading the document produces an equal document and no errors; see
 /// `verify`. The failure message shows the diagnostics and the differences.
@@ -15,9 +12,7 @@ namespace testing {
 ///     BOOST_TEST(round_trips(doc));
 Verdict round_trips(const Subject& subject, const WriteOptions& options = {});
 
-}  // namespace testing
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::testing
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/testing/round_trip.ipp>

@@ -10,10 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-
-namespace testing {
+namespace tfpp::testing {
 
 /// Selects the blocks that a predicate examines, by type and name.
 ///
@@ -165,9 +162,7 @@ template <detail::GeneratedFrom<Ephemeral> B>
 [[nodiscard]] Selector blocks(std::string_view type, std::string_view name = "*");
 /// @}
 
-}  // namespace testing
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::testing
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/testing/selector.ipp>

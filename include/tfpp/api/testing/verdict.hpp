@@ -8,7 +8,6 @@
 #include <string>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -69,7 +68,6 @@ class [[nodiscard]] Verdict {
 };
 
 }  // namespace testing
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -16,7 +16,6 @@
 #include <type_traits>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail::text {
 
@@ -171,5 +170,4 @@ inline Number number(std::string_view text) {
   return Number(text);
 }
 
-}  // namespace v1
 }  // namespace tfpp

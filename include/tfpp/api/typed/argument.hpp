@@ -39,7 +39,6 @@
 ///     Data& input(Argument<names::input, Any> value) { return store(*this, value); }
 ///     Data& output(ReadOnly<names::output>) const;
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 /// An argument on its way into a body. It owns its value, so a `Required` struct never dangles.
@@ -325,7 +324,6 @@ Owner& store(Owner& owner, std::string_view key, Pending& entry) {
 }
 
 }  // namespace typed
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -17,7 +17,6 @@
 ///
 ///     aws::Instance("web").count(2).ami("ami-1")  // count returns an aws::Instance&
 namespace tfpp {
-inline namespace v1 {
 namespace typed {
 
 /// A block that can have `count` or `for_each`.
@@ -177,5 +176,4 @@ template <class Block>
   return Block(typed::Blank(), name);
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -13,7 +13,6 @@
 ///
 ///     Data& store(Blocks<names::store, Store, single> value);  // a generated setter
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 /// Nested blocks of one type on their way into a body.
@@ -161,7 +160,6 @@ Owner& store(Owner& owner, const detail::PendingBlocks& blocks) {
 }
 
 }  // namespace typed
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -14,9 +14,7 @@
 /// The members of a generated struct that lists all arguments of a class as designators. A setter
 /// takes the required arguments of a nested class in it. A constructor uses it to recognize an
 /// optional argument, and to take a required block as bare designators.
-namespace tfpp {
-inline namespace v1 {
-namespace typed {
+namespace tfpp::typed {
 
 /// The first member. No value converts to it, so braces without designators keep their meaning.
 struct ByName {
@@ -75,6 +73,4 @@ struct Given : Pending {
   }
 };
 
-}  // namespace typed
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::typed

@@ -6,9 +6,7 @@
 #include <tfpp/api/typed/reference.hpp>
 
 /// Support for generated provider functions.
-namespace tfpp {
-inline namespace v1 {
-namespace typed {
+namespace tfpp::typed {
 
 /// Checks one argument for the variadic parameter `Parameter`. It may also be `expand(list)`.
 ///
@@ -22,6 +20,4 @@ auto variadic(const V& argument) {
   }
 }
 
-}  // namespace typed
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::typed

@@ -10,7 +10,6 @@
 
 /// The base classes of nested blocks and nested attributes, and the ways to fill them.
 namespace tfpp {
-inline namespace v1 {
 
 /// The result of `dynamic_blocks`.
 template <class F>
@@ -194,7 +193,6 @@ class NestedObject : public detail::TypedObject {
 };
 
 }  // namespace typed
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

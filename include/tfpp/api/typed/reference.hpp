@@ -19,7 +19,6 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/expressions/splat
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 constexpr KnownType after_splats(KnownType type, int splats) {
@@ -138,5 +137,4 @@ auto look_up(const Owner& owner, const char* name) {
 }
 
 }  // namespace typed
-}  // namespace v1
 }  // namespace tfpp

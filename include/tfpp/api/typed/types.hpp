@@ -45,7 +45,6 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/expressions/types#type-conversion
 namespace tfpp {
-inline namespace v1 {
 
 class Variable;
 
@@ -229,5 +228,4 @@ consteval bool fits_type() {
 }
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp

@@ -24,7 +24,6 @@
 ///
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 struct ViewHeader {};  // See base/included.hpp.
@@ -250,7 +249,6 @@ std::vector<BlockView> BodyStore::blocks(std::string_view type) const {
 }
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

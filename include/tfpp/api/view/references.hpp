@@ -9,7 +9,6 @@
 
 /// Collects the references from a block to other objects in its module.
 namespace tfpp {
-inline namespace v1 {
 
 /// A reference from a block to an object in the same module.
 /// @see https://developer.hashicorp.com/terraform/language/expressions/references
@@ -34,7 +33,6 @@ namespace detail {
 void append_references(std::vector<BlockReference>& out, const BlockView& block);
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

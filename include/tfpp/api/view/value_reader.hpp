@@ -24,7 +24,6 @@
 
 /// Reads stored values as C++ types.
 namespace tfpp {
-inline namespace v1 {
 
 struct ObjectMember;
 
@@ -401,7 +400,6 @@ T ValueReader::as() const {
   }
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

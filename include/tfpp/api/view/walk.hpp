@@ -13,7 +13,6 @@
 
 /// What a visitor of values gets: each value, with its path and enclosing blocks.
 namespace tfpp {
-inline namespace v1 {
 
 /// A value and its position, as passed to a visitor. `block` and `value` may be kept; the path and
 /// the spans are valid only during the call.
@@ -47,7 +46,6 @@ TextRole role_at(const ValuePosition& position) noexcept;
 std::optional<Expr> expression_at(const ValuePosition& position);
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

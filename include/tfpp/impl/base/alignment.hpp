@@ -6,9 +6,7 @@
 #include <vector>
 
 /// Matches the elements of a changed sequence with those of the original.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// For each element of the changed sequence, its index in the original or `unmatched`.
 using Matches = std::vector<std::uint32_t>;
@@ -157,6 +155,4 @@ class Alignment {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

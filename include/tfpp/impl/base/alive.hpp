@@ -6,9 +6,7 @@
 
 #include <cstdint>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 [[noreturn]] TFPP_NOINLINE TFPP_COLD inline void fail_destroyed() {
   throw Error(
@@ -52,6 +50,4 @@ class Alive {
   std::uint32_t mark_ = alive;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

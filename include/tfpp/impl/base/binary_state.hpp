@@ -7,7 +7,6 @@
 
 /// What the shared libraries of a program have once, unless the linker keeps them apart.
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 class OpenIterator;
 
@@ -35,5 +34,4 @@ inline detail::BinaryState binary_state() noexcept { return {&open_loops, &inner
 namespace detail {
 using grammar::open_loops;
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp

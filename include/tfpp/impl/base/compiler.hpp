@@ -192,9 +192,7 @@
 #define TFPP_TOP_BITS(chars) __builtin_ia32_pmovmskb128(chars)
 #endif
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A sentence as a template argument, which g++ prints with the name of a function.
 struct Remedy {
@@ -273,6 +271,4 @@ TFPP_ALWAYS_INLINE inline void prefetch([[maybe_unused]] const void* base,
 #endif
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -3,9 +3,7 @@
 
 #include <tfpp/impl/base/compiler.hpp>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns a default-constructed `T` that lives until the program ends.
 template <class T>
@@ -14,6 +12,4 @@ TFPP_HIDDEN const T& lasting_empty() {
   return empty;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

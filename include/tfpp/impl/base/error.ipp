@@ -13,7 +13,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_NOINLINE TFPP_INLINE Error::Error(const std::string& message)
     : std::runtime_error(detail::printable_error(message)) {}
@@ -45,5 +44,4 @@ TFPP_INLINE void link_tfpp_compiled_or_include_tfpp_src_hpp(
     const std::vector<std::string>* /*same_abi*/, const LayoutTag<>* /*same_layout*/) noexcept {}
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp

@@ -4,9 +4,7 @@
 // `std::swap` and `std::exchange` instantiate dozens of type traits for each type. These versions
 // instantiate none, which keeps <tfpp/tfpp.hpp> fast to compile. Moving a `T` must not throw.
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Swaps `a` and `b`.
 template <class T>
@@ -23,6 +21,4 @@ constexpr T exchange_value(T& target, T value) noexcept {
   return value;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

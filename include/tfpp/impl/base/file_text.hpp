@@ -7,9 +7,7 @@
 #include <string>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The bytes of a file. They never change, and copies share them, because a file may be large.
 class FileText {
@@ -32,6 +30,4 @@ class FileText {
   std::string digest_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Converts UTF-8 text to a path; `PathText` converts it back. On Windows, the path's own
 /// conversions from and to `std::string` use other encodings.
@@ -17,6 +15,4 @@ inline std::filesystem::path filesystem_path(std::string_view text) {
   return std::u8string(text.begin(), text.end());
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -5,9 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The 64-bit FNV-1a hash of text that comes in pieces. It is stored in files, so it must never
 /// change. It detects edits, not forgeries.
@@ -32,6 +30,4 @@ class Fingerprint {
 
 inline std::string fingerprint(std::string_view text) { return Fingerprint().add(text).text(); }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -6,9 +6,7 @@
 #include <cstdint>
 #include <cstring>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 class FloatBits {
  public:
@@ -28,6 +26,4 @@ class FloatBits {
   std::uint64_t bits_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -4,9 +4,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether `text` matches `pattern`, where `*` matches any bytes and `?` matches one byte.
 constexpr bool matches_glob(std::string_view pattern, std::string_view text) noexcept {
@@ -32,6 +30,4 @@ constexpr bool matches_glob(std::string_view pattern, std::string_view text) noe
   return p == pattern.size();
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

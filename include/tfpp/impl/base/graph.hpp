@@ -6,9 +6,7 @@
 #include <cstdint>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A directed graph of numbered nodes and edges. The caller keeps what the numbers stand for. All
 /// algorithms take linear time, do not recurse, and follow nodes and edges in the order of their
@@ -134,6 +132,4 @@ class Digraph {
   std::vector<Edge> next_out_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

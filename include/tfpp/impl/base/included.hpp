@@ -12,9 +12,7 @@
 ///     Document& erase(std::string_view address);
 ///
 /// and the header that defines it also completes the tag type.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 struct AccessHeader;     ///< Completed by access.hpp.
 struct ViewHeader;       ///< Completed by view/block_view.hpp, which access.hpp includes.
@@ -56,6 +54,4 @@ struct IncludeCheck : std::true_type {
 template <class Header>
 concept Included = IncludeCheck<Header>::value;
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

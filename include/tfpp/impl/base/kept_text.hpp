@@ -4,9 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A copy of the text of a view that may come to dangle, or be assigned another text.
 class KeptText {
@@ -24,6 +22,4 @@ class KeptText {
   std::string copy_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

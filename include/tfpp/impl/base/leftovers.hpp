@@ -11,9 +11,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the start of a file's name, short enough for the name of its temporary file.
 inline std::string_view temporary_stem(std::string_view name) noexcept {
@@ -99,6 +97,4 @@ inline void remove_leftovers_of(const std::string& directory, std::string_view s
   if (is_known || fresh.uses != 0) *slot = fresh;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <vector>
 
 /// Pairs the siblings of a changed sequence with those of the original that they are most like.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What a sibling is made of. Only words count, so quotes, spaces and order do not.
 class WordHashes {
@@ -247,6 +245,4 @@ inline Pairs pair_by_likeness(const Siblings& siblings) {
   return pairs;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The contents of a file, mapped into memory. A file that cannot be mapped, such as a pipe, is
 /// read instead.
@@ -35,6 +33,4 @@ class MappedFile {
   int error_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -3,9 +3,7 @@
 
 #include <tfpp/impl/base/opaque.hpp>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Room for something that a reader has worked out about the object with this member. It does not
 /// follow copies or moves. The reader must check that it is still true; see `recall`.
@@ -21,6 +19,4 @@ struct Memo {
   mutable Opaque content{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

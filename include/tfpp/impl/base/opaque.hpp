@@ -3,9 +3,7 @@
 
 #include <tfpp/impl/base/exchange.hpp>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Holds a copyable value of a type that the holder's header does not know. Unlike `std::any`, it
 /// does not record the type, and it costs no compile time.
@@ -60,6 +58,4 @@ class Opaque {
   Box* box_ = nullptr;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A destination for text. Callers reserve memory, fill it, and then commit the bytes they wrote.
 class Output {
@@ -137,6 +135,4 @@ class ChunkOutput final : public Output {
   std::string buffer_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

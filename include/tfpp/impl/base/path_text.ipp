@@ -10,7 +10,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE PathText::PathText(std::string text) noexcept : std::string(std::move(text)) {}
 
@@ -19,5 +18,4 @@ TFPP_INLINE PathText::PathText(std::string_view text) : std::string(text) {}
 TFPP_INLINE PathText::PathText(const char* text)
     : std::string(text != nullptr ? text : throw Error("a null `const char*` is not a path")) {}
 
-}  // namespace v1
 }  // namespace tfpp

@@ -19,9 +19,7 @@
 /// return plain bytes and strings, and must know nothing about Terraform or JSON.
 ///
 /// @see docs/architecture/base.md
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns `items`, of `item_size` bytes each, with twice the `capacity` or with `least`.
 TFPP_NOINLINE inline void* grown(void* items, std::size_t& capacity, std::size_t least,
@@ -158,6 +156,4 @@ void sort(PlainArray<T>& items, const Less& less) {
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -6,7 +6,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail::text {
 
 /// Returns whether a terminal or a log viewer acts on `code` instead of showing it: the C0 and C1
@@ -35,7 +34,6 @@ std::string printable_output(std::string_view lines);
 std::string printable_error(std::string_view message);
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

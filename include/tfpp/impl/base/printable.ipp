@@ -10,9 +10,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 namespace text {
 
 TFPP_INLINE std::string printable(std::string_view text) {
@@ -79,6 +77,4 @@ TFPP_INLINE std::string printable_error(std::string_view message) {
   return with_layout_kept(message, printable_line);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A file must be smaller than this.
 inline constexpr std::size_t max_file_size = std::size_t{1} << 30U;
@@ -97,6 +95,4 @@ inline std::string read_start(const std::string& path, int& error) {
   return read_piece(system::File(system::open_for_reading(path)), 300, error);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

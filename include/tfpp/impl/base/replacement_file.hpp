@@ -9,9 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 [[noreturn]] void fail_file(std::string_view what, const std::string& path, int error,
                             std::string_view hint = {});
@@ -58,9 +56,7 @@ bool replace_file(const std::string& path, std::string_view text,
                   ReplacementFile::Leftovers leftovers = ReplacementFile::Leftovers::removed,
                   ModeChange change = {});
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/base/replacement_file.ipp>

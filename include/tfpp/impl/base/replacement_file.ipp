@@ -12,9 +12,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE void fail_file(std::string_view what, const std::string& path, int error,
                            std::string_view hint) {
@@ -121,6 +119,4 @@ TFPP_INLINE bool replace_file(const std::string& path, std::string_view text,
   return file.commit();
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

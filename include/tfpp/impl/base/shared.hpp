@@ -6,9 +6,7 @@
 
 #include <cstddef>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Shares a constant `T` as `std::shared_ptr` does, and is made from one. Public headers hold this
 /// instead, because <memory> would add a sixth to the compile time of a small program.
@@ -59,6 +57,4 @@ class Shared {
   Owner* owner_ = nullptr;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

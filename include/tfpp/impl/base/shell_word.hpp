@@ -5,9 +5,7 @@
 #include <string_view>
 
 /// Writes users' text into the commands that tfpp advises.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns `text` in quotes, so that a shell takes it for one word and expands nothing.
 inline std::string shell_quoted(std::string_view text) {
@@ -27,6 +25,4 @@ inline std::string shell_word(std::string_view text) {
              : shell_quoted(text);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

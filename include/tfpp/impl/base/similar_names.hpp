@@ -6,9 +6,7 @@
 #include <string_view>
 
 /// Chooses the name that a "did you mean" message suggests.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the number of bytes that must be inserted, removed or replaced to turn `a` into `b`.
 /// Returns `limit + 1` if that number exceeds `limit` or if a string is longer than 63 bytes.
@@ -78,6 +76,4 @@ class SimilarNames {
   std::size_t best_distance_ = max_edits + 1;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Sorts a range by `less`, keeping equal elements in order. This replaces `std::stable_sort`,
 /// whose libstdc++ 12 implementation triggers a deprecation warning in clang 19.
@@ -26,6 +24,4 @@ void sort_stably(Iterator first, Iterator last, const Less& less) {
   for (const std::size_t i : order) *first++ = std::move(elements[i]);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <pthread.h>
 #endif
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline std::size_t stack_used_since(std::uintptr_t start) noexcept {
   const std::uintptr_t now = stack_position();
@@ -58,6 +56,4 @@ inline bool lacks_stack(std::size_t depth, StackRoom room) noexcept {
   return stack_position() - stack_end() < std::size_t{1024} * static_cast<std::size_t>(room);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

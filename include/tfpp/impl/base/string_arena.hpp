@@ -7,9 +7,7 @@
 #include <cstring>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Owns copies of strings, packing many of them into each allocation.
 class StringArena {
@@ -43,6 +41,4 @@ class StringArena {
   std::size_t left_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -16,7 +16,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 /// Unless noted otherwise, a function that fails returns false or -1 and sets `errno`.
 namespace detail::system {
 
@@ -439,5 +438,4 @@ class File {
 };
 
 }  // namespace detail::system
-}  // namespace v1
 }  // namespace tfpp

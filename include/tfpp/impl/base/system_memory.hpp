@@ -22,9 +22,7 @@
 #include <cstddef>
 #include <cstdint>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::system {
+namespace tfpp::detail::system {
 
 /// Asks for huge pages behind a large buffer, if the system has them. They save most of the page
 /// faults, which otherwise take a third of the time for a large document.
@@ -41,6 +39,4 @@ inline void prefer_huge_pages([[maybe_unused]] void* buffer,
 #endif
 }
 
-}  // namespace detail::system
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::system

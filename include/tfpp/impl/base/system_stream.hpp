@@ -12,9 +12,7 @@
 #include <cerrno>
 #include <string>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::system {
+namespace tfpp::detail::system {
 
 /// Opens a pipe or device for reading. A plain `open` would wait forever for a named pipe to get a
 /// writer; this waits a second, and then fails with `EPIPE`. Finding out may read a first byte,
@@ -45,6 +43,4 @@ inline int open_stream(const std::string& path, [[maybe_unused]] std::string& st
 #endif
 }
 
-}  // namespace detail::system
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::system

@@ -13,7 +13,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE TemporaryDirectory::TemporaryDirectory() {
   std::error_code error;
@@ -41,5 +40,4 @@ TFPP_INLINE TemporaryDirectory::~TemporaryDirectory() {
   if (!path_.empty()) std::filesystem::remove_all(path_, ignored);
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -6,9 +6,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Matches output streams without requiring <iosfwd>.
 template <class Stream>
@@ -25,6 +23,4 @@ Stream& write_text(Stream& stream, std::string_view text) {
 /// Receives text in chunks.
 using ChunkWriter = FunctionRef<void(const char*, std::size_t)>;
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -3,9 +3,7 @@
 
 #include <tfpp/impl/base/compiler.hpp>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 class Watch;
 
@@ -85,6 +83,4 @@ inline void Watched::end_watches() noexcept {
   for (; innermost_ != nullptr; innermost_ = innermost_->outer_) innermost_->watched_ = nullptr;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

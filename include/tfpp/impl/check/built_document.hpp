@@ -6,9 +6,7 @@
 
 #include <string>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the diagnostic for a document that cannot be serialized.
 inline Diagnostic not_writable(const Error& error, const std::string& file) {
@@ -29,6 +27,4 @@ inline Diagnostic built_warning(const Finding& finding, const std::string& file,
   return diagnostic;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -6,9 +6,7 @@
 
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Applies the lint rules about how the program built the files of one module. They need facts that
 /// the written text does not have, so the findings have C++ lines only.
@@ -17,9 +15,7 @@ namespace detail {
 Diagnostics lint_built(const std::vector<ModuleFile>& files, const Document& module,
                        bool with_loaded = false);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/built_lint.ipp>

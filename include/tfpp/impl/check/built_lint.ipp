@@ -24,9 +24,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 class BuiltLint {
  public:
@@ -323,6 +321,4 @@ TFPP_INLINE Diagnostics lint_built(const std::vector<ModuleFile>& files, const D
   return BuiltLint().run(files, module, with_loaded);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

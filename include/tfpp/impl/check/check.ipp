@@ -15,7 +15,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE Diagnostics check_loaded(const LoadedDirectory& directory, const CheckOptions& options,
@@ -65,5 +64,4 @@ TFPP_INLINE Diagnostics check(const LoadedDirectory& directory, const CheckOptio
   return detail::check_directory(reloaded ? *reloaded : directory, own, called);
 }
 
-}  // namespace v1
 }  // namespace tfpp

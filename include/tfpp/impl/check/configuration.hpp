@@ -18,9 +18,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks a root module and all local and installed modules that it calls, directly or indirectly.
 class ConfigurationCheck {
@@ -166,6 +164,4 @@ class ConfigurationCheck {
   std::unordered_set<std::string> libraries_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

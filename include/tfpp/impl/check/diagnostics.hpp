@@ -29,9 +29,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The phases in which Terraform validates an expression or block body. It stops after the first
 /// phase that finds errors.
@@ -333,6 +331,4 @@ class CheckDiagnostics {
   std::unordered_map<NodeRef, std::string, NodeHash> paths_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

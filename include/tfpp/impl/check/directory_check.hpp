@@ -5,9 +5,7 @@
 #include <tfpp/impl/check/rule_selection.hpp>
 #include <tfpp/load_directory.hpp>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks a loaded module. The result includes its load diagnostics.
 /// @param called See `check_loaded`.
@@ -19,6 +17,4 @@ inline Diagnostics check_directory(const LoadedDirectory& loaded, const CheckOpt
                       called);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

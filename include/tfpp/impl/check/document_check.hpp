@@ -20,9 +20,7 @@
 #include <string>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks one document.
 class DocumentCheck {
@@ -142,6 +140,4 @@ class DocumentCheck {
   std::optional<Target> target_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -17,9 +17,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the folder that holds a path in a project, or `.` for the project's own.
 inline std::string folder_of(const std::string& path) {
@@ -70,6 +68,4 @@ struct HeldFiles {
   std::function<LoadedDirectory(const std::optional<Target>&, std::shared_ptr<void>& copy)> stage{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

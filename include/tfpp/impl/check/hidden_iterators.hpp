@@ -7,9 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds the `dynamic` blocks in one block whose iterator hides one that the program has as a C++
 /// object: an `Iterator`, or `each`.
@@ -55,6 +53,4 @@ class HiddenIterators {
   std::size_t next_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

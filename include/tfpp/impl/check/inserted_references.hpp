@@ -7,9 +7,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Tells the references that a program has put into a loaded block from those of the file's author,
 /// who can only have meant the file's own blocks. If the file has `[aws_vpc.main.id, var.hub]`, and
@@ -67,6 +65,4 @@ class InsertedReferences {
   LoadedSpans spans_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

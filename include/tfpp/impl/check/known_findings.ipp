@@ -16,7 +16,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 /// Returns as much of the start of `text` as a line may have for a name.
@@ -110,5 +109,4 @@ TFPP_INLINE Diagnostics without_known_findings(const Diagnostics& found, const P
   return out;
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -9,9 +9,7 @@
 #include <string>
 #include <unordered_set>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Decides how much of a module can still be checked after load errors.
 class LoadErrors {
@@ -65,6 +63,4 @@ class LoadErrors {
   std::unordered_set<std::string> blocks_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -4,9 +4,7 @@
 #include <tfpp/check.hpp>
 #include <tfpp/impl/check/module/folders.hpp>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Like `check`, for a caller that goes on to use the modules. It is defined with `check`.
 /// @param directory the result of `with_schemas` for the target and the schemas of `options`
@@ -15,6 +13,4 @@ namespace detail {
 Diagnostics check_loaded(const LoadedDirectory& directory, const CheckOptions& options,
                          LoadedFolders& called, bool wants_only_failure = false);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

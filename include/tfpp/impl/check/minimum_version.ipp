@@ -14,7 +14,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 /// Finds the oldest version of a product that reports no version-specific errors.
@@ -114,5 +113,4 @@ TFPP_INLINE std::string minimum_version(const ModuleFiles& files, Product produc
   return detail::MinimumVersionSearch(product, std::move(kinds), check_files).run();
 }
 
-}  // namespace v1
 }  // namespace tfpp

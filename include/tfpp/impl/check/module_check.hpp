@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Walks a module once, and passes its parts to the rules of rule_list.hpp.
 class ModuleCheck {
@@ -112,6 +110,4 @@ class ModuleCheck {
   RuleSet rules_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

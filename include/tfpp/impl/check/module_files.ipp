@@ -7,7 +7,6 @@
 #include <initializer_list>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE ModuleFiles::ModuleFiles(std::initializer_list<const Document*> documents) {
   for (const Document* document : documents) files_.push_back({{}, document});
@@ -15,5 +14,4 @@ TFPP_INLINE ModuleFiles::ModuleFiles(std::initializer_list<const Document*> docu
 
 TFPP_INLINE ModuleFiles::ModuleFiles(std::initializer_list<ModuleFile> files) : files_(files) {}
 
-}  // namespace v1
 }  // namespace tfpp

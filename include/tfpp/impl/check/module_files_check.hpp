@@ -15,9 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks documents as the files of one module.
 class ModuleFilesCheck {
@@ -109,6 +107,4 @@ class ModuleFilesCheck {
   std::list<Document> copies_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

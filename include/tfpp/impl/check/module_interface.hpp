@@ -6,9 +6,7 @@
 
 #include <memory>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What the caller of a module sees, in the form of a schema. The code generator uses it.
 struct ModuleInterface {
@@ -24,9 +22,7 @@ struct ModuleInterface {
 /// their types from the schemas with which the module was loaded.
 [[nodiscard]] ModuleInterface interface_of(const LoadedDirectory& directory);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/module_interface.ipp>

@@ -12,9 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Translates the variables and outputs of a module into schema records.
 class InterfaceBuilder {
@@ -123,6 +121,4 @@ TFPP_INLINE ModuleInterface interface_of(const LoadedDirectory& directory) {
   return InterfaceBuilder().build(*directory, planned);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

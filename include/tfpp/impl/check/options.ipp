@@ -10,12 +10,10 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE void RuleReport::add(Severity severity, detail::NodeRef node, std::string_view summary,
                                  std::string_view detail) {
   problems_.add({rule_, summary, std::string(detail)}, {node}, severity);
 }
 
-}  // namespace v1
 }  // namespace tfpp

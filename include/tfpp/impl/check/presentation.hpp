@@ -12,9 +12,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Gives diagnostics the summaries of the target.
 inline Diagnostics presented(const Diagnostics& found, const std::optional<Target>& target) {
@@ -31,6 +29,4 @@ inline Diagnostics presented(const Diagnostics& found, const std::optional<Targe
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -37,9 +37,7 @@
 #include <tfpp/impl/check/rules/unused.hpp>
 #include <tfpp/impl/check/rules/variable_values.hpp>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the built-in rules that apply to a module. Each hook runs in the order of this list,
 /// which decides the order of findings at one location.
@@ -89,6 +87,4 @@ inline RuleSet built_in_rules(const RuleContext& context, bool lint) {
   return set;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

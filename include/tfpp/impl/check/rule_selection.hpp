@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Runs the caller's rules. It owns their `Rule` objects, so it must outlive their findings.
 class CustomRules {
@@ -64,6 +62,4 @@ inline Diagnostics enabled(const Diagnostics& found, const CheckOptions& options
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The rule objects for one module. The frequent hooks have lists of the objects that override
 /// them.
@@ -49,6 +47,4 @@ class RuleSet {
   std::vector<RuleCheck*> for_expressions_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

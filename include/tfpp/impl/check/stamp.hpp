@@ -14,9 +14,7 @@
 #include <vector>
 
 /// Lets many predicates about one subject share what the first has worked out.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Identifies the state of some documents. It shares their buffers, so that any change either
 /// appends to a buffer or goes to another one.
@@ -78,6 +76,4 @@ inline void forget(const Memo& memo) {
   memo.content = Opaque();
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

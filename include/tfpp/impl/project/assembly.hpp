@@ -28,7 +28,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 class Project;
 
@@ -401,5 +400,4 @@ Assembly assembly_of(const Project& project, const std::optional<Target>& target
                      const std::string& directory = {});
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp

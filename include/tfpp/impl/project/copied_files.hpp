@@ -17,9 +17,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the bytes of a regular file. A pipe or device might never end.
 inline std::string copied_text(const std::string& path) {
@@ -74,6 +72,4 @@ inline std::vector<std::string> sorted_entries(const std::string& directory) {
   return names;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

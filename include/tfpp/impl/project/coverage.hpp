@@ -9,9 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Which folders a project answers for, besides its own roots; see `Project::laid_over`.
 struct Coverage {
@@ -85,6 +83,4 @@ struct Coverage {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <string>
 
 /// Reads, writes and locks a project's folder.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Creates the directories that lead to `path`.
 inline void make_parent_directories(const std::string& path) {
@@ -74,6 +72,4 @@ class FolderLock {
   system::File file_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

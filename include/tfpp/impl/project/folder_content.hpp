@@ -17,9 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The files that a project writes into its roots by itself.
 inline constexpr std::string_view remote_state_file = "remote_state.tf.json";
@@ -108,6 +106,4 @@ inline std::string remote_state_name(std::string_view path) {
   return path == "." ? "root" : identifier(path);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

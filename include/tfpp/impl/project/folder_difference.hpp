@@ -11,9 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// One side of a `diff` of two roots or local modules.
 struct ComparedFolder {
@@ -77,6 +75,4 @@ inline ReportedChanges changes_between(const ComparedFolder& before, const Compa
   return all;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -16,9 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// An edit of a folder's configuration files. Documents change in place, where the program's
 /// callback sees and changes them too. Texts and a new main file change in `commit`.
@@ -132,6 +130,4 @@ class FolderEdit : public Watch {
   std::vector<std::pair<std::string, std::unique_ptr<Checkpoint>>> created_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -16,9 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Makes a temporary directory look like a project's folder without its generated files.
 ///
@@ -150,6 +148,4 @@ class FolderMirror {
   std::set<std::filesystem::path> with_omitted_files_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

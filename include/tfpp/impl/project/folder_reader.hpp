@@ -19,9 +19,7 @@
 #include <system_error>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether a path is named like a file for `-backend-config`.
 inline bool is_backend_file(std::string_view path) {
@@ -107,6 +105,4 @@ class FolderReader {
   std::optional<std::set<std::string>> terraform_files_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -19,7 +19,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE FolderBuilder::FolderBuilder(std::string_view path, const std::source_location& where)
@@ -127,5 +126,4 @@ TFPP_INLINE Expr Root::read(const Root& other, const Output& output,
   return value;
 }
 
-}  // namespace v1
 }  // namespace tfpp

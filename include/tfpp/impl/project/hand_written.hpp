@@ -12,9 +12,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The files that `Project::hand_back` keeps.
 struct HandedBack {
@@ -93,6 +91,4 @@ class HandWrittenFiles {
   std::set<std::string> with_kept_layout_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

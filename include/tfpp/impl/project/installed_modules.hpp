@@ -10,9 +10,7 @@
 #include <string>
 #include <system_error>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Makes the modules that `init` has installed for a root appear in a copy of its project, which
 /// only reads them.
@@ -33,6 +31,4 @@ inline void lend_installed_modules(const SavedRoot& root, const std::string& cop
   if (error) fail({"cannot use the modules in ", PathText(original), ": ", error.message()});
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

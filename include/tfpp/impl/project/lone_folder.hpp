@@ -10,9 +10,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Stages and checks a root or a local module outside a project.
 class LoneFolder {
@@ -80,6 +78,4 @@ class LoneFolder {
   Staging staging_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

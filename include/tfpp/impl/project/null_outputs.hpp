@@ -17,9 +17,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds the outputs of a module whose configuration shows that they can be null. Terraform leaves
 /// a null output out of the state, so reading it fails.
@@ -52,6 +50,4 @@ class NullOutputs {
   std::set<std::string, std::less<>> names_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <vector>
 
 /// Paths within a project. They are relative, use `/`, and never leave the project's folder.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline bool is_project_path(std::string_view path) noexcept {
   const auto is_forbidden = [](char c) {
@@ -96,6 +94,4 @@ inline std::string listed(const std::vector<std::string>& paths) {
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

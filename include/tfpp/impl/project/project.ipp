@@ -23,7 +23,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE Project::Project() : own_(".") {}
 
@@ -276,5 +275,4 @@ TFPP_INLINE Diagnostics check(const Project& project, const CheckOptions& option
                                own_files, checked.roots(), checked.modules(), options);
 }
 
-}  // namespace v1
 }  // namespace tfpp

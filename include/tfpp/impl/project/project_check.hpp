@@ -25,9 +25,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A root that another root reads.
 struct ReadRoot {
@@ -235,6 +233,4 @@ inline Diagnostics check_project(const Assembly& assembly, const FolderContent& 
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

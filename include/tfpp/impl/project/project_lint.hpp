@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Calls `f(link, is_added)` for each `call` of the folder. Its block is recognized by its name or,
 /// after a scope or a rename, by its note.
@@ -100,6 +98,4 @@ class ProjectLint {
   Diagnostics found_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

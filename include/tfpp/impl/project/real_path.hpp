@@ -7,9 +7,7 @@
 #include <filesystem>
 #include <system_error>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Appends `path` to `start`, which has no links, and follows each link on the way.
 inline std::filesystem::path followed_path(std::filesystem::path start,
@@ -42,6 +40,4 @@ inline std::filesystem::path real_path(const std::filesystem::path& path) {
   return canonical;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

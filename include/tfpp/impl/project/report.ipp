@@ -10,7 +10,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE std::string SaveReport::text() const {
   std::string out = detail::losses_text(*this);
@@ -28,5 +27,4 @@ TFPP_INLINE std::string SaveReport::text() const {
                                std::to_string(removed.size()), " removed\n"});
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -12,9 +12,7 @@
 #include <string>
 
 /// Words what a save has found.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the lines about the objects that Terraform would destroy.
 inline std::string losses_text(const SaveReport& report) {
@@ -54,6 +52,4 @@ inline std::string doubts_text(const SaveReport& report) {
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

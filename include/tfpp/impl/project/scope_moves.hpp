@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Makes the `moved` blocks that `Project::move_scope` stands for in one module.
 class ScopeMoves {
@@ -83,6 +81,4 @@ class ScopeMoves {
   Document moves_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -17,9 +17,7 @@
 #include <string>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A project in a temporary directory, where modules and files are found as Terraform finds them.
 class Staging {
@@ -147,6 +145,4 @@ class Staging {
   std::map<std::string, std::unique_ptr<Lines>> lines_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -20,4 +20,4 @@ done
 "${compile[@]}" "$work"/{tools,all}.o -lboost_json -o "$work/consumer"
 # docs/troubleshooting.md names this error.
 errors=$(LC_ALL=C "${compile[@]}" "$work"/{tools,library}.o -lboost_json -o "$work/consumer" 2>&1) && exit 1
-[[ $errors == *'undefined reference to `tfpp::v1::Project::'* ]]
+[[ $errors == *'undefined reference to `tfpp::Project::'* ]]

@@ -17,7 +17,7 @@ std::string_view name_in(const char* signature) {
 /// Returns the name in the signature that MSVC prints for these template arguments.
 std::string name_for_msvc(const std::string& arguments) {
   const std::string signature =
-      "const char *__cdecl tfpp::v1::detail::signature<" + arguments + ">(void) noexcept";
+      "const char *__cdecl tfpp::detail::signature<" + arguments + ">(void) noexcept";
   return std::string(name_in(signature.c_str()));
 }
 

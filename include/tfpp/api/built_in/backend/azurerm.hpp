@@ -6,7 +6,7 @@
 
 // The class Azurerm is at the end of this file, after its nested classes.
 
-namespace tfpp::inline v1::built_in::backend::generated::azurerm {
+namespace tfpp::built_in::backend::generated::azurerm {
 namespace tf = ::tfpp::typed;
 
 template <class Lazy = void>
@@ -260,13 +260,13 @@ struct Azurerm
   }
 };
 
-}  // namespace tfpp::inline v1::built_in::backend::generated::azurerm
+}  // namespace tfpp::built_in::backend::generated::azurerm
 
-namespace tfpp::inline v1::built_in::backend {
+namespace tfpp::built_in::backend {
 
 /// Stores the state in Azure Blob Storage.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/backend/azurerm
 using Azurerm = generated::azurerm::Azurerm<>;
 
-}  // namespace tfpp::inline v1::built_in::backend
+}  // namespace tfpp::built_in::backend

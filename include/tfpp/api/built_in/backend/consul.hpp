@@ -6,7 +6,7 @@
 
 // The class Consul is at the end of this file, after its nested classes.
 
-namespace tfpp::inline v1::built_in::backend::generated::consul {
+namespace tfpp::built_in::backend::generated::consul {
 namespace tf = ::tfpp::typed;
 
 template <class Lazy = void>
@@ -87,13 +87,13 @@ struct Consul
   }
 };
 
-}  // namespace tfpp::inline v1::built_in::backend::generated::consul
+}  // namespace tfpp::built_in::backend::generated::consul
 
-namespace tfpp::inline v1::built_in::backend {
+namespace tfpp::built_in::backend {
 
 /// Stores the state in Consul's key-value store.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/backend/consul
 using Consul = generated::consul::Consul<>;
 
-}  // namespace tfpp::inline v1::built_in::backend
+}  // namespace tfpp::built_in::backend

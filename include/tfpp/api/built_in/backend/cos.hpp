@@ -6,7 +6,7 @@
 
 // The class Cos is at the end of this file, after its nested classes.
 
-namespace tfpp::inline v1::built_in::backend::generated::cos {
+namespace tfpp::built_in::backend::generated::cos {
 namespace tf = ::tfpp::typed;
 
 template <class Lazy = void>
@@ -162,13 +162,13 @@ struct Cos
   }
 };
 
-}  // namespace tfpp::inline v1::built_in::backend::generated::cos
+}  // namespace tfpp::built_in::backend::generated::cos
 
-namespace tfpp::inline v1::built_in::backend {
+namespace tfpp::built_in::backend {
 
 /// Stores the state in a Tencent Cloud Object Storage bucket.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/backend/cos
 using Cos = generated::cos::Cos<>;
 
-}  // namespace tfpp::inline v1::built_in::backend
+}  // namespace tfpp::built_in::backend

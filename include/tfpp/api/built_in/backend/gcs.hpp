@@ -6,7 +6,7 @@
 
 // The class Gcs is at the end of this file, after its nested classes.
 
-namespace tfpp::inline v1::built_in::backend::generated::gcs {
+namespace tfpp::built_in::backend::generated::gcs {
 namespace tf = ::tfpp::typed;
 
 template <class Lazy = void>
@@ -86,13 +86,13 @@ struct Gcs
   }
 };
 
-}  // namespace tfpp::inline v1::built_in::backend::generated::gcs
+}  // namespace tfpp::built_in::backend::generated::gcs
 
-namespace tfpp::inline v1::built_in::backend {
+namespace tfpp::built_in::backend {
 
 /// Stores the state in a Google Cloud Storage bucket.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/backend/gcs
 using Gcs = generated::gcs::Gcs<>;
 
-}  // namespace tfpp::inline v1::built_in::backend
+}  // namespace tfpp::built_in::backend

@@ -6,7 +6,7 @@
 
 // The class Http is at the end of this file, after its nested classes.
 
-namespace tfpp::inline v1::built_in::backend::generated::http {
+namespace tfpp::built_in::backend::generated::http {
 namespace tf = ::tfpp::typed;
 
 template <class Lazy = void>
@@ -120,13 +120,13 @@ struct Http
   }
 };
 
-}  // namespace tfpp::inline v1::built_in::backend::generated::http
+}  // namespace tfpp::built_in::backend::generated::http
 
-namespace tfpp::inline v1::built_in::backend {
+namespace tfpp::built_in::backend {
 
 /// Stores the state on an HTTP server.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/backend/http
 using Http = generated::http::Http<>;
 
-}  // namespace tfpp::inline v1::built_in::backend
+}  // namespace tfpp::built_in::backend

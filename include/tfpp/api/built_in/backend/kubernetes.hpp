@@ -6,7 +6,7 @@
 
 // The class Kubernetes is at the end of this file, after its nested classes.
 
-namespace tfpp::inline v1::built_in::backend::generated::kubernetes {
+namespace tfpp::built_in::backend::generated::kubernetes {
 namespace tf = ::tfpp::typed;
 
 template <class Base, int Form = 0, class Owner = Base>
@@ -236,13 +236,13 @@ struct Kubernetes
   }
 };
 
-}  // namespace tfpp::inline v1::built_in::backend::generated::kubernetes
+}  // namespace tfpp::built_in::backend::generated::kubernetes
 
-namespace tfpp::inline v1::built_in::backend {
+namespace tfpp::built_in::backend {
 
 /// Stores the state in a Kubernetes secret.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/backend/kubernetes
 using Kubernetes = generated::kubernetes::Kubernetes<>;
 
-}  // namespace tfpp::inline v1::built_in::backend
+}  // namespace tfpp::built_in::backend

@@ -6,7 +6,7 @@
 
 // The class Local is at the end of this file, after its nested classes.
 
-namespace tfpp::inline v1::built_in::backend::generated::local {
+namespace tfpp::built_in::backend::generated::local {
 namespace tf = ::tfpp::typed;
 
 template <class Lazy = void>
@@ -30,13 +30,13 @@ struct Local
   }
 };
 
-}  // namespace tfpp::inline v1::built_in::backend::generated::local
+}  // namespace tfpp::built_in::backend::generated::local
 
-namespace tfpp::inline v1::built_in::backend {
+namespace tfpp::built_in::backend {
 
 /// Stores the state in a file on this machine.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/backend/local
 using Local = generated::local::Local<>;
 
-}  // namespace tfpp::inline v1::built_in::backend
+}  // namespace tfpp::built_in::backend

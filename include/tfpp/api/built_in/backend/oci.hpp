@@ -6,7 +6,7 @@
 
 // The class Oci is at the end of this file, after its nested classes.
 
-namespace tfpp::inline v1::built_in::backend::generated::oci {
+namespace tfpp::built_in::backend::generated::oci {
 namespace tf = ::tfpp::typed;
 
 template <class Lazy = void>
@@ -132,13 +132,13 @@ struct Oci
   }
 };
 
-}  // namespace tfpp::inline v1::built_in::backend::generated::oci
+}  // namespace tfpp::built_in::backend::generated::oci
 
-namespace tfpp::inline v1::built_in::backend {
+namespace tfpp::built_in::backend {
 
 /// Stores the state in an Oracle Cloud Object Storage bucket. Not in Terraform 1.11.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/backend/oci
 using Oci = generated::oci::Oci<>;
 
-}  // namespace tfpp::inline v1::built_in::backend
+}  // namespace tfpp::built_in::backend

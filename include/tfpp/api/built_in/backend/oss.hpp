@@ -6,7 +6,7 @@
 
 // The class Oss is at the end of this file, after its nested classes.
 
-namespace tfpp::inline v1::built_in::backend::generated::oss {
+namespace tfpp::built_in::backend::generated::oss {
 namespace tf = ::tfpp::typed;
 
 template <class Lazy = void>
@@ -199,13 +199,13 @@ struct Oss
   }
 };
 
-}  // namespace tfpp::inline v1::built_in::backend::generated::oss
+}  // namespace tfpp::built_in::backend::generated::oss
 
-namespace tfpp::inline v1::built_in::backend {
+namespace tfpp::built_in::backend {
 
 /// Stores the state in an Alibaba Cloud OSS bucket.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/backend/oss
 using Oss = generated::oss::Oss<>;
 
-}  // namespace tfpp::inline v1::built_in::backend
+}  // namespace tfpp::built_in::backend

@@ -6,7 +6,7 @@
 
 // The class Pg is at the end of this file, after its nested classes.
 
-namespace tfpp::inline v1::built_in::backend::generated::pg {
+namespace tfpp::built_in::backend::generated::pg {
 namespace tf = ::tfpp::typed;
 
 template <class Lazy = void>
@@ -64,13 +64,13 @@ struct Pg
   }
 };
 
-}  // namespace tfpp::inline v1::built_in::backend::generated::pg
+}  // namespace tfpp::built_in::backend::generated::pg
 
-namespace tfpp::inline v1::built_in::backend {
+namespace tfpp::built_in::backend {
 
 /// Stores the state in a PostgreSQL database.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/backend/pg
 using Pg = generated::pg::Pg<>;
 
-}  // namespace tfpp::inline v1::built_in::backend
+}  // namespace tfpp::built_in::backend

@@ -6,7 +6,7 @@
 
 // The class Remote is at the end of this file, after its nested classes.
 
-namespace tfpp::inline v1::built_in::backend::generated::remote {
+namespace tfpp::built_in::backend::generated::remote {
 namespace tf = ::tfpp::typed;
 
 template <class Lazy = void>
@@ -68,13 +68,13 @@ struct Remote
   }
 };
 
-}  // namespace tfpp::inline v1::built_in::backend::generated::remote
+}  // namespace tfpp::built_in::backend::generated::remote
 
-namespace tfpp::inline v1::built_in::backend {
+namespace tfpp::built_in::backend {
 
 /// Stores the state in HCP Terraform or Terraform Enterprise.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/backend/remote
 using Remote = generated::remote::Remote<>;
 
-}  // namespace tfpp::inline v1::built_in::backend
+}  // namespace tfpp::built_in::backend

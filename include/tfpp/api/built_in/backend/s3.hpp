@@ -6,7 +6,7 @@
 
 // The class S3 is at the end of this file, after its nested classes.
 
-namespace tfpp::inline v1::built_in::backend::generated::s3 {
+namespace tfpp::built_in::backend::generated::s3 {
 namespace tf = ::tfpp::typed;
 
 template <class Base, int Form = 0, class Owner = Base>
@@ -653,13 +653,13 @@ struct S3
   }
 };
 
-}  // namespace tfpp::inline v1::built_in::backend::generated::s3
+}  // namespace tfpp::built_in::backend::generated::s3
 
-namespace tfpp::inline v1::built_in::backend {
+namespace tfpp::built_in::backend {
 
 /// Stores the state in an Amazon S3 bucket.
 ///
 /// @see https://developer.hashicorp.com/terraform/language/backend/s3
 using S3 = generated::s3::S3<>;
 
-}  // namespace tfpp::inline v1::built_in::backend
+}  // namespace tfpp::built_in::backend

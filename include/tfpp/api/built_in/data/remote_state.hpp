@@ -6,7 +6,7 @@
 
 // The class RemoteState is at the end of this file, after its nested classes.
 
-namespace tfpp::inline v1::built_in::data::generated::remote_state {
+namespace tfpp::built_in::data::generated::remote_state {
 namespace tf = ::tfpp::typed;
 
 template <class Base, int Form = 0, class Owner = Base>
@@ -87,13 +87,13 @@ struct RemoteState
   using Base::workspace;
 };
 
-}  // namespace tfpp::inline v1::built_in::data::generated::remote_state
+}  // namespace tfpp::built_in::data::generated::remote_state
 
-namespace tfpp::inline v1::built_in::data {
+namespace tfpp::built_in::data {
 
 /// Write RemoteState("name", {.backend = ...}).
 ///
 /// The data source `terraform_remote_state`.
 using RemoteState = generated::remote_state::RemoteState<>;
 
-}  // namespace tfpp::inline v1::built_in::data
+}  // namespace tfpp::built_in::data

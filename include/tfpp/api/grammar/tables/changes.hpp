@@ -7,7 +7,6 @@
 
 /// Rows for the blocks that act on existing objects: `moved`, `removed`, `import` and `check`.
 namespace tfpp {
-inline namespace v1 {
 namespace TFPP_VISIBLE grammar {
 
 // moved
@@ -111,5 +110,4 @@ inline constexpr BlockType check_block{
 };
 
 }  // namespace grammar
-}  // namespace v1
 }  // namespace tfpp

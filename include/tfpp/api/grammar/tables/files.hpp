@@ -14,7 +14,6 @@
 
 /// Rows for whole files. Every other row of the grammar is reachable from a file's row.
 namespace tfpp {
-inline namespace v1 {
 namespace TFPP_VISIBLE grammar {
 
 inline constexpr NestedBlock module_file_blocks[] = {
@@ -149,5 +148,4 @@ inline constexpr const BlockType* all_rows[] = {&moved_block,
 inline const BlockType& own_row(const BlockType& row) noexcept { return *all_rows[row.number - 1]; }
 
 }  // namespace grammar
-}  // namespace v1
 }  // namespace tfpp

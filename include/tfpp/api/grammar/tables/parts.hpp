@@ -7,7 +7,6 @@
 /// Rows shared by several parents: conditions, escape blocks, and the bodies that a provider or
 /// backend defines.
 namespace tfpp {
-inline namespace v1 {
 namespace TFPP_VISIBLE grammar {
 
 // The `sv` suffix saves the compiler from computing the length of each literal.
@@ -168,5 +167,4 @@ inline constexpr BlockType encryption_nested_block{
 inline constexpr Label backend_label[] = {{.name = "type"sv, .kind = NameKind::text}};
 
 }  // namespace grammar
-}  // namespace v1
 }  // namespace tfpp

@@ -7,7 +7,6 @@
 /// Rows for the blocks that a provider implements (`resource`, `data`, `ephemeral`, `list` and
 /// `action`) and for their nested blocks.
 namespace tfpp {
-inline namespace v1 {
 namespace TFPP_VISIBLE grammar {
 
 // lifecycle.action_trigger
@@ -329,5 +328,4 @@ inline constexpr BlockType action_block{
 };
 
 }  // namespace grammar
-}  // namespace v1
 }  // namespace tfpp

@@ -7,7 +7,6 @@
 /// Rows for the blocks that set up a module: `terraform` and its nested blocks, OpenTofu's
 /// `language`, and `provider`.
 namespace tfpp {
-inline namespace v1 {
 namespace TFPP_VISIBLE grammar {
 
 // terraform.required_providers
@@ -315,5 +314,4 @@ inline constexpr BlockType provider_block{
 };
 
 }  // namespace grammar
-}  // namespace v1
 }  // namespace tfpp

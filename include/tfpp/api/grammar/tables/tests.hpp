@@ -8,7 +8,6 @@
 
 /// Rows for test files and mock data files.
 namespace tfpp {
-inline namespace v1 {
 namespace TFPP_VISIBLE grammar {
 
 // Overrides in test files, runs and mock providers.
@@ -280,5 +279,4 @@ inline constexpr BlockType mock_file{
 };
 
 }  // namespace grammar
-}  // namespace v1
 }  // namespace tfpp

@@ -7,7 +7,6 @@
 /// Rows for the blocks that carry values into, through and out of a module: `variable`, `locals`,
 /// `module` and `output`.
 namespace tfpp {
-inline namespace v1 {
 namespace TFPP_VISIBLE grammar {
 
 // variable
@@ -126,5 +125,4 @@ inline constexpr BlockType module_block{
 };
 
 }  // namespace grammar
-}  // namespace v1
 }  // namespace tfpp

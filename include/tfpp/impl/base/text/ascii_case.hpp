@@ -4,9 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline std::string in_lowercase(std::string_view text) {
   std::string out(text);
@@ -14,6 +12,4 @@ inline std::string in_lowercase(std::string_view text) {
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::text {
+namespace tfpp::detail::text {
 
 /// Returns the value of a hexadecimal digit in either case, or 16 for another character.
 constexpr unsigned hex_digit_value(char c) noexcept {
@@ -85,6 +83,4 @@ inline std::optional<std::string> from_base64(std::string_view digits) {
   return out;
 }
 
-}  // namespace detail::text
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::text

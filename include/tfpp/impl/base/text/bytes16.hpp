@@ -9,9 +9,7 @@
 
 /// SSE2 operations on sixteen bytes at a time. They use the compiler's vector types because
 /// <emmintrin.h>, which wraps the same instructions, takes 16 ms to compile.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::text {
+namespace tfpp::detail::text {
 
 /// A vector of sixteen bytes. In the result of a comparison, 0xFF means true and 0 means false.
 using Bytes16 TFPP_VECTOR16 = unsigned char;
@@ -73,8 +71,6 @@ inline unsigned mask16(Bytes16 bytes) noexcept {
   return static_cast<unsigned>(TFPP_TOP_BITS(reinterpret_cast<Chars16>(bytes)));
 }
 
-}  // namespace detail::text
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::text
 
 #endif

@@ -5,9 +5,7 @@
 
 #include <cstdint>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::text {
+namespace tfpp::detail::text {
 
 /// Calls `put_char(char)` with each byte of the UTF-8 encoding of `code`, which must be at most
 /// U+10FFFF and not a surrogate.
@@ -29,6 +27,4 @@ constexpr void encode_utf8(std::uint32_t code, const Put& put_char) {
   put(0x80U | (code & 0x3FU));
 }
 
-}  // namespace detail::text
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::text

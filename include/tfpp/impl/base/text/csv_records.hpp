@@ -7,9 +7,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Reads the records of RFC 4180 as Terraform does. It skips empty lines, and ignores a carriage
 /// return at the end of a line even inside quotes.
@@ -91,6 +89,4 @@ class CsvRecords {
   std::string_view problem_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::text {
+namespace tfpp::detail::text {
 
 enum class Encoding : std::uint8_t { utf8, utf16_little, utf16_big };
 
@@ -60,6 +58,4 @@ inline std::string_view as_utf8(std::string_view bytes, std::string& storage) {
   return bytes;
 }
 
-}  // namespace detail::text
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::text

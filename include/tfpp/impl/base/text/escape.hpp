@@ -21,9 +21,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::text {
+namespace tfpp::detail::text {
 
 /// Maps each byte to its JSON escape: 0 for no escape, 'u' for `\u00XX`, and otherwise the
 /// character after the backslash.
@@ -241,6 +239,4 @@ void append_quoted(Text& out, std::string_view text) {
   out += '"';
 }
 
-}  // namespace detail::text
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::text

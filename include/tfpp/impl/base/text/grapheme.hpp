@@ -9,9 +9,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::text {
+namespace tfpp::detail::text {
 
 /// Returns whether `code` forms one grapheme cluster with the next character (grapheme break class
 /// Prepend). Terraform's JSON scanner advances by clusters and would miss a quote after such a
@@ -44,6 +42,4 @@ constexpr bool holds_joining_letter(std::string_view text) noexcept {
   return false;
 }
 
-}  // namespace detail::text
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::text

@@ -10,9 +10,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::text {
+namespace tfpp::detail::text {
 
 /// The grapheme break class of a character. `hangul_lv` is a syllable without a final consonant.
 enum class LetterClass : std::uint8_t {
@@ -235,6 +233,4 @@ constexpr std::size_t cluster_size(std::string_view text, std::size_t at) noexce
   return ClusterReader(text, at).size();
 }
 
-}  // namespace detail::text
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::text

@@ -16,9 +16,7 @@
 #include <string_view>
 #include <type_traits>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::text {
+namespace tfpp::detail::text {
 
 /// Returns whether `code` falls in one of `ranges`, a sorted list of (first, last) code points.
 template <std::size_t N>
@@ -276,6 +274,4 @@ constexpr bool may_be_provider_source(std::string_view text) noexcept {
   return type.find_first_of("/_") == none && text.find_first_of(".:@ ") == none;
 }
 
-}  // namespace detail::text
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::text

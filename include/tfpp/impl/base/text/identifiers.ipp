@@ -10,7 +10,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE std::string identifier(std::string_view text) {
   std::string out;
@@ -39,5 +38,4 @@ TFPP_INLINE const std::string& Identifiers::operator()(std::string_view text) {
   return at->first;
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -12,9 +12,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 enum class StringError : std::uint8_t {
   none,
@@ -123,6 +121,4 @@ constexpr std::size_t offset_in_json_string(std::string_view quoted, std::size_t
   return at;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

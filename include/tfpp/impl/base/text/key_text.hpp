@@ -12,9 +12,7 @@
 #include <string_view>
 #include <type_traits>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::text {
+namespace tfpp::detail::text {
 
 // Deliberately not constexpr: calling it at compile time puts its name in the compiler's error.
 void this_literal_is_not_valid_utf8();
@@ -164,6 +162,4 @@ class KeyText {
   bool is_unlisted_ = false;
 };
 
-}  // namespace detail::text
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::text

@@ -12,9 +12,7 @@
 #include <unordered_map>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::text {
+namespace tfpp::detail::text {
 
 /// The lines from `begin` up to `end`, counted from 0.
 struct LineRange {
@@ -154,6 +152,4 @@ class LineDiff {
   std::size_t next_new_ = 0;
 };
 
-}  // namespace detail::text
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::text

@@ -5,9 +5,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::text {
+namespace tfpp::detail::text {
 
 using Lines = std::vector<std::string_view>;
 
@@ -25,6 +23,4 @@ constexpr std::string_view without_newline(std::string_view line) noexcept {
   return line.substr(0, line.size() - (line.ends_with('\n') ? 1 : 0));
 }
 
-}  // namespace detail::text
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::text

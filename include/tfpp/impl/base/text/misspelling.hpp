@@ -13,9 +13,7 @@
 /// Decides whether a name is a misspelling of another. Verdicts depend on this alone;
 /// `SimilarNames` only words their hints. Plurals, versions and acronyms are not misspellings,
 /// because providers have many types that differ only in those.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline std::vector<std::string_view> words_of(std::string_view name) {
   std::vector<std::string_view> words;
@@ -95,6 +93,4 @@ inline bool misspells_key(std::string_view given, std::string_view key) {
   return (a.size() != b.size() || std::ranges::is_permutation(a, b)) && is_slip_in_word(a, b, 4);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::text {
+namespace tfpp::detail::text {
 
 /// Converts a valid JSON number. Returns nothing if it would overflow, or underflow to zero.
 inline std::optional<double> nearest_double(std::string_view number) {
@@ -34,6 +32,4 @@ inline std::optional<double> nearest_double(std::string_view number) {
   return value;
 }
 
-}  // namespace detail::text
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::text

@@ -19,9 +19,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::text {
+namespace tfpp::detail::text {
 
 /// Constants for Hangul syllables, which are composed arithmetically instead of by table.
 struct Hangul {
@@ -203,6 +201,4 @@ inline std::string normalize(std::string_view text) {
   return out;
 }
 
-}  // namespace detail::text
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::text

@@ -12,9 +12,7 @@
 #include <new>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::text {
+namespace tfpp::detail::text {
 
 /// Copies fewer than sixteen bytes, using loads and stores that may overlap.
 TFPP_ALWAYS_INLINE inline void copy_short_text(char* to, const char* from,
@@ -208,6 +206,4 @@ class ShortText {
   char inline_[inline_capacity];
 };
 
-}  // namespace detail::text
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::text

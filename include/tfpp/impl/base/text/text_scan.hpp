@@ -16,9 +16,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::text {
+namespace tfpp::detail::text {
 
 /// The escaping that a string needs when it is written. Computed once, when the string is stored.
 enum TextNeeds : std::uint8_t {
@@ -270,6 +268,4 @@ inline std::uint8_t scan(std::string_view text) {
   return scan_padded(std::string_view(padded).substr(0, text.size()));
 }
 
-}  // namespace detail::text
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::text

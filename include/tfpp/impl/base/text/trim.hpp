@@ -3,9 +3,7 @@
 
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns `text` without the spaces, tabs and line breaks at its ends.
 constexpr std::string_view trimmed(std::string_view text) noexcept {
@@ -15,6 +13,4 @@ constexpr std::string_view trimmed(std::string_view text) noexcept {
   return text;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The key that turns an address into a pattern for all instances.
 inline constexpr std::string_view any_key = InstanceAddress::computed_key;
@@ -190,6 +188,4 @@ struct MoveStatement {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

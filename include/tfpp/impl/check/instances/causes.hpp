@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Why a value is not wholly known. It may name more causes than the value has.
 struct Causes {
@@ -168,6 +166,4 @@ class CauseNotes {
   std::map<std::pair<unsigned, std::vector<const Causes::Note*>>, std::uint32_t> numbers_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

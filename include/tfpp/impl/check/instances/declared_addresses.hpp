@@ -9,9 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What one version of a configuration says about addresses.
 struct DeclaredAddresses {
@@ -63,6 +61,4 @@ struct DeclaredAddresses {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// @pre `causes.is_unknown_in_real_plan()`
 inline Finding needed_early(const Rule& rule, const ValueReader& source, const Causes& causes) {
@@ -321,6 +319,4 @@ class InstanceTree {
   std::deque<ModuleInstance> modules_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -18,9 +18,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// One instance of a resource or a module call.
 struct Instance {
@@ -176,6 +174,4 @@ inline std::string address_after(std::string_view prefix, const BlockView& block
       {prefix, word, ".", block.label(0), block.label_count() > 1 ? "." : "", block.label(1)});
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

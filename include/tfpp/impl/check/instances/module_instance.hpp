@@ -15,9 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What all instances of a module share.
 class ModuleFacts {
@@ -182,6 +180,4 @@ inline DocumentPart Site::in_file(const DocumentPart& part) const {
   return module->facts.in_file(block, part);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

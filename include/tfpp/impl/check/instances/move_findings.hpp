@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the resource or the module call that a step of an address names.
 inline BlockView block_named(const CheckedModule& module, const InstanceAddress::Step& step) {
@@ -200,6 +198,4 @@ class MoveFindings {
   std::map<const BlockInstances*, std::map<std::string, ModuleInstance*>> children_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

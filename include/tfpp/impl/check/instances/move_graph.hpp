@@ -15,9 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The `moved` blocks of a configuration as Terraform treats them: which it rejects, in what order
 /// it applies the others, and where that leaves the objects of a state.
@@ -260,6 +258,4 @@ class MoveGraph {
   std::vector<bool> is_in_cycle_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

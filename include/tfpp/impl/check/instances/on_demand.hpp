@@ -10,9 +10,7 @@
 #include <functional>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Runs computations when their results are first needed, with a bounded use of the stack.
 ///
@@ -74,6 +72,4 @@ class OnDemand {
   std::uintptr_t base_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks that `replace_triggered_by` names instances that the plan has, as Terraform demands.
 class TriggerFindings {
@@ -101,6 +99,4 @@ class TriggerFindings {
   const ValueReader& element_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

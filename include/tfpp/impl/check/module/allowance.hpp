@@ -10,9 +10,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A part of a budget, so that one expression cannot use up all of it.
 class BudgetShare {
@@ -52,6 +50,4 @@ inline CheckProblem unread_path(const DocumentPart& part) {
   return {std::move(finding), part};
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The values that the root module gets from the files that Terraform loads automatically.
 class RootValues {
@@ -102,6 +100,4 @@ inline Binding binding_of(const BlockView& variable, const EvaluatedValue* given
   return given == nullptr ? Binding::missing : Binding::refused_null;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -16,9 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The local and installed modules that a module calls.
 class ChildModules {
@@ -173,6 +171,4 @@ class ChildModules {
   std::vector<Uninstalled> uninstalled_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <unordered_set>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Evaluates the computed sources of a configuration as `init` does: from the root module down,
 /// once for each way in which a module is called. Linear in the size of the modules.
@@ -65,9 +63,7 @@ class ComputedSourceWalk {
 /// Returns the literal text with which a computed source begins, which may be empty.
 std::string literal_start_of(const ValueReader& source);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/module/computed_sources.ipp>

@@ -11,9 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE void ComputedSourceWalk::run(const CheckedModule& root) {
   if (root.folder().empty()) return;
@@ -118,6 +116,4 @@ TFPP_INLINE std::string literal_start_of(const ValueReader& source) {
   return start;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -20,9 +20,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The location of a module, for `path.module` and for functions that read files.
 struct ModulePlace {
@@ -204,6 +202,4 @@ class ModuleDataFiles {
   std::unordered_map<std::string, Listing> listings_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

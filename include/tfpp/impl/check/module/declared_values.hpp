@@ -9,9 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 // What the declaration of a variable or an output demands of its value.
 
@@ -106,6 +104,4 @@ inline bool is_surely_marked(const EvaluatedValue& value, EvaluatedMarks mark) {
   return false;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

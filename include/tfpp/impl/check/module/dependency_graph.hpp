@@ -10,9 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A directed graph of named objects, with an edge from each object to each of its dependencies.
 class DependencyGraph {
@@ -76,6 +74,4 @@ class DependencyGraph {
   std::vector<Edge> edges_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 #include <cstdint>
 #include <map>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds the document and the top-level block that contain a node, in logarithmic time.
 class DocumentIndex {
@@ -46,6 +44,4 @@ class DocumentIndex {
   std::map<NodeRef, const Document*> starts_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -5,9 +5,7 @@
 #include <tfpp/impl/check/module/value_references.hpp>
 #include <tfpp/impl/language/grammar/function_table.hpp>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Says how far the result of an expression can be trusted if a plan knows more of its inputs than
 /// `check` does.
@@ -54,6 +52,4 @@ struct ExpressionShape {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -18,9 +18,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the module formed by the files in `directory`, which must outlive the result.
 /// @param has_all_blocks false if a load error may have dropped a block
@@ -184,9 +182,7 @@ class ModuleFolders {
 /// Turns the root module's load errors into warnings in the parts that Terraform never reads.
 Diagnostics downgrade_unread(const CheckedModule& root, const Diagnostics& loaded);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/module/folders.ipp>

@@ -21,9 +21,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE CheckedModule checked_module(const LoadedDirectory& directory,
                                          std::optional<Target> target, bool has_all_blocks) {
@@ -186,6 +184,4 @@ TFPP_INLINE Diagnostics downgrade_unread(const CheckedModule& root, const Diagno
   return UnreadParts(root, child_of).downgrade(loaded);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

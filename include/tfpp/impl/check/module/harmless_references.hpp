@@ -9,9 +9,7 @@
 #include <string_view>
 #include <unordered_map>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Remembers a rule's verdict on plain references. Most expressions only interpolate references
 /// such as `var.env` that occur many times, so the rule can skip them without parsing.
@@ -55,6 +53,4 @@ class HarmlessReferences {
   std::string_view last_harmless_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

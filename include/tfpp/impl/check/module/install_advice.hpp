@@ -10,9 +10,7 @@
 #include <string_view>
 
 /// Says how to install the remote modules of a root module.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Where a root of a project really is, if its files were loaded from a copy or from memory.
 struct SavedRoot {
@@ -46,6 +44,4 @@ inline std::string advice_to_install(bool is_for_opentofu, const std::optional<S
                                  install_command(is_for_opentofu, root->directory)}));
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline std::vector<std::string_view> nonempty_parts(std::string_view text, char separator) {
   std::vector<std::string_view> parts;
@@ -178,6 +176,4 @@ inline bool allows_module_version(std::string_view constraint, std::string_view 
   });
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

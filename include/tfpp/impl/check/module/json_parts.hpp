@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Reads JSON text of which parts are unknown. It assumes that such a part stays inside its string,
 /// is one value if it follows a colon, and otherwise stays inside its list or object, which is then
@@ -135,6 +133,4 @@ class JsonParts {
   bool follows_colon_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The remote modules that `init` has installed for a root module, as its file
 /// `.terraform/modules/modules.json` lists them. A key is the path of a call, such as `a.b`.
@@ -59,9 +57,7 @@ class ModuleManifest {
   std::string damage_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/module/manifest.ipp>

@@ -13,9 +13,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE std::string ModuleManifest::folder() {
   const std::string data = system::environment_variable("TF_DATA_DIR");
@@ -89,6 +87,4 @@ TFPP_INLINE bool ModuleManifest::has_entry_below(const std::string& prefix) cons
   return found != entries_.end() && found->first.starts_with(prefix);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -33,9 +33,7 @@
 #include <unordered_set>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether two grammar rows have the same block type name, wherever they are nested.
 inline bool is_row_named(const grammar::BlockType& row, const grammar::BlockType& like) noexcept {
@@ -232,9 +230,7 @@ struct CheckedExpression {
   [[nodiscard]] DocumentPart part() const noexcept { return part_of(position.value); }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/module/module.ipp>

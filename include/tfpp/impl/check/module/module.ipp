@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE bool runs_on_destroy(const BlockView& provisioner) {
   return provisioner.get(grammar::provisioner_when.name).try_as<std::string>() == "destroy";
@@ -126,6 +124,4 @@ TFPP_INLINE std::string CheckedModule::suggest_label(const grammar::BlockType& r
   });
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -19,9 +19,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A module under test, and the blocks that call it.
 struct TestedModule {
@@ -374,6 +372,4 @@ class NullSearch {
   std::vector<Seen::iterator> added_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

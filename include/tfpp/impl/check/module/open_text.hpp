@@ -9,9 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Parses a stored expression or template.
 inline ParsedSyntax parse_stored(const ValueReader& expression) {
@@ -60,6 +58,4 @@ struct OpenText {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <string_view>
 #include <unordered_map>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Records which items a module's override files replace. An item is identified by its block and
 /// its argument name, nested block type or dynamic block label.
@@ -64,9 +62,7 @@ class Overrides {
   std::unordered_map<std::string, ValueReader> values_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/module/overrides.ipp>

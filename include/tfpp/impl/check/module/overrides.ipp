@@ -8,9 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE Overrides::Overrides(const CheckedModule& module) {
   for (const CheckedFile& file : module.files()) {
@@ -80,6 +78,4 @@ TFPP_INLINE void Overrides::add(const BlockView& block, const BlockView& body) {
   });
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

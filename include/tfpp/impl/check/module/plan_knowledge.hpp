@@ -15,9 +15,7 @@
 #include <unordered_set>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline bool is_for_expression(const SyntaxNode& node) noexcept {
   return node.kind() == SyntaxKind::for_tuple || node.kind() == SyntaxKind::for_object;
@@ -128,6 +126,4 @@ class PlanKnowledge {
   std::unordered_map<std::string, bool> wrong_locals_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

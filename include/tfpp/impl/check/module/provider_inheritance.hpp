@@ -8,9 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether a `provider` block has more than meta-arguments. A call can replace any other.
 inline bool has_settings(const BlockView& block) {
@@ -55,6 +53,4 @@ inline ProviderName provider_named_by(const BlockView& block) {
   return provider_name(named.empty() ? grammar::implied_local_name(block.label(0)) : named);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 #include <string_view>
 #include <unordered_set>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The providers that a module requires or configures, by local name.
 class ModuleProviders {
@@ -89,6 +87,4 @@ class ModuleProviders {
   std::unordered_set<std::string> empty_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the references within a module as a graph of addresses. Each local value is a node of
 /// its own. An object has an edge to itself only where Terraform does not allow the reference.
@@ -33,6 +31,4 @@ inline DependencyGraph reference_graph_of(const Document& module) {
   return graph;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

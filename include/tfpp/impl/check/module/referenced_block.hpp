@@ -8,9 +8,7 @@
 #include <cstddef>
 #include <optional>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The block that a reference names.
 struct ReferencedBlock {
@@ -49,6 +47,4 @@ inline bool is_impossible_key(const ReferenceSteps& steps, std::size_t i) {
   return is_literal && key.begin_offset() == rest->begin_offset() + 1;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A finding located at a node. Its line and column are computed only if it is reported.
 struct CheckProblem : Finding {
@@ -70,6 +68,4 @@ class CheckProblems {
   std::size_t notes_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <unordered_map>
 #include <unordered_set>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns a "did you mean" hint for a name that is not among `items`.
 std::string suggest_item(std::string_view name, SchemaRange<SchemaItem> items);
@@ -67,9 +65,7 @@ class SchemaTypes {
   std::map<const ProviderSchema*, ProviderFunctions> functions_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/module/schema_types.ipp>

@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE std::string suggest_item(std::string_view name, SchemaRange<SchemaItem> items) {
   SimilarNames similar(name);
@@ -103,6 +101,4 @@ TFPP_INLINE void SchemaTypes::add(SchemaItem function, ProviderFunctions& functi
   functions.add(function.name(), words(function.return_type()), std::move(parameters), is_variadic);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

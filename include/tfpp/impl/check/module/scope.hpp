@@ -23,9 +23,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Resolves a module's references as far as possible before planning. Local values are evaluated,
 /// variables have a type and marks, ephemeral resources have a mark, and the rest is unknown.
@@ -176,9 +174,7 @@ class ModuleScope : public EvaluationScope {
   bool has_skipped_path_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/module/scope.ipp>

@@ -15,9 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE ModuleScope::ModuleScope(const CheckedModule& module, const Overrides& overrides,
                                      ModulePlace place)
@@ -313,6 +311,4 @@ TFPP_INLINE EvaluatedValue ModuleScope::variable(std::string_view name) {
   return known->second;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -16,9 +16,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline bool starts_with_any(std::string_view text,
                             std::initializer_list<std::string_view> prefixes) noexcept {
@@ -155,6 +153,4 @@ inline bool is_remote_source(std::string_view source) {
          (RegistrySource::matches(source) || RemoteSource(source).is_recognized());
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 #include <string_view>
 #include <unordered_map>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Resolves references as `init` does when it evaluates the source of a module. The variables of
 /// the root module have their defaults and the values from its files; those of a child come from
@@ -93,6 +91,4 @@ class StaticScope : public ModuleScope {
   std::unordered_map<NodeRef, EvaluatedValue, NodeHash> variables_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

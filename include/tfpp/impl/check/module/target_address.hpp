@@ -12,9 +12,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// An address in a `moved`, `removed` or `import` block.
 struct TargetAddress {
@@ -175,6 +173,4 @@ class TargetReader {
   std::optional<TargetProblem> problem_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

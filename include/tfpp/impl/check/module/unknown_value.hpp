@@ -3,9 +3,7 @@
 
 #include <tfpp/api/syntax/tree.hpp>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether an expression is certain to be unknown, given a predicate for unknown
 /// references. A template is unknown if any part is. Operators and functions are not inspected,
@@ -19,6 +17,4 @@ bool is_surely_unknown(const SyntaxNode& node, const IsUnknown& is_unknown) {
   return false;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

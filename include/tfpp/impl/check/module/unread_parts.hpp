@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// In JSON syntax, an invalid `error_message` of a variable validation causes only a warning.
 inline constexpr std::string_view literal_message_note =
@@ -86,9 +84,7 @@ class UnreadParts {
   std::unordered_map<std::string_view, const Document*> named_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/module/unread_parts.ipp>

@@ -10,9 +10,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE bool is_inherited_by_provisioner(const BlockView& resource, std::string_view argument) {
   const bool is_listed = grammar::find_argument(grammar::connection_block, argument) != nullptr;
@@ -157,6 +155,4 @@ TFPP_INLINE UnreadParts::Position UnreadParts::position_in(const Document& docum
   return position;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

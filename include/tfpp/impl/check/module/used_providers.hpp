@@ -12,9 +12,7 @@
 #include <unordered_set>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The provider configurations that a module's resources use.
 class UsedProviders {
@@ -64,9 +62,7 @@ class ProviderUsage {
   std::unordered_map<NodeRef, bool, NodeHash> known_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/module/used_providers.ipp>

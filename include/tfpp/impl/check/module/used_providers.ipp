@@ -7,9 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE UsedProviders::UsedProviders(const CheckedModule& module) : module_(module) {
   for (const BlockView& block : module.merged().blocks()) {
@@ -67,6 +65,4 @@ TFPP_INLINE void ProviderUsage::add_call(const BlockView& call) {
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -5,10 +5,7 @@
 #include <tfpp/impl/check/module/views.hpp>
 #include <tfpp/impl/meaning/evaluate/value_evaluator.hpp>
 
-namespace tfpp {
-inline namespace v1 {
-
-namespace detail {
+namespace tfpp::detail {
 
 /// Locates an evaluation error in the document that contains the value.
 inline CheckProblem to_check_problem(const ValueProblem& error) {
@@ -22,7 +19,4 @@ inline CheckProblem to_check_problem(const ValueProblem& error) {
   return problem;
 }
 
-}  // namespace detail
-
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <unordered_set>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Calls `found(const SyntaxTree&)` if a value is an expression or a template that parses. Linear.
 /// @param is_key whether the value is an object key
@@ -79,6 +77,4 @@ inline bool refers_to_anything(const ValueReader& value) {
   return refers;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

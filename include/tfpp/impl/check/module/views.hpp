@@ -11,9 +11,7 @@
 #include <optional>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 // Locations. A rule reports each finding at a `DocumentPart`.
 
@@ -177,6 +175,4 @@ inline std::optional<ParsedSyntax> parse_bare_reference(const ValueReader& value
   return parsed;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks the events, actions and conditions of `action_trigger` blocks.
 class ActionTriggerCheck : public RuleCheck {
@@ -139,6 +137,4 @@ class ActionTriggerCheck : public RuleCheck {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

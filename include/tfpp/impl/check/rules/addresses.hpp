@@ -11,9 +11,7 @@
 #include <string>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks the addresses in `moved`, `removed` and `import` blocks, and the arguments and nested
 /// blocks that depend on them.
@@ -258,6 +256,4 @@ class AddressCheck : public RuleCheck {
   std::map<std::string, BlockView> imported_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether the text has a `dynamic` block for `nested`, which stands for an attribute. The
 /// JSON loader shows the one with a single element as a plain block.
@@ -176,6 +174,4 @@ class AttributeBlockCheck : public RuleCheck {
   std::vector<std::string_view> iterators_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

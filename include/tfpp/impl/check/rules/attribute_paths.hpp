@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks the constant steps of references, `ignore_changes` and `replace_triggered_by` against the
 /// schema of the resource. `PlanCheck` covers the steps after a splat or a computed index.
@@ -183,6 +181,4 @@ class AttributePathCheck : public RuleCheck {
   bool has_schemas_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -17,9 +17,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks the values of a block's arguments against the attributes of its schema.
 class AttributeCheck {
@@ -240,6 +238,4 @@ class AttributeCheck {
   bool is_built_in_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

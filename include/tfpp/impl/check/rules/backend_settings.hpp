@@ -9,9 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Says why a backend may refuse a setting, or returns nothing.
 /// @param type A backend, or one of its settings for the names inside: `s3.assume_role`.
@@ -84,6 +82,4 @@ class BackendSettingCheck : public RuleCheck {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

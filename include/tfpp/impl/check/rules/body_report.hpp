@@ -14,9 +14,7 @@
 #include <tuple>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// How much Terraform checks in a body. It depends on the enclosing `dynamic` blocks.
 enum class BodyCoverage : std::uint8_t {
@@ -93,6 +91,4 @@ inline std::optional<Finding> block_count_problem(std::string_view owner, Schema
               std::to_string(count), "."}));
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -17,9 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Follows values and marks into called modules and out of their outputs, and reports the errors
 /// that they cause in every plan. A call whose instances are unknown is not followed.
@@ -244,6 +242,4 @@ class CallFlowCheck final : private CertainValues {
   std::unordered_set<NodeRef, NodeHash> noted_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <unordered_map>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The instances and values that every plan has. The variables of the top module are unknown, and
 /// the attributes of resources have only the types and marks of their schemas.
@@ -186,6 +184,4 @@ class CertainValues : public InstanceTree {
   std::unordered_map<NodeRef, ExpressionShape, NodeHash> shapes_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -27,9 +27,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks module calls against the variables, outputs and providers that they declare.
 class ChildModuleCheck : public RuleCheck {
@@ -351,6 +349,4 @@ class ModuleCycleCheck {
   DependencyGraph graph_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks that every condition contains a reference, and that a validation refers to its variable.
 class ConditionCheck : public RuleCheck {
@@ -87,6 +85,4 @@ class ConditionCheck : public RuleCheck {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

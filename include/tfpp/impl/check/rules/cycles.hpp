@@ -25,9 +25,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds dependency cycles. The graph uses Terraform's nodes and their names: each variable
 /// validation, module argument and module output is a separate node, as are the start and end of a
@@ -444,6 +442,4 @@ class CycleCheck : public RuleCheck {
   std::unordered_map<std::string, std::string> sources_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

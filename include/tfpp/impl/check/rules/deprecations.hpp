@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the author's explanation with a leading space, or "".
 inline std::string deprecation_note(const BlockView& block) {
@@ -106,6 +104,4 @@ class DeprecationCheck : public RuleCheck {
   const ChildModules& children_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Warns about `tags.Name` in `ignore_changes`. Terraform accepts the dot, but on a map it silently
 /// skips the entry. Only `tags["Name"]` works.
@@ -79,6 +77,4 @@ class DottedMapKeyCheck : public RuleCheck {
   const Overrides& overrides_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks the references to key providers and methods in OpenTofu's state encryption settings.
 class EncryptionCheck : public RuleCheck {
@@ -156,6 +154,4 @@ class EncryptionCheck : public RuleCheck {
   std::set<std::string> methods_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

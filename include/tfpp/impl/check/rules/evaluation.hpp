@@ -21,9 +21,7 @@
 #include <string_view>
 #include <unordered_set>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Evaluates the expressions that `terraform validate` evaluates, as far as their values are known,
 /// and reports the errors.
@@ -306,6 +304,4 @@ class EvaluationCheck : public RuleCheck {
   bool is_planning_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds features within expressions and values that the target does not support. The loader covers
 /// blocks and arguments. Requires a target.
@@ -133,6 +131,4 @@ class FeatureCheck : public RuleCheck {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -17,9 +17,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A module's scope in which the value of one variable is known.
 class ScopeWithVariable : public ForwardingScope {
@@ -221,6 +219,4 @@ class GivenValues {
   std::map<std::string_view, const Variable*> validated_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

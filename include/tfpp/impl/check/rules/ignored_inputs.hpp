@@ -14,9 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds the attributes that the type of a variable discards, in module calls and variable files.
 class IgnoredInputCheck : public RuleCheck {
@@ -115,6 +113,4 @@ class IgnoredInputCheck : public RuleCheck {
   std::set<std::string> reported_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

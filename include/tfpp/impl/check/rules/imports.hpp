@@ -19,9 +19,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Evaluates the `id` and `to` of `import` blocks, once for each element of `for_each`.
 class ImportCheck {
@@ -271,6 +269,4 @@ class ImportCheck {
   std::function<void(const EvaluatedValue&)> on_key_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -18,9 +18,7 @@
 #include <unordered_map>
 #include <unordered_set>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Warns about likely mistakes that Terraform accepts or that only a provider schema would reveal,
 /// such as a misspelled meta-argument or a reference written as plain text.
@@ -168,6 +166,4 @@ class LikelyMistakeCheck : public RuleCheck {
   std::unordered_map<std::string, std::size_t> types_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

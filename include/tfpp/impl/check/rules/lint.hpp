@@ -9,9 +9,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Warns about individual values that Terraform accepts but that are probably mistakes.
 class LintCheck : public RuleCheck {
@@ -104,6 +102,4 @@ class LintCheck : public RuleCheck {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -15,9 +15,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds sensitive and ephemeral values in positions that forbid them. `EvaluationCheck` covers
 /// `count` and `for_each`, and `AttributeCheck` the arguments of resources.
@@ -136,6 +134,4 @@ class MarkCheck : public RuleCheck {
   ModuleScope& scope_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks the meta-arguments `enabled`, `depends_on` and `replace_triggered_by`.
 class MetaArgumentCheck : public RuleCheck {
@@ -169,6 +167,4 @@ class MetaArgumentCheck : public RuleCheck {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

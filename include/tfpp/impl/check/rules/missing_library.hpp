@@ -9,9 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Evaluates a condition. If only a missing library keeps it unknown, adds a note for each function
 /// that needs one.
@@ -43,6 +41,4 @@ EvaluatedArgument evaluate_condition(const ValueReader& condition, ModuleScope& 
   return result;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

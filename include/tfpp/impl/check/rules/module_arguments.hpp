@@ -9,9 +9,7 @@
 #include <unordered_map>
 #include <unordered_set>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Evaluates the arguments of module calls and checks them against the child's variables.
 class ModuleArgumentCheck : public RuleCheck {
@@ -58,6 +56,4 @@ class ModuleArgumentCheck : public RuleCheck {
   std::unordered_map<const CheckedModule*, std::unique_ptr<GivenValues>> variables_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

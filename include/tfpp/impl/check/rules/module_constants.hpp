@@ -17,9 +17,7 @@
 #include <unordered_map>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks that the `source` and `version` of a module call are known at installation time: they may
 /// depend only on `const` variables and on local values derived from them. Applies to the versions
@@ -215,6 +213,4 @@ class ModuleConstantCheck : public RuleCheck {
   std::size_t depth_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns an error if `text` has none of the forms of a module source.
 inline std::optional<Finding> unrecognized_source(std::string_view text) {
@@ -87,6 +85,4 @@ class ModuleSourceCheck : public RuleCheck {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -18,9 +18,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A module that a `run` block tests, with the checks for references into that module.
 class ModuleUnderTest {
@@ -158,6 +156,4 @@ class ModulesUnderTest {
   std::map<const CheckedModule*, ModuleUnderTest> others_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

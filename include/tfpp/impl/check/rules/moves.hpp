@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks `moved` and `removed` blocks against the configuration and against each other, as
 /// Terraform does when it plans.
@@ -154,6 +152,4 @@ class MoveCheck : public RuleCheck {
   std::map<const CheckedModule*, AddressTree> starts_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <string_view>
 #include <unordered_set>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks the provider configurations that a call passes against those that the module expects.
 class PassedProviderCheck {
@@ -142,6 +140,4 @@ class PassedProviderCheck {
   const ModuleProviders& providers_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -19,9 +19,7 @@
 #include <unordered_set>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds errors that appear only once the instances and types of resources are known. They pass
 /// `terraform validate` but fail every plan. In a block that may have no instances, such as any
@@ -179,6 +177,4 @@ class PlanCheck : public RuleCheck {
   std::set<std::tuple<NodeRef, std::size_t, std::string_view>> seen_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

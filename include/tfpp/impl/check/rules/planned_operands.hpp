@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline std::string wrong_text_detail(const EvaluatedType& type) {
   return joined({"Expected ", with_article(type.name()),
@@ -177,6 +175,4 @@ class PlannedOperandCheck {
   std::unordered_set<std::string_view> harmless_conditions_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

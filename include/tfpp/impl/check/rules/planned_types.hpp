@@ -17,9 +17,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds type errors that fail every plan, whatever the values of the variables are. `terraform
 /// validate` accepts them because it skips unknown values.
@@ -203,6 +201,4 @@ class PlannedTypeCheck : public RuleCheck {
   HarmlessReferences harmless_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

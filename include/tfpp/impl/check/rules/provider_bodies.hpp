@@ -21,9 +21,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks the bodies that providers define, as Terraform decodes them: which arguments and nested
 /// blocks are allowed, which are required, and how many blocks there may be. It expands `dynamic`
@@ -423,6 +421,4 @@ class ProviderBodyCheck {
   std::set<std::string> overridden_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

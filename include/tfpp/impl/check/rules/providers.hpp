@@ -16,9 +16,7 @@
 #include <unordered_set>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks provider requirements and references to provider configurations.
 class ProviderCheck : public RuleCheck {
@@ -262,6 +260,4 @@ class ProviderCheck : public RuleCheck {
   std::string_view last_implied_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -17,9 +17,7 @@
 #include <unordered_set>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Warns about literal text that looks like a reference, such as the C++ string
 /// `"acme-${var.env}"`. `LikelyMistakeCheck` applies it.
@@ -229,6 +227,4 @@ class ReferenceTextCheck : public RuleCheck {
   std::unordered_map<std::string_view, BlockView> by_name_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

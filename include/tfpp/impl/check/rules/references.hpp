@@ -17,9 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The context-dependent objects that an expression may refer to, such as `each` and `self`.
 struct ReferenceScope {
@@ -428,6 +426,4 @@ class ReferenceCheck : public RuleCheck {
   std::string_view last_variable_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

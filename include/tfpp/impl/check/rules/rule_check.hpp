@@ -11,9 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What the rules may know about the module being checked. It outlives them.
 struct RuleContext {
@@ -61,6 +59,4 @@ class RuleCheck {
   CheckProblems& problems_;      // NOLINT(misc-non-private-member-variables-in-classes)
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks that the schemas cover the module's providers and resource types.
 class SchemaNameCheck : public RuleCheck {
@@ -100,6 +98,4 @@ class SchemaNameCheck : public RuleCheck {
   std::set<std::string_view> missing_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

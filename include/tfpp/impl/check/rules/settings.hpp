@@ -11,9 +11,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks the `terraform` blocks of a module against the target version.
 class SettingsCheck : public RuleCheck {
@@ -123,6 +121,4 @@ class SettingsCheck : public RuleCheck {
   bool is_overridden_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

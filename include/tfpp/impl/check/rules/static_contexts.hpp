@@ -15,9 +15,7 @@
 #include <unordered_set>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the variables on which the sources, versions and provider instances of a module depend.
 inline std::unordered_set<std::string> static_variables(const CheckedModule& module) {
@@ -133,6 +131,4 @@ class StaticContextCheck : public RuleCheck {
   std::unordered_map<const CheckedModule*, std::unordered_set<std::string>> variables_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -20,9 +20,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The names that a test file declares.
 class TestFileNames {
@@ -398,6 +396,4 @@ class TestFileCheck : public RuleCheck {
   std::unordered_set<std::string_view> given_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

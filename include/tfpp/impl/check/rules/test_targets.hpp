@@ -11,9 +11,7 @@
 
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The address of a resource or module that a test overrides, targets or replaces.
 struct TestTarget {
@@ -146,6 +144,4 @@ class TestTargetCheck {
   CheckProblems& problems_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <string>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// One module on its own, for the rules that look at each block once, whatever its instances are.
 /// It keeps the types of unknown values, and takes unknown instances for a list or a map.
@@ -175,6 +173,4 @@ class TypedValues final : public CertainValues {
   bool assumes_instances_ = true;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

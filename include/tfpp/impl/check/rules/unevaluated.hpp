@@ -13,9 +13,7 @@
 #include <unordered_map>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Identifies the parts of a module that Terraform does not evaluate, such as unused provider
 /// configurations and connections. Errors in them deserve only a warning. So do evaluation errors
@@ -203,6 +201,4 @@ class UnevaluatedParts : public RuleCheck {
   std::optional<std::set<std::string_view>> local_names_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 #include <string_view>
 #include <unordered_set>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds variables, local values and data sources that nothing refers to.
 class UnusedCheck : public RuleCheck {
@@ -93,6 +91,4 @@ class UnusedCheck : public RuleCheck {
   std::unordered_set<std::string> used_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 #include <optional>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks variable definitions files against the variables of the root module.
 class VariableValueCheck : public RuleCheck {
@@ -86,6 +84,4 @@ class VariableValueCheck : public RuleCheck {
   std::optional<GivenValues> variables_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -18,9 +18,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Searches blocks for a reference to a part of an object, such as `aws_kms_key.main.arn`.
 class AttributeReferences {
@@ -162,6 +160,4 @@ class AttributeReferences {
   Steps wanted_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -16,9 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The top-level blocks of a document and the data sources of its checks, so that a predicate about
 /// one address need not read the rest.
@@ -86,6 +84,4 @@ class BlockIndex {
   Memo secrets_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

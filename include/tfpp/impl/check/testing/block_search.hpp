@@ -14,9 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Compares the selected blocks with a list of expectations and builds the verdict. A candidate
 /// matches, differs, or is undecided; a verdict that depends on an undecided one cannot tell.
@@ -121,9 +119,7 @@ class BlockSearch {
   mutable bool forbids_match_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/testing/block_search.ipp>

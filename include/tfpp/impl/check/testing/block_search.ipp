@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE BlockSearch::BlockSearch(std::string description,
                                      std::vector<testing::Expectation> expected,
@@ -249,6 +247,4 @@ TFPP_INLINE std::string BlockSearch::list(const std::vector<const Candidate*>& b
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <cstddef>
 #include <initializer_list>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE testing::Verdict judge_blocks(const testing::Subject& subject,
                                           const testing::Selector& selector, Quantifier quantifier,
@@ -19,6 +17,4 @@ TFPP_INLINE testing::Verdict judge_blocks(const testing::Subject& subject,
   return SubjectSearch(subject, selector).judge(quantifier, count, expected).announced();
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

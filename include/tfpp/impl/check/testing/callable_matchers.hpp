@@ -11,9 +11,7 @@
 #include <vector>
 
 /// The matchers that hand a value to the program.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Emits a known value in the form that documents and plans share: converted to its type, and
 /// without the members that are not set.
@@ -104,6 +102,4 @@ class CaptureRule final : public MatcherRule {
   CaptureReader read_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

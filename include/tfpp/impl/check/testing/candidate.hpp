@@ -9,9 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A block or local value that a selector found.
 struct Candidate {
@@ -52,6 +50,4 @@ inline void keep_types_with(std::string_view attribute, std::vector<Candidate>& 
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

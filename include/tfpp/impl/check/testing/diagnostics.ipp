@@ -14,7 +14,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -86,5 +85,4 @@ TFPP_INLINE Verdict has_diagnostic(const ModuleFiles& files, std::string_view ru
 }
 
 }  // namespace testing
-}  // namespace v1
 }  // namespace tfpp

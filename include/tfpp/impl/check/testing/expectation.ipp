@@ -12,10 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-
-namespace testing {
+namespace tfpp::testing {
 
 TFPP_INLINE Expectation::Expectation(const Expectation& other) = default;
 TFPP_INLINE Expectation::Expectation(Expectation&& other) noexcept = default;
@@ -109,6 +106,4 @@ TFPP_INLINE detail::Unfit Expectation::misfit(detail::Shape block) const {
   return matcher_.misfit(block);
 }
 
-}  // namespace testing
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::testing

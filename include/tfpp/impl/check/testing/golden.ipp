@@ -20,7 +20,6 @@
 #include <system_error>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -132,5 +131,4 @@ TFPP_INLINE Verdict matches_golden(const Subject& subject, const std::filesystem
 }
 
 }  // namespace testing
-}  // namespace v1
 }  // namespace tfpp

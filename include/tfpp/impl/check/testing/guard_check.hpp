@@ -26,9 +26,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Ends a verdict that suspects a spelling. The ways to confirm one would also silence a real
 /// mistake, so the verdict leaves them to a page that explains the risk.
@@ -308,6 +306,4 @@ struct GuardCheck {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -18,9 +18,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The modules of a project, root or local module. They are combined in memory, so that their
 /// blocks keep their C++ lines.
@@ -193,6 +191,4 @@ class HeldSubject {
   Memo memo_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -15,9 +15,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Presents a syntax node as a value. Object and tuple constructors become objects and lists; nodes
 /// that need evaluation remain expressions.
@@ -154,6 +152,4 @@ class JsonRule final : public MatcherRule {
   testing::Matcher content_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -16,9 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds the secret members of the JSON in a string or a `jsonencode` call, so that a message can
 /// show the others. Each function returns nothing if no member may be shown, or no message is
@@ -150,6 +148,4 @@ class JsonSecrets {
   bool has_public_literal_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Matches a list, a set or nested blocks by their elements.
 class ListRule final : public MatcherRule {
@@ -252,6 +250,4 @@ class OneOrManyRule final : public MatcherRule {
   testing::Matcher many_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

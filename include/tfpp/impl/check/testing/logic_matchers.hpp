@@ -11,9 +11,7 @@
 #include <vector>
 
 /// The matchers that ask whether something is set, or combine others by three-valued logic.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Implements `anything` and `absent`.
 class PresenceRule final : public MatcherRule {
@@ -184,6 +182,4 @@ class AnyRule final : public MatcherRule {
   std::vector<testing::Matcher> alternatives_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

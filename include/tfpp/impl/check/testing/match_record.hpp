@@ -17,9 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A path at which the actual value differs from the expected value.
 struct Mismatch {
@@ -245,6 +243,4 @@ inline std::string descriptions_of(const std::vector<testing::Matcher>& matchers
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,7 +9,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 /// Returns whether a matcher that confuses a list with its element differs either way. So `"c"`
@@ -101,5 +100,4 @@ TFPP_INLINE Matcher& Matcher::operator=(Matcher&& other) noexcept = default;
 TFPP_INLINE Matcher::~Matcher() = default;
 
 }  // namespace testing
-}  // namespace v1
 }  // namespace tfpp

@@ -27,7 +27,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE testing::Matcher capturing(CaptureReader read) {
@@ -174,5 +173,4 @@ TFPP_INLINE Matcher json_text(const Matcher& content) {
 }
 
 }  // namespace testing
-}  // namespace v1
 }  // namespace tfpp

@@ -21,9 +21,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The local and installed modules that a directory calls, at any depth. Each is read and searched
 /// once, however often it is called.
@@ -220,6 +218,4 @@ struct ModuleTrees {
   std::deque<ModuleTree> all{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

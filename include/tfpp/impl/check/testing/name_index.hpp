@@ -9,9 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The types and names of the blocks of one kind, which a mistaken selector may mean.
 class NameIndex {
@@ -45,6 +43,4 @@ class NameIndex {
   Names none_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

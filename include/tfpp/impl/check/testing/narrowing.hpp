@@ -10,9 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the message for a selector whose conditions leave out all that it has found.
 inline std::string nothing_meets_conditions(std::string_view description) {
@@ -80,6 +78,4 @@ class Narrowing {
   Rereading reading_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

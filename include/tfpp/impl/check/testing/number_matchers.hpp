@@ -11,9 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Matches a number, or a string that converts to one.
 class NumberRule : public MatcherRule {
@@ -76,6 +74,4 @@ class NearRule final : public NumberRule {
   double tolerance_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -15,9 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether two values are equal as `==` of documents sees them.
 inline bool are_written_alike(ValueRef a, ValueRef b, grammar::Reading reading,
@@ -186,6 +184,4 @@ class ScopeRule final : public MatcherRule {
   bool allows_more_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

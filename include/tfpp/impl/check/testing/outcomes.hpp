@@ -6,9 +6,7 @@
 #include <string_view>
 
 /// The table that decides what a kind of matcher says about a kind of value.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What a tested value is, in any subject.
 enum class Found : std::uint8_t { unset, null, unknown, boolean, number, text, list, object };
@@ -70,6 +68,4 @@ constexpr std::string_view remedy_for(Wanted wanted, Found form) noexcept {
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <string_view>
 
 /// Presents JSON text to the matchers if an offline plan knows only parts of it.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// An expression with this text stands for an unknown value. Plans contain no other expressions.
 inline constexpr std::string_view unknown_placeholder = "unknown";
@@ -98,6 +96,4 @@ class PartialJson {
   PlanMarks marks_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

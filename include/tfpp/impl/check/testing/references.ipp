@@ -15,10 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-
-namespace testing {
+namespace tfpp::testing {
 
 TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, std::string_view to) {
   using detail::joined;
@@ -70,6 +67,4 @@ TFPP_INLINE Verdict references(const Subject& subject, std::string_view from, st
   return {false, std::move(message)};
 }
 
-}  // namespace testing
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::testing

@@ -12,9 +12,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace testing {
+namespace tfpp::testing {
 
 TFPP_INLINE Verdict has_diagnostic(const Diagnostics& found, std::string_view rule,
                                    std::string_view address) {
@@ -36,6 +34,4 @@ TFPP_INLINE Verdict has_diagnostic(const Diagnostics& found, std::string_view ru
   return {false, joined({"expected ", wanted, hint, ", found:\n", text})};
 }
 
-}  // namespace testing
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::testing

@@ -17,9 +17,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Reads a guard that has passed once more, as its author may have meant it. This finds the slips
 /// that no schema can show, such as a misspelled key, but only where they decide the verdict.
@@ -113,6 +111,4 @@ class Rereading {
   std::set<std::string, std::less<>> switches_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,7 +10,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -55,5 +54,4 @@ TFPP_INLINE Verdict round_trips(const Subject& subject, const WriteOptions& opti
 }
 
 }  // namespace testing
-}  // namespace v1
 }  // namespace tfpp

@@ -12,9 +12,7 @@
 
 /// Finds the combinations of matchers that give one answer for every value, as happens if "and" and
 /// "or" are mixed up. It tries one value from each stretch between those that the matchers name.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the `named` values, and a value from each gap between them.
 inline std::vector<TestedValue> samples_around(const std::vector<EvaluatedValue>& named) {
@@ -70,6 +68,4 @@ inline bool matches_everything(const MatcherRule& combination) {
   });
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace testing {
+namespace tfpp::testing {
 
 TFPP_INLINE Selector::Selector(std::string_view type, std::string_view root, std::string_view noun,
                                std::string_view name)
@@ -91,6 +89,4 @@ TFPP_INLINE Selector blocks(std::string_view type, std::string_view name) {
   return {type, type, detail::joined({type, " block"}), name};
 }
 
-}  // namespace testing
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::testing

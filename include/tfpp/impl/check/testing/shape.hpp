@@ -13,9 +13,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Why an expectation can never apply. It converts to false if it can.
 struct Unfit {
@@ -168,6 +166,4 @@ struct Shape {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace testing {
+namespace tfpp::testing {
 
 TFPP_INLINE Subject::Subject(const Document& document) noexcept : document_(&document) {}
 TFPP_INLINE Subject::Subject(const Loaded& loaded) { bind(loaded, "the text"); }
@@ -81,6 +79,4 @@ TFPP_INLINE void Subject::note(const Diagnostics& diagnostics, std::string_view 
   if (!problem_.empty()) problem_.pop_back();
 }
 
-}  // namespace testing
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::testing

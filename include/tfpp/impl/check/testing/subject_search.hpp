@@ -25,9 +25,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Presents the selected blocks of a subject to the matchers.
 class SubjectSearch {
@@ -302,6 +300,4 @@ class SubjectSearch {
   std::vector<std::shared_ptr<const BlockIndex>> indexes_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

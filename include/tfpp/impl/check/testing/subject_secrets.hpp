@@ -17,9 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Adds the strings in a value to a filter.
 inline void add_strings(ValueRef value, SecretFilter& filter) {
@@ -77,6 +75,4 @@ struct SubjectSecrets {
   TestedSecrets nodes{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What the messages of a verdict must not show.
 struct TestedSecrets : SecretNodes {
@@ -35,6 +33,4 @@ struct TestedSecrets : SecretNodes {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

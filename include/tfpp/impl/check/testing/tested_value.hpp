@@ -20,9 +20,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 struct TestedSecrets;
 struct TestedModule;
@@ -262,9 +260,7 @@ struct TestedValue::Member {
   ValueRef computed_key{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/check/testing/tested_value.ipp>

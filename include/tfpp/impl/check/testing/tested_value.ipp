@@ -31,9 +31,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE std::optional<EvaluatedValue> converted_to(const EvaluatedValue& value,
                                                        SchemaType type) {
@@ -650,6 +648,4 @@ TFPP_INLINE std::string TestedValue::nearest_name(std::string_view name) const {
   return nearest == name ? std::string() : nearest;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

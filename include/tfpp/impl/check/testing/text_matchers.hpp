@@ -17,9 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns a string or an expression of a document as its JSON string would have it.
 inline std::string source_of(const TestedValue& place) {
@@ -217,6 +215,4 @@ class RegexRule final : public MatcherRule {
   boost::regex regex_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

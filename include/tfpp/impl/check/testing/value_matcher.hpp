@@ -15,9 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Matches what equals a plain value. Lists and objects are matched by their parts.
 class ValueRule final : public MatcherRule {
@@ -159,6 +157,4 @@ class ValueRule final : public MatcherRule {
   std::unique_ptr<const MatcherRule> parts_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,7 +13,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 /// Escapes the control characters of a message, except for its line breaks and tabs.
@@ -42,5 +41,4 @@ TFPP_INLINE Verdict Verdict::cannot_tell(std::string message) {
 }
 
 }  // namespace testing
-}  // namespace v1
 }  // namespace tfpp

@@ -7,7 +7,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE const grammar::BlockType& Block::row_of(std::string_view type) {
   for (const grammar::BlockType* file :
@@ -19,5 +18,4 @@ TFPP_INLINE const grammar::BlockType& Block::row_of(std::string_view type) {
   return grammar::provider_nested_block;
 }
 
-}  // namespace v1
 }  // namespace tfpp

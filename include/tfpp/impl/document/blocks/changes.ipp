@@ -9,7 +9,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE Moved::Moved(const ValueView& from, const ValueView& to,
                          const std::source_location& where)
@@ -34,5 +33,4 @@ TFPP_INLINE Removed& Removed::destroy(bool on,
   return *this;
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -7,7 +7,6 @@
 #include <source_location>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE Check& Check::assert_(const ValueView& condition, const ValueView& error_message,
                                   const std::source_location& where) TFPP_LIFETIMEBOUND {
@@ -15,5 +14,4 @@ TFPP_INLINE Check& Check::assert_(const ValueView& condition, const ValueView& e
   return *this;
 }
 
-}  // namespace v1
 }  // namespace tfpp

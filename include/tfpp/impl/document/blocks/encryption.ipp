@@ -8,7 +8,6 @@
 #include <source_location>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE EncryptionTarget& EncryptionTarget::enforced(bool on) TFPP_LIFETIMEBOUND {
   body_.set("enforced", on);
@@ -31,5 +30,4 @@ TFPP_INLINE Encryption& Encryption::remote_states(
   return block("remote_state_data_sources", body, where);
 }
 
-}  // namespace v1
 }  // namespace tfpp

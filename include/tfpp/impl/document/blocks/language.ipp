@@ -8,7 +8,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE Language& Language::compatible_with(
     std::string_view opentofu_versions, const std::source_location& where) TFPP_LIFETIMEBOUND {
@@ -16,5 +15,4 @@ TFPP_INLINE Language& Language::compatible_with(
   return *this;
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -11,7 +11,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE ActionTrigger& ActionTrigger::on_failure(ActionFailure reaction) TFPP_LIFETIMEBOUND {
   constexpr std::string_view names[] = {"halt", "taint", "continue"};
@@ -31,5 +30,4 @@ TFPP_INLINE Lifecycle& Lifecycle::postcondition(
   return *this;
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -7,7 +7,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE ProviderReference::ProviderReference(std::string_view local_name,
                                                  std::string_view alias)
@@ -20,5 +19,4 @@ TFPP_INLINE ProviderReference ProviderReference::operator[](const ValueView& key
   return out;
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -7,12 +7,10 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE ProviderReference Provider::ref() const {
   const detail::ValueRef alias = find_value("alias");
   return ProviderReference(referred_label(0), alias ? alias.text() : std::string_view());
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -5,9 +5,7 @@
 
 #include <source_location>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether `after` lacks elements or keys of the collection `before`, which may be a null
 /// cursor, or whether `before` already lacked some.
@@ -32,9 +30,7 @@ B& with_collection(B& block, const Name& name, const ValueView& value, std::sour
   return block;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/document/blocks/replacement.ipp>

@@ -8,9 +8,7 @@
 
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether `whole` equals `part`, or has more keys.
 inline bool covers(ValueRef whole, ValueRef part) {
@@ -105,6 +103,4 @@ TFPP_INLINE void set_collection(BodyStore& body, const Name& name, const ValueVi
   body.set(name, value, where);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

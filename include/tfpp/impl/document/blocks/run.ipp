@@ -9,7 +9,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE Variables::Variables(std::initializer_list<MemberView> values,
                                  const std::source_location& where)
@@ -25,5 +24,4 @@ TFPP_INLINE Run& Run::module(std::string_view source, std::string_view constrain
   return block("module", body, where);
 }
 
-}  // namespace v1
 }  // namespace tfpp

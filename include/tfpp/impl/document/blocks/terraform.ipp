@@ -8,7 +8,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE Terraform& Terraform::required_provider(
     std::string_view local_name, const RequiredProvider& requirement,
@@ -39,5 +38,4 @@ TFPP_INLINE Terraform& Terraform::configuration_aliases(
   return *this;
 }
 
-}  // namespace v1
 }  // namespace tfpp

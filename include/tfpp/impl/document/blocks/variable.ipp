@@ -7,7 +7,6 @@
 #include <source_location>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE Variable& Variable::default_(const LiteralView& value) TFPP_LIFETIMEBOUND {
   if (!value.is_absent()) return set("default", Literal(value), detail::no_location);
@@ -22,5 +21,4 @@ TFPP_INLINE Variable& Variable::validation(const ValueView& condition,
   return *this;
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -8,9 +8,7 @@
 
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether the setting `name` is or contains a literal secret.
 inline bool holds_credential(std::string_view backend, std::string_view name, ValueRef value) {
@@ -35,6 +33,4 @@ TFPP_INLINE Object remote_state_config(std::string_view backend, const BodyStore
   return config;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

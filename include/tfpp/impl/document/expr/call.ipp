@@ -9,9 +9,7 @@
 #include <initializer_list>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE Expr call(std::string_view name, std::initializer_list<const ValueView*> fixed,
                       const ValueView* more, std::size_t more_count, bool expands) {
@@ -53,6 +51,4 @@ TFPP_INLINE void check_function_name(std::string_view name) {
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

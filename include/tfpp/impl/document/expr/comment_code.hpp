@@ -7,9 +7,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 class BodyStorage;
 class Items;
@@ -48,6 +46,4 @@ struct CommentCode {
   void (*replace)(BodyStorage& body, std::size_t existing, std::size_t last);
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

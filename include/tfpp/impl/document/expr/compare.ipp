@@ -10,7 +10,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE SignificantDigits::SignificantDigits(std::string_view number)
@@ -145,5 +144,4 @@ TFPP_INLINE std::size_t hash(const Expr& e) {
   return static_cast<std::size_t>(hash);
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -12,7 +12,6 @@
 /// Rejects `{.name = x}` where a value is expected. Before version 14, g++ may drop the designator
 /// and pass `x` to the constructor, if the class has a list constructor.
 namespace tfpp {
-inline namespace v1 {
 
 class Expr;
 class Object;
@@ -37,7 +36,6 @@ concept ViewedByTemplate = !std::derived_from<T, View> &&
                            !(HasPlainConstructor<Expressions> && std::derived_from<T, Expr>);
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp
 
 #if TFPP_DROPS_DESIGNATORS

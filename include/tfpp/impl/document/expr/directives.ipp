@@ -8,7 +8,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE Expr template_if(const ValueView& condition, const ValueView& yes,
                              const ValueView& no) {
@@ -23,5 +22,4 @@ TFPP_INLINE Expr template_if(const ValueView& condition, const ValueView& yes,
   return std::move(out.interpolate(detail::template_piece("%{ endif }"))).expr();
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -8,7 +8,6 @@
 #include <string>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE std::string to_native(const Expr& e) {
   detail::text::ShortText out;
@@ -17,5 +16,4 @@ TFPP_INLINE std::string to_native(const Expr& e) {
   return std::string(out.view());
 }
 
-}  // namespace v1
 }  // namespace tfpp

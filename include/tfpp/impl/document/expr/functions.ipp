@@ -6,9 +6,7 @@
 #include <tfpp/api/expr/functions.hpp>
 #include <tfpp/impl/base/inline.hpp>
 
-namespace tfpp {
-inline namespace v1 {
-namespace fn {
+namespace tfpp::fn {
 
 TFPP_INLINE Ref<types::number> abs(const Argument<types::number>& num) {
   return Ref<types::number>(detail::call("abs", {&num}));
@@ -334,6 +332,4 @@ TFPP_INLINE Expr zipmap(const Argument<types::list(types::string)>& keys, const 
   return detail::call("zipmap", {&keys, &values});
 }
 
-}  // namespace fn
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::fn

@@ -12,9 +12,7 @@
 
 /// Shared implementation of `for` expressions and `for` directives: passes the loop variables to a
 /// C++ lambda and chooses names for them that do not capture other names.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether `text` uses `name` as a free or bound variable, as opposed to an attribute name,
 /// an object key or a function name.
@@ -108,9 +106,7 @@ template <class Lambda>
 concept ReturnsValue =
     !std::is_void_v<LambdaResult<Lambda>> && Viewable<LambdaResult<Lambda>, true>;
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/document/expr/loop.ipp>

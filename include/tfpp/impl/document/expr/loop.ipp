@@ -12,9 +12,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE bool names_variable(std::string_view text, Lexer::Start start, std::string_view name) {
   if (text.find(name) == std::string_view::npos) return false;
@@ -135,6 +133,4 @@ TFPP_INLINE void Loop::append_renamed(text::ShortText& out, std::string_view tex
   out += text;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -6,9 +6,7 @@
 #include <string_view>
 
 /// Names that stand in expressions for a while, and must not reach a file.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What all marks contain. It starts with the letter U+01C2, because every document is searched for
 /// it, and a search for a rare byte is quick.
@@ -18,6 +16,4 @@ inline constexpr std::string_view scope_mark = "_\xC7\x82tfpp_scope_";
 /// Starts the name of a loop variable until its loop is complete.
 inline constexpr std::string_view loop_mark = "_\xC7\x82tfpp_loop_";
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

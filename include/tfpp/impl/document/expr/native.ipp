@@ -13,7 +13,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 /// Rejects source that is too long for the 32-bit offsets in a `SyntaxTree`.
@@ -88,5 +87,4 @@ TFPP_INLINE Expr template_expr(std::string_view text) {
 TFPP_INLINE ParsedSyntax::ParsedSyntax(SyntaxTree tree, std::vector<SyntaxProblem> problems)
     : tree_(std::move(tree)), problems_(std::move(problems)) {}
 
-}  // namespace v1
 }  // namespace tfpp

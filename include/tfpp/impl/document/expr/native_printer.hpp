@@ -14,9 +14,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A loaded object that stands for a provider's block may repeat a key, and must stay printable.
 enum class RepeatedKeys : bool { reject, keep };
@@ -256,6 +254,4 @@ TFPP_NOINLINE inline const CommentCode* append_operand(text::ShortText& out, con
   return NativePrinter(out, minimum).print_with_comments(value);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

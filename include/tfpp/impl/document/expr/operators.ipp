@@ -11,7 +11,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE Expr binary(const ValueView& left, std::string_view op, const ValueView& right,
@@ -115,5 +114,4 @@ TFPP_INLINE Expr Expr::splat() const {
   return result;
 }
 
-}  // namespace v1
 }  // namespace tfpp

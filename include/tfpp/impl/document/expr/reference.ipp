@@ -9,9 +9,7 @@
 #include <initializer_list>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 [[noreturn]] inline void fail_reference_name(std::string_view name) {
   fail({"\"", name,
@@ -33,6 +31,4 @@ TFPP_INLINE Expr reference(std::string_view root, std::initializer_list<std::str
   return result;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Walks a tree in source order, tracking the `for` variables in scope. Calls
 /// `found(reference, variables)` for each reference that does not name such a variable.
@@ -96,6 +94,4 @@ void for_each_reference(const SyntaxTree& tree, std::span<const std::string_view
   ReferenceWalk<Found>(tree, local_names, found).walk();
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

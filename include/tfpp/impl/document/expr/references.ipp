@@ -14,7 +14,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE Reference read_address(const SyntaxNode& node) {
@@ -103,5 +102,4 @@ TFPP_INLINE Expr substitute(const Expr& e, const Address& from, const Expr& valu
   });
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -14,9 +14,7 @@
 
 /// Compile-time errors for C++ types that do not convert to a value. Each message is designed to be
 /// the first error that the compiler prints.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 class BodyStore;
 
@@ -189,6 +187,4 @@ void reject_value() {
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

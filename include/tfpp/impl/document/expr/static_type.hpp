@@ -13,9 +13,7 @@
 #include <type_traits>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A class that declares the Terraform type of its values.
 template <class T>
@@ -88,6 +86,4 @@ consteval void check_template_operand() {
                 ".as<types::any>() to skip this check");
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,7 +14,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 /// Returns whether a `~` at either end of a template could strip spaces from adjacent text.
@@ -214,5 +213,4 @@ TFPP_INLINE Expr format_template(const ParsedFormat& format, const ValueView* va
 }
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp

@@ -15,7 +15,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE text::ShortText sorted_type(std::string_view text) {
@@ -178,5 +177,4 @@ TFPP_INLINE Expr convert(const ValueView& value, const Type& type) {
 TFPP_INLINE ParsedType::ParsedType(Type type, std::vector<SyntaxProblem> problems)
     : type_(std::move(type)), problems_(std::move(problems)) {}
 
-}  // namespace v1
 }  // namespace tfpp

@@ -10,7 +10,6 @@
 /// because Boost.JSON would otherwise take a reader for a range, and write `[[],[]]` for
 /// `[80,443]`. That header must not need Boost, so nothing here names it.
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 class StoredValue;
@@ -53,5 +52,4 @@ void tag_invoke(detail::AnyTag /*tag*/, Json& json, const detail::AnyValue& valu
   detail::assign_json(json, value.view);
 }
 
-}  // namespace v1
 }  // namespace tfpp

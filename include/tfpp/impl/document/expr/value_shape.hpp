@@ -12,9 +12,7 @@
 
 /// Concepts that classify C++ types by the kind of value they convert to. Less common standard
 /// types are detected by their members, which avoids including their headers.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 template <class T>
 concept TextLike = std::convertible_to<const T&, std::string_view>;
@@ -200,6 +198,4 @@ consteval bool is_viewable() {
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

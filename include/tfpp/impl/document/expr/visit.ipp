@@ -7,7 +7,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE SyntaxTree syntax(const Expr& e) {
   const ExprView view = e.view();
@@ -16,5 +15,4 @@ TFPP_INLINE SyntaxTree syntax(const Expr& e) {
   return std::move(parsed).tree();
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -11,9 +11,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The builder's report for `ReadingCheck`: throws the first error, with advice for C++ code.
 class ThrowingReport {
@@ -121,6 +119,4 @@ inline void check_argument(const grammar::BlockType& row, std::string_view name,
   ReadingCheck<ThrowingReport>(row, listed, report).check(reading, value);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -28,9 +28,7 @@
 ///
 /// That suits the loader and the writers, which go through a value once. Code that changes the
 /// value needs `ValueComments`, which name their items.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Calls `visit` for each comment of an argument, with its slot.
 inline void for_each_comment(const CommentedItem& commented,
@@ -114,6 +112,4 @@ inline void renew_paths(Tape& tape, std::size_t at) {
   attach_comments(tape, at, comments_of(commented));
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <string_view>
 
 /// Appends arguments to a tape and validates them against the grammar.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether `row` accepts any identifier as the name of an unlisted argument.
 inline bool takes_any_identifier(const grammar::BlockType& row) noexcept {
@@ -179,6 +177,4 @@ inline std::uint16_t append_argument(Tape& tape, const grammar::BlockType& row,
   return append_value(tape, EncodeMode::any, value);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the argument called `name`, or a null cursor. Compares the stored hashes first.
 inline ArgumentRef find_argument(Items items, const text::KeyText& name) noexcept {
@@ -139,6 +137,4 @@ class ArgumentIndex {
   PlainArray<std::uint32_t> offsets_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

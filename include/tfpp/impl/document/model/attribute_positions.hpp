@@ -8,9 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds the blocks of a document in the table of attributes that look like blocks.
 
@@ -112,6 +110,4 @@ inline bool has_all_members(ValueRef object, const AttributeBlocks& at) noexcept
   return false;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <string_view>
 
 /// Guesses from its name and shape whether a JSON value stands for nested blocks.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline bool is_built_in_resource(BlockRef block) noexcept {
   return grammar::find_built_in_resource(block.row(), block.label(0)) != nullptr;
@@ -70,6 +68,4 @@ inline ValueRef node_to_mark(BlockRef block, ArgumentRef argument) {
   return value.empty() ? value : value.members().front().key;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

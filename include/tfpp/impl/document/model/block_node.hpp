@@ -11,9 +11,7 @@
 #include <string_view>
 
 /// Describes and compares the items of a body.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The location of an argument that is reported at the line of its block.
 inline constexpr std::source_location no_location{};
@@ -88,6 +86,4 @@ inline CommentedItem take_item(Items& items) noexcept {
   return {exchange_value(items, items.from(next)).before(next), item};
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

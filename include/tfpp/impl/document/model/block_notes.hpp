@@ -10,9 +10,7 @@
 /// A note is a pair of strings on a top-level block. It is never written or compared, and copies
 /// and edits of the block keep it. tfpp can therefore recognize a block that it has given to the
 /// program.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the note of `block` for `key`, or an empty string.
 inline std::string_view note_of(BlockRef block, std::string_view key) noexcept {
@@ -51,6 +49,4 @@ BodyStore with_more_notes(const BodyStore& block, std::string_view key, const Va
       .with_moving_comments();
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

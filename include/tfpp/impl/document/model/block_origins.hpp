@@ -10,9 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The place in a loaded text where a top-level block starts.
 struct BlockOrigin {
@@ -139,6 +137,4 @@ class OriginCopier {
   std::uint32_t own_file_ = none;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

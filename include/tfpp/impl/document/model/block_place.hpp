@@ -5,9 +5,7 @@
 
 #include <string>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns where a block came from: the name of its file, or a C++ line such as `main.cpp:12`.
 std::string block_place(BlockRef block);
@@ -15,9 +13,7 @@ std::string block_place(BlockRef block);
 /// Returns a description such as `resource "aws_instance" "web" (main.cpp:12)`.
 std::string describe_with_place(BlockRef block);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/document/model/block_place.ipp>

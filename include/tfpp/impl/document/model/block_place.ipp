@@ -7,9 +7,7 @@
 
 #include <string>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE std::string block_place(BlockRef block) {
   if (const char* const file = loaded_file_of(block)) return file;
@@ -20,6 +18,4 @@ TFPP_INLINE std::string describe_with_place(BlockRef block) {
   return joined({describe_block(block), " (", block_place(block), ")"});
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

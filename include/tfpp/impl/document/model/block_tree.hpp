@@ -9,9 +9,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Groups blocks the way the JSON syntax does: by type, then by each label, in order of first
 /// appearance.
@@ -228,6 +226,4 @@ class BlockTree {
   OffsetIndex index_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <source_location>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Appends the blocks that the value of an argument stands for. Their arguments are undecided in
 /// turn, and each comment stays with its item.
@@ -160,6 +158,4 @@ class BlocksOfValue {
   std::size_t position_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

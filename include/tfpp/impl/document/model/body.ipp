@@ -15,7 +15,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE Body::Body(std::initializer_list<MemberView> arguments) { set_once(arguments); }
 
@@ -164,5 +163,4 @@ TFPP_INLINE void Dynamic::check_iterator(const ValueView& name) const {
                 "\"; call iterator() before content()"});
 }
 
-}  // namespace v1
 }  // namespace tfpp

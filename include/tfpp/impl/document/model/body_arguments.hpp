@@ -15,9 +15,7 @@
 #include <string_view>
 
 /// The rules for setting the arguments of a body.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the name of an argument in a braced list. Throws `Error` if it is an expression.
 inline const text::KeyText& name_of(const MemberView& argument) {
@@ -201,6 +199,4 @@ inline void make_sets_of_instances(BodyStorage& body) {
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

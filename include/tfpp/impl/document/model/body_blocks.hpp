@@ -14,9 +14,7 @@
 #include <string_view>
 
 /// The rules for adding nested blocks to a body.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the grammar row for a nested block. Throws `Error` if the block is not allowed here.
 inline const grammar::BlockType& place_nested(const grammar::BlockType& parent, const Name& type,
@@ -284,6 +282,4 @@ inline std::uint16_t depth_of(Items items) noexcept {
   return depth;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

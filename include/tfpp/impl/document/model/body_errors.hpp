@@ -13,9 +13,7 @@
 #include <string_view>
 
 /// Words the errors of a change to a body, and rolls the change back.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline std::string describe_body(const BodyStorage& body) {
   if (body.block()) return describe_block(body.block());
@@ -81,6 +79,4 @@ void change_or_undo(BodyStorage& body, std::string_view item, const F& change) {
         type, "\", ...), or call erase(\"", type, "\") first"});
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

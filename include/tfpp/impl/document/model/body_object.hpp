@@ -12,9 +12,7 @@
 #include <string_view>
 
 /// Converts nested blocks to the values that represent them in JSON.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Emits the items of a body as an object, or as a list of objects if that is needed to preserve
 /// the order of static and generated blocks.
@@ -162,6 +160,4 @@ struct ExtendedBlocks {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

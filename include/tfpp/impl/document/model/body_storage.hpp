@@ -10,9 +10,7 @@
 #include <source_location>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 struct CommentCode;
 
@@ -138,9 +136,7 @@ class BodyStorage {
   ArgumentIndex arguments_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/document/model/body_storage.ipp>

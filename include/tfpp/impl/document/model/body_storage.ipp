@@ -13,9 +13,7 @@
 #include <source_location>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE void BodyStorage::swap(BodyStorage& other) noexcept {
   tape_.swap(other.tape_);
@@ -170,6 +168,4 @@ TFPP_INLINE void BodyStorage::link(std::size_t at, std::uint32_t hash_of_type) {
   if (items_ != 0) mark_generating(0);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

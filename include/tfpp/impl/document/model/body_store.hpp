@@ -28,9 +28,7 @@
 ///
 /// @see docs/architecture/document.md
 /// @see https://developer.hashicorp.com/terraform/language/syntax/configuration
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 class BodyStore;
 using BodySink = FunctionRef<void(const BodyStore&)>;
@@ -218,9 +216,7 @@ class BodyStore : public ExpressionOperators {
 inline BodyStore& store_of(BodyStore& block) noexcept { return block; }
 inline const BodyStore& store_of(const BodyStore& block) noexcept { return block; }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/document/model/body_store.ipp>

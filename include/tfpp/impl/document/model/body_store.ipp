@@ -14,9 +14,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE BodyStore::BodyStore(const BodyStore& other) = default;
 TFPP_INLINE BodyStore::~BodyStore() = default;
@@ -274,6 +272,4 @@ TFPP_INLINE void BodyStore::edit_block(const Name& type, const std::source_locat
   });
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

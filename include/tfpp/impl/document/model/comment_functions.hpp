@@ -10,9 +10,7 @@
 #include <string_view>
 
 /// The functions of `CommentCode`, which documents them.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_HIDDEN inline const CommentCode& comment_code() noexcept;
 
@@ -184,6 +182,4 @@ TFPP_HIDDEN inline const CommentCode& comment_code() noexcept {
   return code;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the comments among `items`.
 /// @param as_loaded whether lines from JSON return to the order that they had there
@@ -91,6 +89,4 @@ class CommentLines {
   PlainArray<Line> lines_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

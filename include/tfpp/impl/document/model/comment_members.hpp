@@ -14,9 +14,7 @@
 
 /// Without schemas, JSON loads a nested block as an object, and its comments as the member `"//"`.
 /// This file carries those members over to the data that replaces the object.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether `value` has a member `"//"` at any depth.
 inline bool has_comment_member(ValueRef value) noexcept {
@@ -97,6 +95,4 @@ inline void append_with_comment_members(Tape& out, const CommentedItem& now, Val
                   comments_of(now).moved_to(argument.value(), argument.value(), merged.node()));
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

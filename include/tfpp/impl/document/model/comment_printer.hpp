@@ -9,9 +9,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Prints a value with comments as a part of an expression. A comment ends its line, so each
 /// element and member gets a line of its own.
@@ -69,6 +67,4 @@ class CommentPrinter {
   const ValueComments& comments_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

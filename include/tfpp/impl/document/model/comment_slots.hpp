@@ -16,9 +16,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Appends the name of an argument, or a key that is a string, to the path of a comment.
 inline void append_to_path(std::string& path, std::string_view key, bool is_expression = false) {
@@ -141,6 +139,4 @@ class CommentSlots {
   std::string path_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

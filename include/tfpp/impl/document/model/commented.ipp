@@ -14,9 +14,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A comment at the end of a line cannot have several lines.
 inline CommentPlace fitting_place(CommentPlace place, std::string_view text) {
@@ -156,6 +154,4 @@ TFPP_INLINE BodyStore&& BodyStore::with_moving_comments() && noexcept {
   return static_cast<BodyStore&&>(*this);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -17,9 +17,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Like `content_key` of the object that stands for a body in JSON.
 inline std::string content_key(Items items) {
@@ -272,6 +270,4 @@ class DataForBlocks {
   const StoredValue& data_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

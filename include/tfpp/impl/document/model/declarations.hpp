@@ -10,9 +10,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A conflict between a declaration and an earlier one.
 struct Collision {
@@ -284,6 +282,4 @@ class Declarations {
   bool nested_labels_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -18,7 +18,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -188,5 +187,4 @@ TFPP_INLINE void Document::fail_collision(const detail::Collision& collision,
                 there == here ? detail::repeat_advice(later) : ""});
 }
 
-}  // namespace v1
 }  // namespace tfpp

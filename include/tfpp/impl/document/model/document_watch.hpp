@@ -7,9 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Learns when a block of a document is replaced, so that an edit in progress can undo that.
 class DocumentWatch : public Watch {
@@ -33,6 +31,4 @@ class DocumentWatch : public Watch {
   BeforeMove before_move_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -17,9 +17,7 @@
 ///     # --- Queues ---             a heading, as is every comment between blocks
 ///
 ///     resource "aws_sqs_queue" "jobs" {}
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether `comment` is text from native syntax, which had a place among the blocks.
 inline bool is_native_text(CommentRef comment) noexcept {
@@ -122,6 +120,4 @@ inline void add_leading_comments(Document& into, const Document& from) {
   DocumentAccess::header(into).replace_items(top.items());
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -6,9 +6,7 @@
 #include <string_view>
 
 /// Finds the content of `dynamic` blocks, whether they are stored as blocks or inside values.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The content of a `dynamic` block.
 struct GeneratedContent {
@@ -64,6 +62,4 @@ void for_each_content(Items items, const Found& found, BlockRef parent = {}) {
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

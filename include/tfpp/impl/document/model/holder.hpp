@@ -7,9 +7,7 @@
 #include <vector>
 
 /// How roots, local modules and projects present their documents to the layers below them.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A configuration file that is being edited.
 struct EditedFile {
@@ -47,6 +45,4 @@ concept Holder = requires(T& holder, ModuleEdit edit, HeldFiles& files, Stamp& s
   holder.stamp(state);
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

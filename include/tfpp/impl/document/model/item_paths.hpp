@@ -11,9 +11,7 @@
 
 /// Follows a path such as `rule[0].ports[1]` through a body. A single nested block is reached with
 /// or without `[0]`, whether it is stored as a block, as an object or as a list of one object.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether `value` has one of the two shapes that JSON gives to a single block.
 inline bool has_shape_of_one_block(ValueRef value) noexcept {
@@ -157,6 +155,4 @@ inline void reject_path(const grammar::BlockType& row, Items items, std::string_
         "or remove what is at a path, call set_in(path, value) or set_in(path, std::nullopt)"});
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

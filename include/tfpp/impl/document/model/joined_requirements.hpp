@@ -8,9 +8,7 @@
 
 /// Lets several components require their own providers, although a module may have only one
 /// `required_providers` block.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether two entries of `required_providers` say the same.
 inline bool is_same_requirement(ValueRef a, ValueRef b) {
@@ -54,6 +52,4 @@ inline BodyStore with_requirements(BlockRef earlier, BlockRef added) {
   return BodyStore::copy_of(earlier).with_items(items.items());
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

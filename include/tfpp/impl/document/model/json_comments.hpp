@@ -10,9 +10,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Gives each line `path: text` of a `"//"` to the item that it names, as the builder would have.
 ///
@@ -153,6 +151,4 @@ class JsonComments {
   PlainArray<Target> targets_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -5,9 +5,7 @@
 
 #include <cstdint>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What a document held when it was loaded. Comparing with it finds any change, so edits need not
 /// report theirs.
@@ -65,6 +63,4 @@ class LoadRecord {
   Conditions conditions_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The version assumed without a target. Labels that only later versions reject are accepted.
 inline constexpr grammar::Version newest_common_version{1, 11};
@@ -89,6 +87,4 @@ inline void check_labels(const grammar::BlockType& row, std::string_view type, L
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

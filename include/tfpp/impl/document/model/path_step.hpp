@@ -7,9 +7,7 @@
 
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What one name in a path means in a body.
 struct StepMeaning {
@@ -90,6 +88,4 @@ inline StepMeaning resolve_step(const grammar::BlockType& row, std::string_view 
   return step;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

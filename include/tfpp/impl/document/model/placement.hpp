@@ -12,9 +12,7 @@
 
 /// Checks items against the grammar row of their parent, and assigns rows to nested blocks and
 /// readings to arguments.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the grammar row for a nested block. Throws `Error` if `parent` does not allow the block.
 inline const grammar::BlockType& nested_row(const grammar::BlockType& parent, const Name& type,
@@ -161,6 +159,4 @@ inline void adopt_row(Tape& tape, BlockRef block, const grammar::BlockType& row)
   adopt_items(tape, block.items(), row);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

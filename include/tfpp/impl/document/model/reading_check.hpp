@@ -15,9 +15,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The deliberate differences between checking a built value and checking a loaded one.
 struct ReadingPolicy {
@@ -284,6 +282,4 @@ class ReadingCheck {
   Report& report_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 #include <cstdint>
 #include <optional>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether two values with the same `content_key` also have their lists in the same places.
 inline bool have_same_shape(ValueRef a, ValueRef b) noexcept {
@@ -68,6 +66,4 @@ inline std::optional<BodyStore> without_repeated_provider_meta(const Document& d
   return block.with_items(rest.items());
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

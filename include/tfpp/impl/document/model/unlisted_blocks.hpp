@@ -7,9 +7,7 @@
 #include <string_view>
 
 /// The library calls these two instead of `grammar::unlisted_block`, whose result may be null.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether a provider, a backend or a key provider may define nested blocks in `parent`.
 constexpr bool allows_unlisted_blocks(const grammar::BlockType& parent) noexcept {
@@ -25,6 +23,4 @@ inline const grammar::BlockType& unlisted_row(const grammar::BlockType& parent,
   return *row;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

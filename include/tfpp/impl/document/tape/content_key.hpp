@@ -14,9 +14,7 @@
 
 /// Finds the old elements in a list that a call has replaced as a whole, so that they can keep
 /// their comments. A call that names one element, as `set_in` does, needs none of this.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns `a` for the key `${"a"}`, which `node_to_mark` explains. Otherwise returns nothing.
 inline std::string_view marked_name(ValueRef key) noexcept {
@@ -147,6 +145,4 @@ inline PlainArray<std::size_t> predecessors(const PlainArray<std::string_view>& 
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -26,9 +26,7 @@ TFPP_IGNORE_DANGLING_REFERENCES
 ///
 ///     for (const ArgumentRef argument : block.items().arguments())
 ///       for (const auto [key, value] : argument.value().members()) use(key.text(), value);
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 class ArgumentRef;
 class BlockRef;
@@ -502,8 +500,6 @@ inline Items BlockRef::items() const noexcept {
   return {at_ + read_head(at_).items, at_ + sizeof(Node) + read_node(at_).size};
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 TFPP_RESTORE_WARNINGS

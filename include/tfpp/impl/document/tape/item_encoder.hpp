@@ -12,9 +12,7 @@
 #include <string_view>
 
 /// Encodes comments and the heads of arguments and blocks as tape nodes. Nothing is validated here.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline Node argument_node(const text::KeyText& name, grammar::Reading reading, unsigned flags,
                           std::uint32_t size) noexcept {
@@ -153,6 +151,4 @@ inline void set_reading(Tape& tape, std::size_t at, grammar::Reading reading) no
   write_node(tape.bytes_at(at), node);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

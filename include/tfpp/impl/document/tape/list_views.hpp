@@ -7,9 +7,7 @@
 #include <string_view>
 
 /// Non-owning adapters that convert to `ValueView`. Each is valid for the duration of one call.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Flattens lists: forwards their elements to another sink and drops the brackets.
 class FlatSink final : public IgnoringSink {
@@ -53,6 +51,4 @@ struct ExtendedList {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

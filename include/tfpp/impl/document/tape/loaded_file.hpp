@@ -9,9 +9,7 @@
 
 /// A loaded block has no C++ location, so its head uses that space for the name of its file. Every
 /// copy of the block then has the name too.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 static_assert(sizeof(std::source_location) >= sizeof(const char*));
 inline constexpr std::size_t loaded_file_offset = sizeof(Node) + offsetof(BlockHead, where);
@@ -39,6 +37,4 @@ inline void mark_loaded_like(Tape& tape, std::size_t at, BlockRef model) noexcep
   if (!model.must_be_finished()) add_flag(tape.bytes_at(at), BlockFlag::may_be_unfinished);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

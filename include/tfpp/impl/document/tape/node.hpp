@@ -28,9 +28,7 @@
 ///     block                      header, BlockHead, text nodes for the type, labels and notes, items
 ///
 /// A body is a sequence of items. An item is a comment, an argument or a block.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 enum class Tag : std::uint8_t {
   null,
@@ -359,6 +357,4 @@ inline void set_next_of_block(char* block, std::uint32_t next) noexcept {
   std::memcpy(block + sizeof(Node) + offsetof(BlockHead, next), &next, sizeof next);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Consecutive nodes of a tape, as cursors of the type `Ref`. A range of arguments, blocks or
 /// comments skips the other items. It is valid until the tape changes.
@@ -79,6 +77,4 @@ class NodeRange {
   const char* end_ = nullptr;    // NOLINT(misc-non-private-member-variables-in-classes)
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A hash table from names to offsets. It stores only hashes; the caller owns and compares the
 /// names.
@@ -112,6 +110,4 @@ class OffsetIndex {
   std::size_t count_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <string_view>
 
 /// Encodes the pieces of a value (scalars, expressions and object keys) as tape nodes.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether Terraform converts a key to exactly the text that is stored.
 TFPP_NOINLINE inline bool means_its_text(ValueRef key) noexcept {
@@ -215,6 +213,4 @@ class KeyCheck {
   std::uint32_t count_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

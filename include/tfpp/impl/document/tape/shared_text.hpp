@@ -5,9 +5,7 @@
 
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A constant text whose copies share one buffer. It spares `tfpp.hpp` the cost of <memory>.
 class SharedText {
@@ -26,6 +24,4 @@ class SharedText {
   std::string_view text_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 #include <cstddef>
 #include <cstdint>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns `items`, sorted stably by `less`, which compares their indexes. All types share one copy
 /// of `sort`, because every program compiles the writer.
@@ -48,6 +46,4 @@ inline PlainArray<MemberRef> members_in_order(ValueRef object, bool sorts) {
   return members;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

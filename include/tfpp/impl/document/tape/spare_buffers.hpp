@@ -6,9 +6,7 @@
 
 #include <cstddef>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A small per-thread cache of released buffers. Most blocks and lists are built, copied into a
 /// document and destroyed, so the next one can reuse the memory.
@@ -77,6 +75,4 @@ class SpareBuffers {
   bool is_closed_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

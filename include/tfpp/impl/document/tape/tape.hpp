@@ -24,9 +24,7 @@
 /// must not know which blocks and arguments Terraform defines.
 ///
 /// @see docs/architecture/document.md
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A growable byte buffer. Unlike `std::vector<char>`, it leaves new memory uninitialized and grows
 /// with `realloc`, which can move large buffers without copying them.
@@ -276,6 +274,4 @@ class TapeOrigin {
   const char* first_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

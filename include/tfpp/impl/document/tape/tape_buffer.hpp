@@ -7,9 +7,7 @@
 #include <cstddef>
 #include <cstdlib>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The head of a tape's memory, which counts its owners. The tape's bytes follow it.
 class TapeBuffer {
@@ -84,6 +82,4 @@ class TapeShare {
   TapeBuffer* buffer_ = nullptr;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

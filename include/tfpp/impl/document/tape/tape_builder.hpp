@@ -10,9 +10,7 @@
 #include <source_location>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Appends nodes piece by piece, for code that makes a changed copy of stored blocks or values. It
 /// does not validate them against the grammar. `Tape::append` copies a node unchanged.
@@ -170,6 +168,4 @@ class TapeBuilder {
   Tape& tape_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

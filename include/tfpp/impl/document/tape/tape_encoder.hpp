@@ -11,9 +11,7 @@
 #include <string_view>
 
 /// Encodes complete values as tape nodes, and replays stored values to a `ValueSink`.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline ExprView expression_of(ValueRef value) noexcept {
   return {value.text(), value.precedence(), value.is_template()};
@@ -454,6 +452,4 @@ std::uint16_t append_value(Tape& tape, EncodeMode mode, const BasicView<Expressi
   return append_single(tape, mode, value, outer, comments);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

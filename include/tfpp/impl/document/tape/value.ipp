@@ -12,7 +12,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE std::string_view name_of(ValueKind kind) noexcept {
@@ -158,5 +157,4 @@ TFPP_INLINE StoredList::StoredList(std::initializer_list<ValueView> elements) {
 }
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp

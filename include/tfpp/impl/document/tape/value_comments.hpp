@@ -13,9 +13,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The comments on a value and on its parts. They are kept apart from the value, so no reader of
 /// values meets them. Each names its item by the offset from the whole value, which callers pass as
@@ -247,6 +245,4 @@ inline const CommentCode* code_of(const Opaque& comments) noexcept {
   return own == nullptr ? nullptr : own->code;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

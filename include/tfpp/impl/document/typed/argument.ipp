@@ -10,9 +10,7 @@
 #include <optional>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Emits the elements of the list `before`, which may be a null cursor, followed by `last`.
 struct AppendedList {
@@ -92,6 +90,4 @@ TFPP_INLINE std::optional<Value> PendingArgument::result(ValueRef before) const 
                    (is_unset ? Object() : Object(Stored{before})).set(key_, value_));
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

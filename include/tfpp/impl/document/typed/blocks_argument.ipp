@@ -11,9 +11,7 @@
 
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE void PendingBlocks::store_in(BodyStore& block) const {
   change_provider_body(block, type_, where_, [this](BodyStore& body) {
@@ -100,6 +98,4 @@ TFPP_INLINE void PendingBlocks::replace_in(BodyStore& body) const {
   body.replace_items(tape.items());
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE bool provides(ItemRef item, std::string_view name) noexcept {
   if (is_dynamic_block(item)) return item.as_block().label(0) == name;
@@ -55,6 +53,4 @@ TFPP_INLINE void emit_with_nulls(ValueSink& sink, Object object, std::string_vie
   sink.value(object);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 #include <string_view>
 
 /// Decides where in a block the arguments from its schema go.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether Terraform itself interprets `name` in a block of this type.
 inline bool is_meta_name(const grammar::BlockType& row, std::string_view name) {
@@ -29,6 +27,4 @@ void change_provider_body(BodyStore& block, std::string_view name, std::source_l
   change(block);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

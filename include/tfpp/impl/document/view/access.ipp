@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the blocks for which `matches(block)` is true.
 template <class Matches>
@@ -119,6 +117,4 @@ TFPP_INLINE void visit_expressions(const Document& document,
   for (const BlockView& block : document.blocks()) walk_block(block.node(), visit, block.owner());
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <vector>
 
 /// Spells and parses the addresses of top-level blocks.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Identifies a top-level block or a local value. Views, diagnostics, diffs and errors all spell
 /// addresses through this type, so `Document::at` accepts every address that they report.
@@ -64,9 +62,7 @@ inline std::string_view alias_of(BlockRef block) noexcept {
 /// Returns the `BlockAddress::identity` of a block.
 std::string identity_of(const grammar::BlockType& row, Items items);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/document/view/block_address.ipp>

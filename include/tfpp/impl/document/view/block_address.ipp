@@ -16,9 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE BlockAddress BlockAddress::of_local(std::string_view name) {
   return {.type = "locals", .local = std::string(name)};
@@ -165,6 +163,4 @@ TFPP_INLINE std::optional<Address> BlockAddress::reference() const {
   return Address{root->kind, labels.size() == 2 ? labels.front() : "", labels.back()};
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <span>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Looks up the top-level blocks of a document.
 ///
@@ -64,9 +62,7 @@ class BlockFinder {
   const BlockTree& tree_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/document/view/block_finder.ipp>

@@ -12,9 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE std::uint32_t BlockFinder::find(const BlockAddress& address) const {
   if (address.local) return find_local(*address.local);
@@ -94,6 +92,4 @@ TFPP_INLINE bool BlockFinder::has_labels(BlockRef block, std::span<const std::st
   return true;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -20,7 +20,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE BlockView::BlockView(const detail::BodyStore& body) noexcept
     : node_(body.node()), items_(body.items()), row_(&body.row()), owner_(body.tape().share()) {
@@ -223,5 +222,4 @@ TFPP_INLINE detail::BodyStore BlockView::store() const {
   return body.with_items(items.items());
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -12,9 +12,7 @@
 #include <type_traits>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether `parent` is a `dynamic` block whose iterator is in scope in `nested`.
 inline bool sees_iterator(BlockRef parent, BlockRef nested) noexcept {
@@ -144,6 +142,4 @@ void walk_expressions(BlockRef block, Visitor&& visitor) {
   BlockWalk<std::remove_reference_t<Visitor>, NoPath>(BlockView(block), visitor).walk();
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

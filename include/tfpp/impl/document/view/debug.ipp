@@ -11,9 +11,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline std::string text_of_object(std::string_view type, const void* object) {
   // An override file needs no argument, so a document that is not finished prints too.
@@ -50,6 +48,4 @@ TFPP_INLINE const char* debug_text(const char* type, const void* object) noexcep
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,7 +10,6 @@
 #include <unordered_set>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 /// Collects the providers that a document uses but does not list in `required_providers`.
@@ -89,5 +88,4 @@ TFPP_INLINE Body implied_providers(const Document& document) {
   return detail::ImpliedProviders(document).requirements();
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -9,9 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Follows the path from a top-level block to one of its nodes through the outline of a text. It
 /// stops where an edit has added a name, or has changed the number of blocks or elements.
@@ -117,6 +115,4 @@ class OutlineSearch {
   std::size_t depth_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

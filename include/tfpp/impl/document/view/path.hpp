@@ -11,9 +11,7 @@
 #include <vector>
 
 /// Spells and parses paths such as `tags.Name`, `ebs_block_device[0].size` and `tags["a.b"]`.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Appends `.name` to a path, or `["name"]` if the name is not an identifier.
 void append_step(std::string& path, std::string_view name);
@@ -49,9 +47,7 @@ std::vector<PathStep> read_path(std::string_view path);
 std::string with_dotted_key(const std::vector<PathStep>& steps, std::size_t first,
                             FunctionRef<bool(std::string_view)> has_key);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/document/view/path.ipp>

@@ -15,9 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE void append_step(std::string& path, std::string_view name) {
   if (text::is_identifier(name)) {
@@ -96,6 +94,4 @@ TFPP_INLINE std::string with_dotted_key(const std::vector<PathStep>& steps, std:
   return path;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

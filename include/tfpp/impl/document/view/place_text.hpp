@@ -7,9 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the place of `node`, a part of the top-level `block` of `document`, such as
 /// `main.tf:12`. That is the line in the loaded file, or the C++ line. A part that cannot be found
@@ -38,9 +36,7 @@ class LoadedSpans {
   Opaque outlines_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/document/view/place_text.ipp>

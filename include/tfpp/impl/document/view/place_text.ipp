@@ -14,9 +14,7 @@
 #include <source_location>
 #include <string>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE LoadedSpan LoadedSpans::find(const Document& document, const BlockTree::Entry& entry,
                                          NodeRef node) {
@@ -73,6 +71,4 @@ TFPP_INLINE std::string place_text(const Document& document, BlockRef block, Nod
   return file == nullptr ? "" : file;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether objects of this kind are declared by the module rather than built in.
 constexpr bool is_declared(AddressKind kind) noexcept { return kind <= AddressKind::module; }
@@ -40,6 +38,4 @@ TFPP_INLINE void append_references(std::vector<BlockReference>& out, const Block
   });
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -15,9 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The names and positions in a text that has been loaded before, in the shape of JSON. The block
 /// `a "b" { c = 1 }` has the parts of `"a": {"b": {"c": 1}}`. Nothing is validated.
@@ -130,6 +128,4 @@ class TextOutline {
   std::unordered_map<std::size_t, const Part*> bodies_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

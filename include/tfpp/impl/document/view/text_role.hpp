@@ -12,9 +12,7 @@
 #include <vector>
 
 /// Decides how Terraform interprets a stored string or expression at its position.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 enum class TextRole : std::uint8_t {
   /// A literal string or a keyword.
@@ -49,9 +47,7 @@ bool may_refer_to_anything(ValueRef value) noexcept;
 std::vector<Reference> references_in(std::string_view text, TextRole role,
                                      std::span<const std::string_view> local_names);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/document/view/text_role.ipp>

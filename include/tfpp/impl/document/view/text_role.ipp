@@ -9,9 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 constexpr bool is_provider(grammar::Reading reading) noexcept {
   return reading == grammar::Reading::provider_reference ||
@@ -51,6 +49,4 @@ TFPP_INLINE std::vector<Reference> references_in(std::string_view text, TextRole
   return found;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 
 /// Converts an untyped block to a block class. Block classes add functions but no data, so any
 /// block of the right type can be moved into one.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 template <class B>
 concept TakesTwoStrings = std::constructible_from<B, std::string_view, std::string_view>;
@@ -85,6 +83,4 @@ B typed_block(BodyStore store) {
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <vector>
 
 /// Builds the path of a value during a traversal of its block.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Numbers the nested blocks of a body, counting each combination of type and labels separately.
 class BlockNumbers {
@@ -57,9 +55,7 @@ struct NoPath {
   static void cut(std::size_t) noexcept {}
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/document/view/value_path.ipp>

@@ -13,9 +13,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE std::size_t BlockNumbers::next(BlockRef block) {
   std::uint32_t hash = text::hash(block.type());
@@ -46,6 +44,4 @@ TFPP_INLINE void ValuePath::append_index(std::size_t index) {
   text_.append("[").append(std::to_string(index)) += ']';
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -21,7 +21,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE ValueKind ValueReader::kind() const {
   if (!node_) return ValueKind::null;
@@ -192,5 +191,4 @@ TFPP_INLINE ValueReader ValueReader::operator[](std::string_view name) const noe
   return {{}, place_};
 }
 
-}  // namespace v1
 }  // namespace tfpp

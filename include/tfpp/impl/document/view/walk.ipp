@@ -8,9 +8,7 @@
 #include <optional>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE TextRole role_at(const ValuePosition& position) noexcept {
   const ValueRef value = position.value.node();
@@ -31,6 +29,4 @@ TFPP_INLINE std::optional<Expr> expression_at(const ValuePosition& position) {
   return to_expr(parsed.tree(), is_template_text);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

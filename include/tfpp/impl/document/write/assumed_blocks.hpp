@@ -8,9 +8,7 @@
 
 /// JSON spells a nested block like an object, so without a schema the loader stores both as
 /// arguments. Native syntax must choose. docs/reference/syntaxes.md states these rules for users.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether only a provider's schema can say that `argument` of `block` is not a
 /// nested block.
@@ -50,9 +48,7 @@ class AssumedBlocks {
   NameNumbers repeated_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/document/write/assumed_blocks.ipp>

@@ -8,9 +8,7 @@
 
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether Terraform itself defines `argument` of `block` as a nested block.
 inline bool is_built_in_block(BlockRef block, ArgumentRef argument) noexcept {
@@ -54,6 +52,4 @@ TFPP_INLINE void AssumedBlocks::collect_names() {
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

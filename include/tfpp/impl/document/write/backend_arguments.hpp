@@ -8,9 +8,7 @@
 
 #include <cstddef>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether the program has given `backend` the block `nested` for one of its arguments. A
 /// loaded block keeps its form, so that `check` reports the mistake in the file.
@@ -44,6 +42,4 @@ inline BlockRef with_backend_arguments(BlockRef block, Tape& out) {
   return builder.close_block(at);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -15,9 +15,7 @@
 #include <string_view>
 
 /// The errors that only a finished block or a target reveals. Both writers report them.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// @param block the block that contains the argument, or null in a file of values
 [[noreturn]] TFPP_NOINLINE inline void fail_to_write(BlockRef block, std::string_view argument,
@@ -138,6 +136,4 @@ inline void check_loaded_blocks(const Document& document) {
   });
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -15,9 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A set of names that stores only a 64-bit hash of each. With ten million names, the chance of any
 /// false duplicate is a few in a million.
@@ -233,6 +231,4 @@ class BlockStream {
   bool any_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <cstddef>
 #include <source_location>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns false if `value` is neither an object nor a list that has one. Takes constant time.
 inline bool may_hold_objects(ValueRef value) noexcept {
@@ -124,6 +122,4 @@ class DataBlocks {
   BlocksOfValue::Finish finish_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

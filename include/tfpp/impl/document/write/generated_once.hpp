@@ -10,9 +10,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline bool is_generated_once(BlockRef block) noexcept {
   const ValueRef iterator = is_dynamic_block(block) ? block.items().value("iterator") : ValueRef();
@@ -193,6 +191,4 @@ class OnceSpelling {
   std::size_t shortest_list_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 
 /// Spells strings, templates and expressions in native syntax. `Spacing` sets their spaces
 /// afterward.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the end of the names and dots that start at `at`, such as `aws_vpc.main.id`.
 constexpr std::size_t dotted_name_end(std::string_view text, std::size_t at) noexcept {
@@ -126,6 +124,4 @@ inline bool append_heredoc(Output& out, std::string_view source, std::size_t mar
   return true;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

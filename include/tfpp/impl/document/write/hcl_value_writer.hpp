@@ -18,9 +18,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Writes arguments, values and comments in native syntax to a buffer.
 ///
@@ -285,9 +283,7 @@ class HclValueWriter {
   std::string scratch_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/document/write/hcl_value_writer.ipp>

@@ -15,9 +15,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE std::string_view HclValueWriter::take() {
   const std::string_view text = out_.view();
@@ -471,6 +469,4 @@ TFPP_INLINE void HclValueWriter::check_syntax(std::string_view text) {
       {excerpt(text, problem.offset), " cannot be written in native syntax: ", problem.detail});
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

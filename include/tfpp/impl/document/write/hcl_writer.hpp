@@ -8,9 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Writes documents and blocks in native syntax, as `terraform fmt` would format them. A blank line
 /// separates each block and each detached comment from its neighbors.
@@ -81,9 +79,7 @@ class HclWriter {
   AttributeLookup attributes_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/document/write/hcl_writer.ipp>

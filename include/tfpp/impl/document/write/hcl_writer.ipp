@@ -16,9 +16,7 @@
 #include <cstdint>
 #include <string>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE void HclWriter::write_document(const Document& document, Output& out) {
   const Tape& tape = document.tape();
@@ -247,6 +245,4 @@ TFPP_INLINE void HclWriter::put_in_canonical_order(std::size_t first) {
   entries_.append(own.data(), own.size());
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

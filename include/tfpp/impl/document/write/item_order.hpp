@@ -13,9 +13,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Puts items in `Order::sorted` or `Order::canonical`. Each item gets a text as its key, and items
 /// with equal keys keep their order. A zero byte separates the parts of a key.
@@ -169,6 +167,4 @@ inline Tape sorted_blocks(const Tape& tape, const BlockTree& tree,
   return sorted;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

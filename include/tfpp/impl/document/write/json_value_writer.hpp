@@ -11,9 +11,7 @@
 #include <optional>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Writes arguments and values as JSON, including punctuation and indentation.
 class JsonValueWriter {
@@ -110,9 +108,7 @@ class JsonValueWriter {
   std::string_view argument_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/document/write/json_value_writer.ipp>

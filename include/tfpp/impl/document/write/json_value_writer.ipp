@@ -18,9 +18,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE JsonValueWriter::JsonValueWriter(Output& out, const WriteOptions& options)
     : out_(out),
@@ -183,6 +181,4 @@ TFPP_INLINE TextForm JsonValueWriter::form_of(grammar::Reading reading,
                                                                        : TextForm::literal;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -20,9 +20,7 @@
 ///
 /// @see docs/architecture/document.md
 /// @see https://developer.hashicorp.com/terraform/language/syntax/json
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Writes documents and blocks as JSON. Blocks are grouped by type and label, and comments become
 /// `"//"` properties.
@@ -138,9 +136,7 @@ class JsonWriter {
   GeneratedTypes generated_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/document/write/json_writer.ipp>

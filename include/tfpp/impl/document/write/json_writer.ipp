@@ -17,9 +17,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE void JsonWriter::write_document(const Tape& header, const Tape& tape,
                                             const BlockTree& tree) {
@@ -310,6 +308,4 @@ TFPP_INLINE void JsonWriter::write_parts(BlockRef block) {
   json_.enter_block(outer);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -5,9 +5,7 @@
 
 #include <cstddef>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns a block's type for level 0, and its labels for levels 1 and up.
 inline ValueRef key_of_block(BlockRef block, std::size_t level) noexcept {
@@ -17,6 +15,4 @@ inline ValueRef key_of_block(BlockRef block, std::size_t level) noexcept {
   return {};
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Does what `WriteOptions::attributes_as_blocks` asks for: `ingress = [{ a = 1, b = null }]`
 /// becomes `ingress { a = 1 }`. Comments stay with their items.
@@ -79,6 +77,4 @@ class ListBlocks {
   bool has_changed_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -5,9 +5,7 @@
 #include <tfpp/impl/document/model/load_record.hpp>
 #include <tfpp/write_options.hpp>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Native syntax must say what is a block, so its writer uses any schemas that it has.
 struct NativeSpelling {
@@ -26,6 +24,4 @@ struct NativeSpelling {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 
 #include <string>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Prints a body as a JSON object, and a block as its body wrapped in its labels.
 TFPP_INLINE std::string body_text(const BodyStore& body) {
@@ -29,6 +27,4 @@ TFPP_INLINE std::string body_text(const BodyStore& body) {
   return out.take();
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <cstring>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// How strings and expressions are written at a position, given the target.
 enum class TextForm : std::uint8_t {
@@ -469,6 +467,4 @@ class PlainJsonWriter {
   std::size_t colon_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE bool is_override_name(std::string_view path) noexcept {
   return FileName(path).is_override();
@@ -76,6 +74,4 @@ TFPP_INLINE bool save_document(const Document& document, const std::string& path
   return has_changed;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

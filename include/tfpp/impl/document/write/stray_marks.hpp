@@ -5,9 +5,7 @@
 #include <tfpp/impl/document/expr/marks.hpp>
 #include <tfpp/impl/document/model/block_place.hpp>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Keeps marked names out of files.
 inline void check_unmarked(BlockRef block) {
@@ -33,6 +31,4 @@ inline void check_unmarked(const Document& document) {
            "its loop"});
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -5,9 +5,7 @@
 #include <tfpp/impl/document/write/block_stream.hpp>
 #include <tfpp/stream_writer.hpp>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE BlockStreamHandle::BlockStreamHandle(ChunkWriter write, const WriteOptions& options)
     : stream_(new BlockStream(write, options)) {}
@@ -18,6 +16,4 @@ TFPP_INLINE void BlockStreamHandle::add(const BodyStore& block) { stream_->add(b
 
 TFPP_INLINE void BlockStreamHandle::finish() { stream_->finish(); }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 
 /// A quick check that a variable's default fits its type. It finds only mismatches that Terraform
 /// is certain to reject; `check` performs the full conversion.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns `T` if `type` has the form `word(T)`, and an empty string otherwise.
 constexpr std::string_view type_argument(std::string_view type) {
@@ -56,6 +54,4 @@ inline std::string_view expected_instead(std::string_view type, ValueRef value) 
   return expected;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

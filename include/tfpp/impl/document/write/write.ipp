@@ -9,7 +9,6 @@
 #include <string>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 struct LayoutAccess {
@@ -71,5 +70,4 @@ TFPP_INLINE std::string to_json(const Document& document, const WriteOptions& op
   return out.take();
 }
 
-}  // namespace v1
 }  // namespace tfpp

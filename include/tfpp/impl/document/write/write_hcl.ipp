@@ -9,9 +9,7 @@
 
 #include <string>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE void write_hcl(Output& out, const Document& document, const WriteOptions& options) {
   check_unmarked(document);
@@ -29,6 +27,4 @@ TFPP_INLINE std::string text_in_syntax(const Document& document, const WriteOpti
   return out.take();
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

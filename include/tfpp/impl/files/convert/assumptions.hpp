@@ -14,9 +14,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds what a change of syntax has to guess, and reports it once for each resource type.
 class Assumptions {
@@ -98,6 +96,4 @@ class Assumptions {
   Diagnostics found_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -15,7 +15,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE Diagnostics assumptions(const Document& document, Syntax syntax,
                                     const Schemas* schemas) {
@@ -71,5 +70,4 @@ TFPP_INLINE std::string to_cpp(const LoadedDirectory& directory, const CppOption
   return detail::cpp_program(std::move(files), options);
 }
 
-}  // namespace v1
 }  // namespace tfpp

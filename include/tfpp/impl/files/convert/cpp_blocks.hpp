@@ -20,9 +20,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::cpp {
+namespace tfpp::detail::cpp {
 
 /// Lists the items of a body, each argument together with its comments.
 inline std::vector<CommentedItem> commented_items(Items items) {
@@ -447,6 +445,4 @@ class BlockTranslator {
   mutable std::size_t depth_ = 0;
 };
 
-}  // namespace detail::cpp
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::cpp

@@ -9,9 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::cpp {
+namespace tfpp::detail::cpp {
 
 /// A block class whose constructor takes the labels, or the arguments that identify the block.
 struct UntypedClass {
@@ -107,6 +105,4 @@ inline std::string enumerator(std::string_view owner, std::string_view argument,
   return "";
 }
 
-}  // namespace detail::cpp
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::cpp

@@ -14,9 +14,7 @@
 #include <vector>
 
 /// Translates the comments on arguments and their parts.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::cpp {
+namespace tfpp::detail::cpp {
 
 /// The texts of the comments on one item.
 struct ItemComments {
@@ -136,6 +134,4 @@ class InnerComments {
   PlainArray<TextSpan> spans_;
 };
 
-}  // namespace detail::cpp
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::cpp

@@ -19,9 +19,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::cpp {
+namespace tfpp::detail::cpp {
 
 /// Translates syntax trees to the fluent API. A part without an exact equivalent, such as a
 /// template directive, stays in native syntax inside `expr`.
@@ -379,6 +377,4 @@ class ExpressionTranslator {
   mutable std::size_t loops_ = 0;
 };
 
-}  // namespace detail::cpp
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::cpp

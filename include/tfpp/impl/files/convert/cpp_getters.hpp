@@ -7,9 +7,7 @@
 #include <string>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::cpp {
+namespace tfpp::detail::cpp {
 
 /// Returns the getter of a typed class for each step of a reference, or an empty string where the
 /// step stays as it is. Returns nothing if a step does not fit the schema, which `try` and `can`
@@ -45,6 +43,4 @@ inline Pieces getters_of(const CodeObject& object, SyntaxNode::Iterator step) {
   return out;
 }
 
-}  // namespace detail::cpp
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::cpp

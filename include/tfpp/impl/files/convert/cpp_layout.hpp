@@ -9,9 +9,7 @@
 #include <vector>
 
 /// Breaks C++ code into lines.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::cpp {
+namespace tfpp::detail::cpp {
 
 /// Marks in a piece of code. String literals escape all control characters but tabs and newlines.
 enum Mark : char {
@@ -140,6 +138,4 @@ class LineBreaker {
   std::vector<Group> groups_;
 };
 
-}  // namespace detail::cpp
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::cpp

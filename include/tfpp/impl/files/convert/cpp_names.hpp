@@ -18,9 +18,7 @@
 #include <vector>
 
 /// The rule that turns schema names into C++ names; see docs/reference/typed-classes.md.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::cpp {
+namespace tfpp::detail::cpp {
 
 inline constexpr std::string_view keywords =
     "alignas alignof and and_eq asm auto bitand bitor bool break case catch char char8_t char16_t "
@@ -240,6 +238,4 @@ inline std::string string_literal(std::string_view text, bool keeps_unicode = fa
   return out + '"';
 }
 
-}  // namespace detail::cpp
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::cpp

@@ -13,9 +13,7 @@
 #include <unordered_map>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::cpp {
+namespace tfpp::detail::cpp {
 
 /// Returns the names that a block may have, from the best on: its label or its type, whichever is
 /// shorter, then both, and then its address.
@@ -52,6 +50,4 @@ inline std::map<std::size_t, std::string> object_names(
   return out;
 }
 
-}  // namespace detail::cpp
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::cpp

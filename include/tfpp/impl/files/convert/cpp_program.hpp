@@ -18,9 +18,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::cpp {
+namespace tfpp::detail::cpp {
 
 /// Writes a C++ function for each file of a module. As in Terraform, the files refer to each other
 /// by address, so no function depends on another, or on any order of initialization.
@@ -350,6 +348,4 @@ class Program {
   TypedClasses typed_;
 };
 
-}  // namespace detail::cpp
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::cpp

@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::cpp {
+namespace tfpp::detail::cpp {
 
 /// Returns whether a variable of this name would hide one that the code needs, or draw a warning.
 inline bool hides_a_name(const std::string& name) {
@@ -139,6 +137,4 @@ inline std::string lambda(std::string_view captures, const Pieces& parameters,
   return joined({captures, "(", separated(parameters, ", "), ") {", group_of(body), "}"});
 }
 
-}  // namespace detail::cpp
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::cpp

@@ -13,9 +13,7 @@
 #include <vector>
 
 /// Builds C++ expressions. A piece of code is a string with marks where lines may break.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::cpp {
+namespace tfpp::detail::cpp {
 
 using Pieces = std::vector<std::string>;
 
@@ -161,6 +159,4 @@ inline std::string number_literal(std::string_view digits) {
   return is_integer ? std::string(digits) : called("number", {literal(digits)});
 }
 
-}  // namespace detail::cpp
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::cpp

@@ -14,9 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::cpp {
+namespace tfpp::detail::cpp {
 
 /// A class that `tfpp gen` generates.
 struct TypedClass {
@@ -195,6 +193,4 @@ class TypedClasses {
   std::map<std::pair<std::string, SchemaKind>, std::map<std::string_view, TypedClass>> classes_{};
 };
 
-}  // namespace detail::cpp
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::cpp

@@ -11,9 +11,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::cpp {
+namespace tfpp::detail::cpp {
 
 /// Translates a type constraint to the functions in `types`.
 class TypeTranslator {
@@ -80,6 +78,4 @@ class TypeTranslator {
   ExpressionTranslator defaults_;
 };
 
-}  // namespace detail::cpp
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::cpp

@@ -14,9 +14,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::cpp {
+namespace tfpp::detail::cpp {
 
 /// Translates values to the fluent API.
 class ValueTranslator {
@@ -155,6 +153,4 @@ class ValueTranslator {
   const CommentCalls* comments_ = nullptr;
 };
 
-}  // namespace detail::cpp
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::cpp

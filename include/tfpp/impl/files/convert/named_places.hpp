@@ -12,9 +12,7 @@
 #include <string_view>
 
 /// Locates the items of a loaded text by name.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds the text of an item in a document that may have been edited or conformed since it was
 /// loaded. Construction loads the text again.
@@ -93,6 +91,4 @@ class NamedPlaces {
   std::map<std::string, NodeRef> nodes_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Forwards the events of Boost.JSON's parser to a reader, joining strings and numbers that arrive
 /// in several parts.
@@ -150,6 +148,4 @@ JsonOutcome parse_json(std::string_view text, Reader& reader, Utf8 utf8 = Utf8::
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

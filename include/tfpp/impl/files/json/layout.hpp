@@ -8,9 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The values of a JSON text as a tree of byte ranges. The text must outlive the layout.
 class JsonLayout {
@@ -103,9 +101,7 @@ class JsonLayout {
   std::vector<std::size_t> lines_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/files/json/layout.ipp>

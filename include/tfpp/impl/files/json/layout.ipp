@@ -11,9 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE JsonLayout::JsonLayout(std::string_view text, PlainArray<JsonToken> tokens)
     : text_(text), tokens_(std::move(tokens)) {
@@ -109,6 +107,4 @@ TFPP_INLINE std::size_t JsonLayout::line_of(std::size_t at) const noexcept {
   return from;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Steps through JSON and counts columns like Terraform's scanner: one for a grapheme cluster, two
 /// for a tab, zero for a carriage return. Inside a string, quotes, backslashes and control
@@ -161,6 +159,4 @@ class JsonLexer {
   Lexeme lexeme_{LexemeType::string, 0, 0};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -15,9 +15,7 @@
 #include <string_view>
 
 /// Messages for JSON syntax errors. Each says what is wrong and how to fix it.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline constexpr std::string_view no_comments =
     "JSON has no comments. Move the comment into a property named \"//\", or remove it.";
@@ -178,6 +176,4 @@ inline std::string remedy_for_keyword(std::string_view word, bool is_name) {
        " is not a JSON keyword (true, false or null). Strings must be in double quotes."});
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

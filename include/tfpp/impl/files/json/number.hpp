@@ -10,9 +10,7 @@
 #include <string_view>
 
 /// Validates JSON numbers by Terraform's rules.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 enum class NumberError : std::uint8_t { none, spelling, exponent };
 
@@ -57,6 +55,4 @@ inline NumberError check_json_number(std::string_view word) noexcept {
   return fits ? NumberError::none : NumberError::exponent;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -6,9 +6,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the offset of the quote that closes the string at `begin`, or of the end of its line.
 inline std::size_t closing_quote(std::string_view text, std::size_t begin) noexcept {
@@ -44,6 +42,4 @@ inline std::size_t blank_comments_and_trailing_commas(std::string& json) {
   return none;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns `text` with U+FFFD in place of each invalid UTF-8 byte and each unpaired surrogate
 /// inside a string. Terraform reads them that way, but Boost.JSON rejects them. Linear.
@@ -34,6 +32,4 @@ inline std::string repair_json_text(std::string_view text) {
   return repaired;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

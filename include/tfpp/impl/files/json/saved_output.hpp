@@ -9,9 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The JSON object that a command printed, as a shell or CI job saved it: perhaps in UTF-16, with a
 /// byte order mark, or after the lines of a wrapper script. It may refer to `bytes`.
@@ -84,6 +82,4 @@ class SavedOutput {
   bool has_object_ = true;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

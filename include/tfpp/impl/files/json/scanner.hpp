@@ -19,9 +19,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 enum class JsonTokenType : std::uint8_t {
   object_begin,
@@ -68,9 +66,7 @@ enum class JsonRoot : bool { container, any_value };
 /// Returns the tokens and syntax errors of `text`, which may contain any bytes. Linear.
 JsonScan scan_json(std::string_view text, JsonRoot root = JsonRoot::container);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/files/json/scanner.ipp>

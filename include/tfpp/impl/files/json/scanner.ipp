@@ -18,9 +18,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Parses JSON without recursion. Recovers from errors exactly as Terraform does, so that both
 /// report the same follow-up errors.
@@ -353,6 +351,4 @@ TFPP_INLINE JsonScan scan_json(std::string_view text, JsonRoot root) {
   return JsonScanner(text).scan(root);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

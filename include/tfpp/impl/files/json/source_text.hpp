@@ -12,9 +12,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Converts byte offsets to Terraform's lines and columns. Construction scans the whole
 /// text, so defer it until there is something to report. The text must outlive this object.
@@ -72,9 +70,7 @@ class SourceText {
   PlainArray<Cursor> marks_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/files/json/source_text.ipp>

@@ -11,9 +11,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE SourceText::SourceText(std::string name, std::string_view text, Syntax syntax)
     : name_(std::move(name)), text_(text), syntax_(syntax) {
@@ -100,6 +98,4 @@ TFPP_INLINE std::size_t SourceText::line_begin(std::size_t offset) const noexcep
   return offset == 0 ? 0 : text_.rfind('\n', offset - 1) + 1;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

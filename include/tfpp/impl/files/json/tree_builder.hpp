@@ -18,9 +18,7 @@
 #include <system_error>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 [[noreturn]] inline void fail_expression_in_json(std::string_view text,
                                                  std::string_view advice = {}) {
@@ -115,6 +113,4 @@ class BoostJsonBuilder final : public ValueSink {
   std::vector<std::set<std::string>> keys_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

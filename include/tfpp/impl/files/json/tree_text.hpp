@@ -14,9 +14,7 @@
 #include <string_view>
 
 /// Converts between the text of a document and a Boost.JSON tree.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Passes the events of Boost's parser to a `BoostJsonBuilder`. Unlike `boost::json::parse`, it
 /// finds the nearest `double`, and does not drop one of two equal keys.
@@ -132,6 +130,4 @@ inline void append_tree(std::string& out, const boost::json::value& tree) {
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

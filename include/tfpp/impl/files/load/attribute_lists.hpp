@@ -6,9 +6,7 @@
 #include <tfpp/impl/document/tape/tape_builder.hpp>
 #include <tfpp/impl/files/schema/module_schemas.hpp>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Native syntax says that `ingress = [{ ... }]` is an argument, but not that it may also be read
 /// as nested blocks. This adds that from the built-in table and from the document's schemas.
@@ -50,6 +48,4 @@ class AttributeLists {
   const ModuleSchemas* schemas_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Opens and closes the file and its blocks, and registers top-level blocks with the document.
 class BlockLoader {
@@ -145,6 +143,4 @@ class BlockLoader {
   ReusedStack<LoadedLabel> labels_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

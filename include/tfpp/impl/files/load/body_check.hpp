@@ -11,9 +11,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks the items of the innermost body against each other and against its grammar row:
 /// duplicates, mutually exclusive items and required items.
@@ -139,6 +137,4 @@ class BodyCheck {
   LoadReporter& reporter_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

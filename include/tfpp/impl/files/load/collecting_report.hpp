@@ -17,9 +17,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The loader's report for `ReadingCheck`: records every error in the current property, under
 /// Terraform's summary and with advice for JSON.
@@ -231,6 +229,4 @@ class CollectingReport {
   LoadReporter& reporter_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

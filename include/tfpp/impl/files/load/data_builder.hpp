@@ -12,9 +12,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Appends the values of a settings file to its tape, in any format. It records the place of every
 /// node, and rejects every repeated key.
@@ -115,6 +113,4 @@ class DataBuilder {
   ReusedStack<Open> open_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -17,9 +17,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Parses a settings file in JSON or native syntax into one literal value. Unlike the loaders of
 /// documents, it quotes no value in its messages.
@@ -192,6 +190,4 @@ class DataParser {
   EvaluationBudget budget_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -15,9 +15,7 @@
 #include <string_view>
 
 /// What a scalar means in the formats that leave its type to the member.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 enum class DataFormat : std::uint8_t {
   /// JSON or native syntax, where the text decides the type of a scalar.
@@ -150,6 +148,4 @@ class OpenScalar {
   DataFormat format_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

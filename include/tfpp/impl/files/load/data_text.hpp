@@ -18,9 +18,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The text of a settings file, its value and its problems. Lines and paths are computed only for
 /// the problems that are shown.
@@ -304,6 +302,4 @@ class DataText final : public DataFile {
   std::set<std::string> missing_columns_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

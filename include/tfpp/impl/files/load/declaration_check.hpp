@@ -10,9 +10,7 @@
 #include <algorithm>
 #include <cstddef>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Reports conflicting declarations within one file, at the tokens that Terraform points at.
 class DeclarationCheck {
@@ -71,6 +69,4 @@ class DeclarationCheck {
   PlainArray<ArrayElement> array_elements_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

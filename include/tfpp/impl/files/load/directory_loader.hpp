@@ -18,9 +18,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Loads the files of one module, from a directory or from memory.
 class DirectoryLoader {
@@ -171,6 +169,4 @@ class DirectoryLoader {
   Diagnostics diagnostics_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

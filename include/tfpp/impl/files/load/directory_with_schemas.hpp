@@ -5,14 +5,10 @@
 
 #include <string>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns `with_schemas(load_directory(path), options)`, without parsing native syntax twice. It
 /// is defined with `load_directory`.
 LoadedDirectory load_directory_with_schemas(const std::string& path, const LoadOptions& options);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -22,9 +22,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Loads one text: runs the parser of its syntax over it and, only if something is wrong, scans it
 /// again to produce diagnostics.
@@ -181,6 +179,4 @@ class FileLoader {
   bool has_dropped_text_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -17,9 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A directory entry whose name makes it a part of a module.
 struct SelectedFile {
@@ -108,6 +106,4 @@ class FileSelection {
   std::optional<grammar::Target> target_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Turns the findings in a loaded document into diagnostics with lines, columns and addresses.
 /// Construction scans the text again, so defer it until there is something to report.
@@ -129,6 +127,4 @@ class FindingLocator {
   JsonScan scan_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -6,9 +6,7 @@
 
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Recognizes Terraform's other JSON formats, such as a state or a plan, by their top-level
 /// properties.
@@ -65,6 +63,4 @@ class ForeignDocument {
   TokenIndex first_unknown_ = no_token;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

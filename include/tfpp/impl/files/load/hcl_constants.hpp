@@ -15,9 +15,7 @@
 #include <vector>
 
 /// Where JSON takes a literal, native syntax takes any constant expression: `default = 60 * 60`.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns a native number literal as JSON spells it: `007` is `7`, and `1.e3` is `1e3`.
 inline std::string json_number(std::string_view digits) {
@@ -123,6 +121,4 @@ inline std::optional<Value> compute_constant(std::string_view source, Evaluation
   return Value(ComputedConstant{result.value});
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

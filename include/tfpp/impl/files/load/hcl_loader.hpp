@@ -17,9 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Loads native syntax, as `JsonLoader` loads JSON: a handler for `BodyParser` that decides what
 /// each item and comment belongs to. It needs no schemas.
@@ -374,6 +372,4 @@ class HclLoader {
   std::string lines_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <cstddef>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Where a tape node came from in a text in native syntax.
 struct HclPlace {
@@ -40,6 +38,4 @@ struct HclPlaces {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -20,9 +20,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Stores native expressions as the values that their JSON form would load as. Tuples and objects
 /// become lists and objects. Any other expression keeps its text, with its line breaks and
@@ -342,6 +340,4 @@ class HclValueLoader {
   PlainArray<std::string_view> keys_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

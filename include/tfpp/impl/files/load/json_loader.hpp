@@ -26,9 +26,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Receives the tokens of a JSON text, and determines whether each bracket opens a value,
 /// a body, a level of labels or a list of blocks.
@@ -401,6 +399,4 @@ class JsonLoader {
   bool has_dropped_text_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <cstddef>
 #include <cstdint>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The JSON loader stores one item for each property. This pass then restores the items that the
 /// writer had: plain blocks for the spelling of generated_once.hpp, and comments beside their
@@ -74,6 +72,4 @@ class JsonReading {
   Tape& out_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,7 +14,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE JsonValue::JsonValue(const LiteralView& value) {
   detail::Tape tape;
@@ -66,5 +65,4 @@ TFPP_INLINE std::string string_in(const ValueReader& object, std::string_view na
 }
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp

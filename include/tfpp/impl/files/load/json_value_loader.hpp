@@ -13,9 +13,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Appends the scalars, lists and objects of a JSON value to the tape, token by token. It reports
 /// invalid templates and duplicate keys.
@@ -202,6 +200,4 @@ class JsonValueLoader {
   std::size_t key_ = no_key;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

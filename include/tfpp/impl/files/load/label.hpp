@@ -9,9 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A block label that has been read. In JSON, one label can apply to many blocks.
 class LoadedLabel {
@@ -60,6 +58,4 @@ class LoadedLabel {
   bool is_known_valid_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <set>
 #include <string>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns a copy of a file's `name` that is never freed, so that blocks can point to it. Equal
 /// names share one copy. Returns null for an empty name, and for new names once 16 MiB are in use.
@@ -32,6 +30,4 @@ TFPP_HIDDEN TFPP_NOINLINE inline const char* lasting_name(const std::string& nam
   return names->all.insert(name).first->c_str();
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -16,9 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Settings files that are merged into one value. Each part of it still belongs to its file, which
 /// reads its scalars and reports its problems.
@@ -151,6 +149,4 @@ class LayeredData final : public DataFile {
   std::size_t warnings_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Adjusts the findings in parts that Terraform validates only when it uses them: connections, and
 /// the provisioners of a `removed` block. Whether such a finding counts is known only once the
@@ -103,6 +101,4 @@ class LazyParts {
   const ReusedStack<OpenBody>& bodies_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

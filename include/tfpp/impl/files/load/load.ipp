@@ -17,7 +17,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -163,5 +162,4 @@ TFPP_INLINE Document& Loaded::value() & TFPP_LIFETIMEBOUND {
   return document_;
 }
 
-}  // namespace v1
 }  // namespace tfpp

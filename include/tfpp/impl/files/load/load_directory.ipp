@@ -12,7 +12,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -67,5 +66,4 @@ TFPP_INLINE LoadedDirectory::LoadedDirectory(std::string path, Document module,
       files_(std::move(files)),
       diagnostics_(std::move(diagnostics)) {}
 
-}  // namespace v1
 }  // namespace tfpp

@@ -5,9 +5,7 @@
 
 #include <cstdint>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// How a loaded string is stored. The reading of its position decides.
 enum class LoadedForm : std::uint8_t {
@@ -44,6 +42,4 @@ constexpr LoadedForm loaded_form(grammar::Reading reading) noexcept {
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

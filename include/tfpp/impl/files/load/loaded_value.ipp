@@ -9,7 +9,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE const Source& loaded_source(const Document& document, const Diagnostics& diagnostics) {
@@ -34,5 +33,4 @@ TFPP_INLINE LoadedValue::LoadedValue(const PathText* first, const PathText* end)
 
 TFPP_INLINE LoadedValue load_value(const PathText& path) { return {&path, &path + 1}; }
 
-}  // namespace v1
 }  // namespace tfpp

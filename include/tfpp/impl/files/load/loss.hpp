@@ -8,9 +8,7 @@
 
 #include <string>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns a text for `Source::loss`. It has no excerpt, because the file may hold secrets.
 inline std::string loss_text(const Diagnostic& error) {
@@ -39,6 +37,4 @@ inline Diagnostics loss_diagnostics(const std::string& loss) {
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

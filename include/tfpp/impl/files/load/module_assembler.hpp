@@ -16,9 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Combines loaded configuration files into one module, and reports the conflicts between them.
 /// The files must outlive the assembler.
@@ -127,6 +125,4 @@ class ModuleAssembler {
   std::vector<Origin> origins_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

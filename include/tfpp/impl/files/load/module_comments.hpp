@@ -8,9 +8,7 @@
 #include <unordered_set>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Gives a module the comments that precede the first block of each file. Each distinct header
 /// appears once: a license at the top, and any other above the blocks of its file. The files must
@@ -62,6 +60,4 @@ class ModuleComments {
   std::size_t notices_end_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

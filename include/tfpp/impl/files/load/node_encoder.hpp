@@ -12,9 +12,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Appends loaded values and comments to a tape. `StringEncoder` appends names and JSON strings.
 class NodeEncoder {
@@ -130,6 +128,4 @@ class NodeEncoder {
   Tape& tape_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline bool may_use_once_iterator(BlockRef content) noexcept {
   static_assert(once_iterator == "tfpp_once");
@@ -109,6 +107,4 @@ class OnceFolding {
   AttributeLookup positions_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

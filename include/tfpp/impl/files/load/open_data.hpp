@@ -7,9 +7,7 @@
 
 /// The parsers of settings. Only a file that includes both load.hpp and structs.hpp can call them,
 /// so the later of the two includes this header.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 class DataFile;
 class LayeredData;
@@ -36,9 +34,7 @@ class OpenData {
   LayeredData* data_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/files/load/open_data.ipp>

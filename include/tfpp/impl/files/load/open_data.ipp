@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline std::unique_ptr<DataText> parsed_data(const Source& source, bool ignores_unknown_keys,
                                              const MemberNames* columns, bool is_struct) {
@@ -57,6 +55,4 @@ TFPP_INLINE DataFile& OpenData::file() const noexcept { return data_->file(); }
 
 TFPP_INLINE void OpenData::throw_problems() const { data_->throw_problems(); }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

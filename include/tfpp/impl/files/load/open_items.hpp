@@ -13,9 +13,7 @@
 #include <cstddef>
 #include <cstdint>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// An open block, or the file itself.
 struct OpenBody {
@@ -86,6 +84,4 @@ struct OpenProperty {
   TokenIndex value_token = no_token;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 
 #include <string>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 struct ParsedValue {
   /// Holds the value. It is empty after an error.
@@ -28,6 +26,4 @@ struct ParsedValue {
 /// @param reading `expression` if strings are templates, and `literal_data` if they are not.
 ParsedValue parse_value(std::string text, grammar::Reading reading);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -6,9 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The zero-based index of a JSON token, not counting `:` and `,`. In native syntax, the byte
 /// offset of a token.
@@ -43,6 +41,4 @@ struct LoadProblem : Finding {
 /// Limits the findings per file. A file that is not a configuration can have one on every line.
 inline constexpr std::size_t max_load_problems = 1000;
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -15,9 +15,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Asks the grammar what each property of a body is, and loads arguments and comments except for
 /// their values. Call a `start` function, and unless that finds a block, `begin_value` and
@@ -278,6 +276,4 @@ class PropertyLoader {
   bool has_paths_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 
 #include <string>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 struct Reloaded {
   Document document{};
@@ -26,6 +24,4 @@ struct Reloaded {
 /// Loads `text` with the same target and syntax as `like`. Defined in load.ipp.
 Reloaded reload(const Source& like, FileKind kind, std::string text);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

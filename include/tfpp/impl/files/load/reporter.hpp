@@ -16,9 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Collects the findings of one file, and words those that several parts of the loader report.
 class LoadReporter {
@@ -117,6 +115,4 @@ class LoadReporter {
   bool is_muted_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks a nested property whose name Terraform reserves for a block. The loader stores it as an
 /// argument. It is an error only if its value spells a block, which null and `[]` do not.
@@ -59,6 +57,4 @@ class ReservedBlockCheck {
   LoadReporter& reporter_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

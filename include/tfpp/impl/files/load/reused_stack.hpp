@@ -6,9 +6,7 @@
 #include <cstddef>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A stack that keeps popped elements alive, so that their allocations are reused.
 template <class T>
@@ -54,6 +52,4 @@ class ReusedStack {
   T* top_ = nullptr;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Detects duplicate names in one object or body, in constant time on average. A 256-bit filter
 /// handles small objects, and a hash index takes over for large ones.
@@ -106,6 +104,4 @@ class SeenNames {
   OffsetIndex index_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <optional>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The settings that determine how a file is read.
 struct LoadContext {
@@ -136,6 +134,4 @@ class LoadState {
   PlainArray<ValueToken> value_tokens_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Appends names and JSON strings to a tape. Text that needed no decoding is copied straight from
 /// the source.
@@ -181,6 +179,4 @@ class StringEncoder {
   std::vector<SyntaxProblem> problems_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <string_view>
 
 /// Terraform's summaries for the rules whose summary depends on the block.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The summary for an invalid label.
 struct LabelSummary {
@@ -205,6 +203,4 @@ inline Finding collision_finding(BlockRef block, const Collision& collision, Fil
                   scope_of(collision, kind), "."})};
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

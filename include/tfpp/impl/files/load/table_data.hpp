@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Reads a table as spreadsheets save it, into a list with an object for each row.
 class TableData {
@@ -328,6 +326,4 @@ class TableData {
   std::size_t name_bytes_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <cstring>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Classifies a template without the parser, which most templates do not need.
 class TemplateScan {
@@ -127,6 +125,4 @@ class TemplateScan {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,7 +12,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE std::string Verification::text() const {
   return diagnostics_.text() + (differences_.empty() ? std::string() : differences_.text());
@@ -33,5 +32,4 @@ TFPP_INLINE Verification verify(const Document& document, const WriteOptions& op
   return {std::move(loaded).diagnostics(), std::move(differences)};
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Reads the events of a YAML document into one value, with its aliases and merge keys expanded.
 class YamlData {
@@ -367,6 +365,4 @@ class YamlData {
   std::vector<Links> links_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <source_location>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the C++ location of a built block or argument, and `no_location` for any other item.
 inline std::source_location where_built(ItemRef item) noexcept {
@@ -74,9 +72,7 @@ class BuiltLines {
   std::vector<Tape> spelled_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/files/places/built_lines.ipp>

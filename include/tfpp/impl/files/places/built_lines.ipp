@@ -17,9 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE BuiltLines::BuiltLines(const Document& built, const Document& loaded)
     : loaded_(loaded), places_(loaded) {
@@ -132,6 +130,4 @@ TFPP_INLINE BuiltLines::Id BuiltLines::child_at(Id parent, std::size_t offset) c
   return child != JsonLayout::none && layout.item_begin(child) <= offset ? child : JsonLayout::none;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The text of a block or argument, and the C++ line that built it.
 struct BuiltRange {
@@ -115,6 +113,4 @@ class BuiltRanges {
   std::vector<BuiltRange> ranges_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -25,9 +25,7 @@
 #include <unordered_map>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A part of a document: a block, an item, a value or a key.
 struct DocumentPart {
@@ -112,9 +110,7 @@ class DocumentPlaces {
   mutable std::unordered_map<NodeRef, std::vector<ItemPlace>, NodeHash> bodies_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/files/places/document_places.ipp>

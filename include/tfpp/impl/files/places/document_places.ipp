@@ -14,9 +14,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE std::uint32_t entry_around(const Document& document, NodeRef node) {
   const PlainArray<BlockTree::Entry>& entries = document.tree().entries();
@@ -187,6 +185,4 @@ TFPP_INLINE TextSpan DocumentPlaces::within(std::size_t begin, std::size_t end, 
           begin + offset_in_json_string(quoted, shift + part.offset + part.size)};
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <unordered_map>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Locates the nodes of a document that was loaded from native syntax and has not changed since.
 /// Construction loads the text again.
@@ -63,9 +61,7 @@ class HclItems {
   mutable std::unordered_map<NodeRef, Spelling, NodeHash> spellings_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/files/places/hcl_items.ipp>

@@ -9,9 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE TextSpan HclItems::within(ValueRef node, TextSpan part) const {
   const HclPlace own = place(node);
@@ -66,6 +64,4 @@ TFPP_INLINE std::vector<TextSpan> HclItems::node_spans(const ParsedSyntax& parse
   return spans;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

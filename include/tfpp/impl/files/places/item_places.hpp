@@ -9,9 +9,7 @@
 #include <vector>
 
 /// Locates the items of a loaded body in its text.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// An item of a body and its location in the text.
 struct ItemPlace {
@@ -78,9 +76,7 @@ class BodyPlaces {
 JsonLayout::Id member_of_block(const JsonLayout& layout, JsonLayout::Id body, int labels,
                                int level);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/files/places/item_places.ipp>

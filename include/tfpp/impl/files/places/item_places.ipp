@@ -9,9 +9,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE BodyItems items_of(Items items) {
   BodyItems out;
@@ -91,6 +89,4 @@ TFPP_INLINE JsonLayout::Id member_of_block(const JsonLayout& layout, JsonLayout:
   return at;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

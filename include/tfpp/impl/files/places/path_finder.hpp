@@ -13,9 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds the path of the value at a byte offset in a loaded block, such as `tags.Name` or
 /// `lifecycle.precondition[0].condition`. The path of the block itself is empty.
@@ -113,6 +111,4 @@ inline std::string path_at(const Document& document, const DocumentPlaces& place
   return path;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

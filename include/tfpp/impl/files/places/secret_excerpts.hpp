@@ -22,9 +22,7 @@
 #include <vector>
 
 /// Removes secrets from the excerpts of files that load.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether the snippet of `diagnostic` has a part of a block that holds a secret. One line
 /// of JSON may have many blocks.
@@ -82,6 +80,4 @@ inline Diagnostics without_secret_excerpts(const Diagnostics& diagnostics,
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Knows which template files put their variables into a secret, as `${sensitive(pin)}`
 /// and `pg://app:${pin}@db` do. It reads each file once.
@@ -58,6 +56,4 @@ class SecretTemplates {
   std::map<std::string, bool> marks_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -18,7 +18,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 inline std::string source_file_of(const BuiltRange& range) {
@@ -116,5 +115,4 @@ TFPP_INLINE Diagnostics with_source_lines(const Diagnostics& diagnostics,
   return out;
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -10,9 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns where each line of a `/* */` comment has its text, without indentation and stars.
 inline std::vector<TextSpan> block_comment_texts(std::string_view comment) {
@@ -67,6 +65,4 @@ inline std::optional<std::string> with_block_comment_lines(
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Inserts new blocks into the text of a body. A block's keys are its type and labels. Each new
 /// block goes next to the existing block with which it shares the most leading keys.
@@ -205,6 +203,4 @@ class BlockInsertion {
   std::unordered_map<std::uint32_t, std::size_t> levels_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether a line, without its outer space, opens a block.
 inline bool opens_block(std::string_view line) noexcept {
@@ -74,6 +72,4 @@ class BlockSpacing {
   Count after_argument_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

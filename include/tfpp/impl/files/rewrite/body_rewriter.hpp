@@ -18,9 +18,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Turns the differences between two versions of a body into small edits of its JSON text.
 class BodyRewriter {
@@ -343,6 +341,4 @@ class BodyRewriter {
   bool keeps_order_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <vector>
 
 /// Finds the names to replace in the source of an expression, so that the rest keeps its spelling.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A name in a source text, and its replacement.
 struct ChangedName {
@@ -63,6 +61,4 @@ inline std::optional<std::vector<ChangedName>> changed_names(std::string_view te
   return names;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

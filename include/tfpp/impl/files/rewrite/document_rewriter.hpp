@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Edits JSON text to match a document, preserving the unchanged parts byte for byte.
 class DocumentRewriter {
@@ -210,6 +208,4 @@ class DocumentRewriter {
   std::vector<std::uint32_t> origins_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

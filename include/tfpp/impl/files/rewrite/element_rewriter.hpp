@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the part `span` of `source`, with the edits from the index `first` on.
 inline std::string with_edits(std::string_view source, TextSpan span, const ExpressionEdits& edits,
@@ -240,6 +238,4 @@ class ElementRewriter {
   Pairs pairs_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

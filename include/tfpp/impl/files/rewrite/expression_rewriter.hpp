@@ -11,9 +11,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Changes only the differing parts of an expression that has several lines: one action of a policy
 /// in `jsonencode`, or one line of a heredoc.
@@ -179,6 +177,4 @@ class ExpressionRewriter {
   ElementRewriter::Context context_{old_, now_, speller_, editor_, edits_};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

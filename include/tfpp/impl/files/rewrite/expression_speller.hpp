@@ -12,9 +12,7 @@
 #include <unordered_map>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Spells the parts and comments of a wanted expression for a place in the old one. Offsets are
 /// those of the old expression's source.
@@ -153,6 +151,4 @@ class ExpressionSpeller {
   std::unordered_map<std::string, std::string_view> old_comments_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

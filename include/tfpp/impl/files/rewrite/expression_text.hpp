@@ -12,9 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The source of an expression, with the places of its nodes, commas and comments.
 class ExpressionText {
@@ -244,6 +242,4 @@ struct ExpressionEdit {
 };
 using ExpressionEdits = std::vector<ExpressionEdit>;
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -18,9 +18,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// One line of the comments on a block, an argument or a part of one.
 struct HclCommentLine {
@@ -285,6 +283,4 @@ class HclCommentRewriter {
   bool ignores_final_spaces_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -15,9 +15,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Collects edits to a text in native syntax, in terms of its lines. New text follows the file's
 /// indentation and line endings, and the lines around an edit are aligned again.
@@ -271,6 +269,4 @@ class HclEditor {
   bool has_final_line_break_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

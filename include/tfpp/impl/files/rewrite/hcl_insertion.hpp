@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Places the new items of one body in native syntax. The caller passes all items in the order of
 /// the document, after it has removed the old ones that are gone.
@@ -142,6 +140,4 @@ class HclInsertion {
   std::vector<NewItem> added_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -25,9 +25,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Edits a text in native syntax to match a document, preserving the unchanged parts byte for byte.
 class HclRewriter {
@@ -473,6 +471,4 @@ class HclRewriter {
   std::deque<Tape> respelled_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -20,9 +20,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Turns the differences between two versions of a value into small edits of its native text.
 class HclValueRewriter {
@@ -562,6 +560,4 @@ class HclValueRewriter {
   Comments now_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Changes only the differing lines of a heredoc.
 ///
@@ -332,6 +330,4 @@ class HeredocRewriter {
   std::string_view directive_margin_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

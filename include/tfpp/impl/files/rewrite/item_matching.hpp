@@ -17,9 +17,7 @@
 #include <vector>
 
 /// Matches the items of a changed body with the items that it was loaded with.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// An item of the changed body.
 struct ChangedItem {
@@ -335,6 +333,4 @@ class ItemMatching {
   BodyItems now_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

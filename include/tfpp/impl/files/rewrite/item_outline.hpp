@@ -11,9 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// An argument, a block or a member of an object, in a text in native syntax.
 struct OutlinedItem {
@@ -83,6 +81,4 @@ class ItemOutline {
   std::vector<OutlinedItem> open_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Edits individual values in JSON text and leaves the rest untouched. New JSON is passed in
 /// compact form and formatted like its neighbors.
@@ -296,6 +294,4 @@ class JsonEditor {
   TextChanges changes_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 #include <vector>
 
 /// Detects the formatting of JSON text and applies it to new JSON.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A set of formatting conventions.
 struct JsonStyle {
@@ -286,6 +284,4 @@ class JsonStyleFinder {
   JsonStyle usual_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <unordered_map>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Restores the blank lines inside blocks that a document took from other files. A document does
 /// not store blank lines, so they are read from the text that each block was loaded from.
@@ -118,6 +116,4 @@ class OriginalBlankLines {
   std::vector<std::size_t> offsets_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

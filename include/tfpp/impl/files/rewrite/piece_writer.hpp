@@ -9,9 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Formats individual parts of a loaded document as compact JSON.
 class PieceWriter {
@@ -106,6 +104,4 @@ class PieceWriter {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

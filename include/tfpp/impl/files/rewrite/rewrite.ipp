@@ -20,7 +20,6 @@
 
 /// Defines the functions declared in <tfpp/rewrite.hpp>.
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -110,5 +109,4 @@ TFPP_INLINE void detail::RewriteHeader::write(Output& out, const Document& docum
   rewrite_source(source, document, options, /*is_loaded=*/true, out);
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -5,9 +5,7 @@
 
 /// Checks whether two parts of a document would be written identically. This is stricter than
 /// equality, because order and the spelling of numbers matter.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether two ranges have the same length, and `same` holds for each pair of nodes.
 template <class Ref>
@@ -43,6 +41,4 @@ inline bool spells_same_item(ItemRef a, ItemRef b) {
   return !x.value() && !y.value() && x.text() == y.text();
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

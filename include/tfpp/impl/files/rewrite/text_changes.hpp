@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A set of replacements to apply to a string. Only removals may overlap.
 class TextChanges {
@@ -103,6 +101,4 @@ class TextChanges {
   std::vector<Change> changes_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <cstdint>
 #include <memory>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns a copy of `document` in which `schemas` have corrected what the program has set.
 inline Document corrected(const Document& document, const ModuleSchemas& schemas) {
@@ -38,6 +36,4 @@ inline bool bind_schemas(Document& document, const Schemas* schemas) {
   return bound->describes(document);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,7 +13,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 class BuiltInSchema {
@@ -97,5 +96,4 @@ TFPP_INLINE const ProviderSchema& built_in_schema(const Target& target) {
       .front();
 }
 
-}  // namespace v1
 }  // namespace tfpp

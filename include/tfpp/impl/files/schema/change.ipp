@@ -7,7 +7,6 @@
 #include <string>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE std::string SchemaChange::address() const {
   std::string out = kind ? schema_address(*kind, name)
@@ -25,5 +24,4 @@ TFPP_INLINE std::string SchemaChange::text() const {
   return used_by.empty() ? out : out + ')';
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -10,9 +10,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Walks two sets of schemas in parallel and reports their differences, except for descriptions.
 class SchemaComparison {
@@ -178,6 +176,4 @@ class SchemaComparison {
   bool is_read_only_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

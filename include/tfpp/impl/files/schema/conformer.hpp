@@ -22,9 +22,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Copies blocks to another tape, and converts between arguments and nested blocks as their schemas
 /// require. See `conform`.
@@ -425,6 +423,4 @@ class Conformer {
   ValueComments comments_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -19,9 +19,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 using SchemaWord = std::uint32_t;
 
@@ -134,6 +132,4 @@ constexpr grammar::TypeKind value_kind(SchemaRecord::Kind kind) noexcept {
                                               : grammar::TypeKind::any;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -17,9 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Appends records to an image. Each function returns the index of the record, and reuses an equal
 /// record if there is one.
@@ -144,6 +142,4 @@ class ImageBuilder {
   std::unordered_map<const void*, SchemaWord> copies_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

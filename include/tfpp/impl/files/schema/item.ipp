@@ -10,7 +10,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE bool SchemaItem::is_attribute_as_blocks() const noexcept {
   return !has(Record::block | Record::nested) && type().kind() != Record::Kind::map &&
@@ -78,5 +77,4 @@ TFPP_INLINE void SchemaType::append_to(std::string& out, bool is_brief) const {
   }
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -10,7 +10,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE const SchemaKindRow& row_of(SchemaKind kind) noexcept {
@@ -40,5 +39,4 @@ TFPP_INLINE std::string schema_address(SchemaKind kind, std::string_view name) {
   return std::string(detail::row_of(kind).prefix).append(name);
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -6,9 +6,7 @@
 #include <algorithm>
 #include <unordered_map>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The bodies that use only types which the legacy provider SDK can express. Only there does
 /// Terraform let blocks stand for attributes.
@@ -36,6 +34,4 @@ class LegacyBodies {
   std::unordered_map<const void*, bool> known_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

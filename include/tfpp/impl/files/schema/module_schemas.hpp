@@ -16,9 +16,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Calls `f(local_name, value)` for each `required_providers` entry of a document.
 template <class F>
@@ -147,9 +145,7 @@ const Schemas* supplied_schemas(const Document& document);
 /// language itself defines that name.
 SchemaItem provider_item(const grammar::BlockType& row, SchemaItem schema, std::string_view name);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/files/schema/module_schemas.ipp>

@@ -12,9 +12,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE std::string_view text_in(const ValueReader& value) noexcept {
   const ValueRef node = value.node();
@@ -171,6 +169,4 @@ TFPP_INLINE SchemaItem provider_item(const grammar::BlockType& row, SchemaItem s
   return name == grammar::dynamic_block.name && item.is_block() ? SchemaItem() : item;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -15,9 +15,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 struct PackedHeader {
   static constexpr std::string_view own_magic = "tfppschm";
@@ -154,6 +152,4 @@ inline Schemas unpack(const std::shared_ptr<const void>& storage, std::string_vi
   return schemas_in(storage, {image.data(), header.root});
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <optional>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What a JSON value means in a schema document.
 enum class SchemaField : std::uint8_t {
@@ -112,6 +110,4 @@ constexpr std::string_view expected_json(SchemaField field) noexcept {
   return field == SchemaField::flag ? "true or false" : "a string";
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

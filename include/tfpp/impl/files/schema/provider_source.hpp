@@ -9,9 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether `text` is a valid provider namespace or type. Non-ASCII names are accepted and
 /// left for Terraform to validate.
@@ -55,9 +53,7 @@ inline std::string with_default_host(const std::string& source) {
   return source.starts_with('/') ? std::string(default_host_prefix) + source.substr(1) : source;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/files/schema/provider_source.ipp>

@@ -11,9 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline bool is_ascii(std::string_view text) noexcept {
   for (const char c : text)
@@ -124,6 +122,4 @@ TFPP_INLINE void ProviderSource::check_namespace(bool allows_underscores) {
   if (is_default_host()) host.clear();
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

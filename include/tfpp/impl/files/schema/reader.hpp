@@ -21,9 +21,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Turns the tokens of a schema document into an image, in one pass and without a JSON tree.
 ///
@@ -404,6 +402,4 @@ class SchemaReader {
   std::string error_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -24,7 +24,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 inline LoadedSchemas schema_failure(Diagnostic diagnostic) {
@@ -149,5 +148,4 @@ TFPP_INLINE bool detail::attach_schemas(Document& document, const Schemas& schem
   return bind_schemas(document, &schemas);
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -13,7 +13,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE bool SchemaDifference::has_breaking_changes() const noexcept {
   return std::any_of(begin(), end(), [](const SchemaChange& change) { return change.is_breaking; });
@@ -37,5 +36,4 @@ TFPP_INLINE SchemaDifference diff(const Schemas& before, const Schemas& after,
   return SchemaDifference(std::move(changes));
 }
 
-}  // namespace v1
 }  // namespace tfpp

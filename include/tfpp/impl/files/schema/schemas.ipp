@@ -15,7 +15,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE const ProviderSchema* Schemas::find_provider(std::string_view source) const
     TFPP_LIFETIMEBOUND {
@@ -95,5 +94,4 @@ TFPP_INLINE Schemas schemas_in(std::vector<SchemaWord> image, SchemaWord root) {
 }
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp

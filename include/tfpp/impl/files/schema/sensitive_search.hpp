@@ -8,9 +8,7 @@
 #include <set>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds the values in a block that its schema marks as sensitive or write-only. Nested blocks may
 /// be stored as values, as they are in JSON that was loaded without schemas.
@@ -88,6 +86,4 @@ class SensitiveSearch {
   SchemaItem top_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

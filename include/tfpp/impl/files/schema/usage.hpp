@@ -16,9 +16,7 @@
 #include <tuple>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// An index of the parts of the schemas that a module sets, reads or calls.
 class SchemaUsage {
@@ -207,6 +205,4 @@ class SchemaUsage {
   std::set<std::string> other_names_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

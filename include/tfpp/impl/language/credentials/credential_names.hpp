@@ -10,9 +10,7 @@
 #include <string_view>
 
 /// The names under which messages take a literal for a secret.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Where a name is that of a credential.
 enum class CredentialScope : std::uint8_t {
@@ -136,6 +134,4 @@ inline bool names_secret_in_backend(std::string_view name) {
   return false;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

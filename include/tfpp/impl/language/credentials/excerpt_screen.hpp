@@ -8,9 +8,7 @@
 #include <string_view>
 
 /// Keeps secrets out of the source lines that diagnostics quote.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Removes what a diagnostic quotes from the source if `is_secret`. No other code does. A file of
 /// values is never quoted, and neither is a password in a URL.
@@ -42,9 +40,7 @@ class ExcerptScreen {
   bool mentions_secret_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/language/credentials/excerpt_screen.ipp>

@@ -13,9 +13,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE void screen_excerpt(Diagnostic& diagnostic, bool is_secret) {
   diagnostic.detail = without_passwords(diagnostic.detail);
@@ -67,6 +65,4 @@ TFPP_INLINE bool ExcerptScreen::hides(const Diagnostic& diagnostic) const {
   return grammar::has_word("module provider run variables", section.type);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds the values that a text gives to credentials, in linear time. Each result is a view of a
 /// whole value, which may have several lines.
@@ -272,6 +270,4 @@ class PasswordSettings {
   std::size_t quoted_until_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

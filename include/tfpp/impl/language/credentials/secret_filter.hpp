@@ -11,9 +11,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Knows the texts of some secrets, and recognizes their copies where nothing marks them.
 ///
@@ -131,6 +129,4 @@ class SecretFilter {
   std::array<bool, 256> is_first_byte_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

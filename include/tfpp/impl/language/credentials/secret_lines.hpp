@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The lines of a text that have a password, or are part of one. It refers to the text.
 class SecretLines {
@@ -150,6 +148,4 @@ inline std::optional<std::pair<std::string, std::string>> without_secret_lines(
   return std::pair(old_lines.hidden(removed, ", old"), new_lines.hidden(added, ", new"));
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

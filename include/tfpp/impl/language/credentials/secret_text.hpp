@@ -18,9 +18,7 @@
 #include <utility>
 
 /// Recognizes passwords inside strings, and signs of secrets in text that cannot be parsed.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Stands for a secret in a message.
 inline constexpr std::string_view hidden_text = "(sensitive value)";
@@ -185,6 +183,4 @@ constexpr std::string_view discreet_remedy(Cause cause) noexcept {
              : "";
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 #include <string>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Words of a message that show a value, and the words that take their place for a secret. Whether
 /// a value is secret may turn out only after its finding is made, because the search is expensive.
@@ -35,6 +33,4 @@ struct SecretWording {
   static SecretWording of(const Finding& finding) { return {finding.shown_, finding.hidden_}; }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

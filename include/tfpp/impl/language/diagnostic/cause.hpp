@@ -5,9 +5,7 @@
 
 #include <cstdint>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 enum class Cause : std::uint8_t {
   none,
@@ -31,6 +29,4 @@ enum class Cause : std::uint8_t {
   missing_file,
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

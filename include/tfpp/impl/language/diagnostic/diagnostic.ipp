@@ -17,7 +17,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE std::string_view detail::word_of(Severity severity) noexcept {
   if (severity == Severity::note) return "note";
@@ -245,5 +244,4 @@ TFPP_INLINE std::string Diagnostics::json() const {
   return detail::printable_json(std::move(report).text());
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -10,9 +10,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Writes machine-readable JSON reports, indented like Terraform's.
 class JsonReport {
@@ -95,6 +93,4 @@ class JsonReport {
   bool after_key_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

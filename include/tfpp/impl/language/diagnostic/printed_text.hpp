@@ -11,9 +11,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns each line of `lines` as a `printable_line`, after `indentation` and with a newline. A
 /// tab that indents a line becomes two spaces.
@@ -49,6 +47,4 @@ inline std::string printable_json(std::string_view json) {
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 #include <string>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE std::string Rule::page() const { return detail::joined({"docs/rules/", id, ".md"}); }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -11,9 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline constexpr std::string_view replacement_character = "\xEF\xBF\xBD";
 
@@ -149,6 +147,4 @@ class ShownLine {
   std::string marks_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

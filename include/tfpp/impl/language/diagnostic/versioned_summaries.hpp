@@ -7,9 +7,7 @@
 #include <string_view>
 
 /// The summaries of Terraform 1.11 that other versions word differently.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline constexpr std::string_view backend_with_cloud_summary =
     "Both a backend and cloud configuration are present";
@@ -43,6 +41,4 @@ inline constexpr OtherSummary other_summaries[] = {
      "Ephemeral value used in non-ephemeral context"},
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <cstring>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// An attribute that looks like a nested block, such as `ingress` of `aws_security_group`. Native
 /// syntax accepts blocks for it. JSON accepts `dynamic` blocks, or a list of complete objects.
@@ -154,6 +152,4 @@ class AttributeBlocks {
   bool is_implied_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

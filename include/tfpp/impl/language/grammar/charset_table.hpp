@@ -7,9 +7,7 @@
 
 /// The character sets of `textencodebase64` and `textdecodebase64`.
 /// @see https://www.iana.org/assignments/character-sets/character-sets.xhtml
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// How much of a character set tfpp can convert exactly like Terraform.
 enum class CharsetKind : std::uint8_t {
@@ -128,6 +126,4 @@ constexpr const Charset* find_charset(std::string_view name) noexcept {
   return nullptr;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,7 +7,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 namespace grammar {
 
 /// By convention, the name of a write-only argument ends in this. No plan has its value.
@@ -27,5 +26,4 @@ constexpr std::optional<bool> default_switch(const grammar::BlockType& row, std:
 }
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp

@@ -4,9 +4,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A parameter of a function.
 struct FunctionParameter {
@@ -33,6 +31,4 @@ struct FunctionSignature {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

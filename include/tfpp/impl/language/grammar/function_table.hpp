@@ -11,9 +11,7 @@
 
 /// The facts about the built-in functions of Terraform and OpenTofu, in one row for each. The rows
 /// are in `function_table.def`. What a function computes is in `evaluate/functions/`.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The marks, such as "sensitive", that the result of a function inherits from the arguments.
 enum class InheritedMarks : std::uint8_t {
@@ -155,6 +153,4 @@ inline constexpr grammar::Since nested_templates_since{grammar::never, {1, 7}};
 /// A template that evaluates to null is an error.
 inline constexpr grammar::Since rejected_null_templates_since{{1, 11}, grammar::never};
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A bit filter over the names that open grammar rows list or reserve. It may give false positives.
 struct ListedNames {
@@ -65,6 +63,4 @@ consteval text::KeyText literal_name(const char (&literal)[N]) {
   return name;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

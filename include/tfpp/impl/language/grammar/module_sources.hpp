@@ -4,9 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether a module source is a path relative to the calling module. Terraform accepts
 /// backslashes in such a path on every system.
@@ -23,6 +21,4 @@ inline std::string local_source_path(std::string_view source) {
   return path;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <string_view>
 
 /// How providers usually name their arguments and nested blocks, for use without their schemas.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline bool may_be_provider_name(std::string_view name) {
   return text::is_identifier(name) &&
@@ -45,6 +43,4 @@ constexpr bool reads_local_file(std::string_view type) noexcept {
   return type == "local_file" || type == "local_sensitive_file";
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -6,9 +6,7 @@
 #include <string_view>
 
 /// What a `Reading` implies for the parts of a value, and for its spelling in native syntax.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The name of a JSON property that is a comment.
 inline constexpr std::string_view comment_property = "//";
@@ -85,6 +83,4 @@ constexpr std::string_view modern_type(std::string_view type) noexcept {
   return type;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

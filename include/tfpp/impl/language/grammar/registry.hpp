@@ -5,9 +5,7 @@
 
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What Terraform puts before a provider source that has no host.
 inline constexpr std::string_view default_host_prefix = "registry.terraform.io/";
@@ -23,6 +21,4 @@ constexpr bool is_repository_host(std::string_view host) noexcept {
   return host == "github.com" || host == "bitbucket.org";
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

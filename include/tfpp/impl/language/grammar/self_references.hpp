@@ -5,9 +5,7 @@
 
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether the argument or nested block `item` of a top-level block may refer to that
 /// block. Such a reference creates no dependency, because Terraform handles the item apart from the
@@ -20,6 +18,4 @@ constexpr bool may_refer_to_owner(const grammar::BlockType& owner, std::string_v
   return grammar::find_nested_block(owner, item) != nullptr;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -5,9 +5,7 @@
 
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Where `init` installs modules and providers, unless `TF_DATA_DIR` is set.
 inline constexpr std::string_view default_data_directory = ".terraform";
@@ -29,6 +27,4 @@ constexpr bool is_from_init(std::string_view name) noexcept {
   return name != grammar::default_state_file && is_working_data(name);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

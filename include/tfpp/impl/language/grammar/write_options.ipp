@@ -7,11 +7,9 @@
 #include <string>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE void SourceMapOption::save(const Document& document, const std::string& path) const {
   if (save_ != nullptr) save_(document, path);
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -17,9 +17,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// An argument without syntax errors. It is valid only during the call that receives it.
 struct HclArgument {
@@ -296,6 +294,4 @@ class BodyParser final : public ExpressionReader {
   ExpressionParser expressions_{argument_.tree, *this};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

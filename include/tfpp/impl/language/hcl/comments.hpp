@@ -7,9 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Comments on consecutive lines, or one comment at the end of a line.
 struct CommentGroup {
@@ -128,6 +126,4 @@ inline void read_comment_text(std::string& out, std::string_view text, TextSpan 
   out.pop_back();
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Where an expression stands, in columns.
 struct LinePlace {
@@ -210,6 +208,4 @@ class LineBreaker {
   std::size_t done_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the number of code points in `text`.
 constexpr std::size_t column_count(std::string_view text) noexcept {
@@ -153,6 +151,4 @@ class Outline {
   PlainArray<std::size_t> open_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

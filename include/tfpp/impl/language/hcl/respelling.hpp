@@ -10,9 +10,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A handler for `BodyParser` that replaces the outdated spellings that `terraform fmt` replaces:
 /// unquoted labels, `"${x}"` around a whole value, and the types of Terraform 0.11.
@@ -114,6 +112,4 @@ class Respelling {
   const grammar::BlockType* top_ = nullptr;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// How lines start and end. The default is the style of `terraform fmt`.
 struct LineStyle {
@@ -98,9 +96,7 @@ class Spacing {
   PlainArray<int> open_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/language/hcl/spacing.ipp>

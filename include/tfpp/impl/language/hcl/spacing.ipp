@@ -9,9 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE void Spacing::format(std::string_view text, std::string& out, const LineStyle& style) {
   start(text, style);
@@ -193,6 +191,4 @@ TFPP_INLINE void Spacing::append_group(std::string& out, bool keeps_indentation)
   if (!keeps_indentation) out.append(final_spaces_, ' ');
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

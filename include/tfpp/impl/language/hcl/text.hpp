@@ -7,9 +7,7 @@
 #include <string_view>
 
 /// Small questions about text in native syntax.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The byte range [begin, end) of a text.
 struct TextSpan {
@@ -141,6 +139,4 @@ constexpr bool has_comment(std::string_view expression) {
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

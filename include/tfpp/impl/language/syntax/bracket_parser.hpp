@@ -7,9 +7,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The part of the parser that reads bracketed constructs: calls, tuples, objects and `for`.
 class BracketParser {
@@ -252,6 +250,4 @@ class BracketParser {
   ExpressionReader& reader_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The part of the parser that reads operators and operands. It owns the token stream and the parts
 /// that read the other constructs.
@@ -219,6 +217,4 @@ class ExpressionParser {
   BracketParser brackets_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

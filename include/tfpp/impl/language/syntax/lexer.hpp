@@ -11,9 +11,7 @@
 #include <string_view>
 #include <type_traits>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The kinds of tokens in Terraform's expression language.
 enum class TokenType : std::uint8_t {
@@ -472,6 +470,4 @@ class Lexer {
   bool has_comment_end_ = true;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -15,9 +15,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Appends template source as a native quoted template. Literal parts get backslash escapes;
 /// interpolations and directives are copied unchanged.
@@ -105,6 +103,4 @@ Precedence append_native(Text& out, std::string_view text, Precedence precedence
   return precedence;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

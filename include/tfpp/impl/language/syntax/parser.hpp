@@ -16,9 +16,7 @@
 
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Parses an expression or a template into a tree, in linear time. The same code runs at compile
 /// time for `"..."_tf`.
@@ -73,6 +71,4 @@ class Parser final : public ExpressionReader {
   ExpressionParser expressions_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline constexpr std::string_view ambiguous_key_summary = "Ambiguous attribute key";
 inline constexpr std::string_view ambiguous_key_detail =
@@ -82,6 +80,4 @@ constexpr void read_loop_names(TokenStream& tokens, SyntaxBuilder& builder, Chil
   tokens.read();
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

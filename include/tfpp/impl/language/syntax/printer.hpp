@@ -12,9 +12,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the precedence of `node` when it is printed without parentheses.
 constexpr Precedence precedence_of(const SyntaxNode& node) noexcept {
@@ -442,6 +440,4 @@ class SyntaxPrinter {
   std::size_t start_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

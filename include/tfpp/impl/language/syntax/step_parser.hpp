@@ -7,9 +7,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The part of the parser that reads the steps of one traversal: attributes, indexes and splats.
 class StepParser {
@@ -161,6 +159,4 @@ class StepParser {
   bool has_dotted_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The part of the parser that reads templates: quoted strings, heredocs and unquoted templates.
 class TemplateParser {
@@ -287,6 +285,4 @@ class TemplateParser {
   PlainArray<OpenDirective> open_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 
 /// The flat form of a template, before its directives are matched: a sequence of literals,
 /// interpolations and directives. Escapes and whitespace stripping are handled at this stage.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 struct TemplatePart {
   enum class Type : std::uint8_t {
@@ -240,6 +238,4 @@ struct TemplateBody {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns a pseudo-token that marks a source range for an error.
 constexpr Token token_range(std::size_t begin, std::size_t size) noexcept {
@@ -247,6 +245,4 @@ class TokenStream {
   PlainArray<SyntaxProblem> problems_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether the node is a bare keyword, such as `string`.
 inline bool is_type_word(const SyntaxNode& at) noexcept {
@@ -238,6 +236,4 @@ class TypeCheck {
   std::vector<SyntaxProblem>& problems_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

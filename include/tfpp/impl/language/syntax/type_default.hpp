@@ -9,9 +9,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether `node` is `optional(...)`.
 inline bool is_optional_call(const SyntaxNode& node) noexcept {
@@ -164,6 +162,4 @@ class DefaultFit {
   const SyntaxTree& tree_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

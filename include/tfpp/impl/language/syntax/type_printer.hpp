@@ -8,9 +8,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The order in which the attributes of an object type are printed.
 enum class AttributeOrder : std::uint8_t { as_written, by_name };
@@ -89,6 +87,4 @@ class TypePrinter {
   AttributeOrder order_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

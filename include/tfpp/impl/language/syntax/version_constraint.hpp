@@ -8,9 +8,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 constexpr std::string_view trim_whitespace(std::string_view text) noexcept {
   constexpr std::string_view whitespace = " \t\n\f\r";
@@ -126,6 +124,4 @@ constexpr bool is_version_constraint(std::string_view text) noexcept {
                          [](const VersionComparison& each) { return is_version(each.version); });
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

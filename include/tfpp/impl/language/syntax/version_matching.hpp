@@ -9,9 +9,7 @@
 
 /// Decides which versions a constraint allows.
 /// @see https://developer.hashicorp.com/terraform/language/expressions/version-constraints
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Compares major, minor and patch, and returns a negative, zero or positive number.
 int compare_versions(const ParsedVersion& a, const ParsedVersion& b) noexcept;
@@ -36,9 +34,7 @@ enum class VersionVerdict : std::uint8_t { accepted, rejected, names_prerelease 
 /// satisfies it. Takes O(n log n) time in the number of comparisons.
 VersionVerdict judge_version(std::string_view constraint, grammar::Version version);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/language/syntax/version_matching.ipp>

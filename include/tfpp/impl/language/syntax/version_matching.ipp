@@ -11,9 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE int compare_versions(const ParsedVersion& a, const ParsedVersion& b) noexcept {
   for (std::size_t i = 0; i < 3; ++i)
@@ -147,6 +145,4 @@ TFPP_INLINE VersionVerdict judge_version(std::string_view constraint, grammar::V
   return releases.is_empty() ? VersionVerdict::rejected : VersionVerdict::accepted;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <vector>
 
 /// Finds the old block or element that each new one most resembles, for a report.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Adds the words of a block or a value. A nested block has the same words as its object in JSON.
 inline void add_words(WordHashes& words, std::string_view name, NodeRef node) {
@@ -80,6 +78,4 @@ inline PlainArray<SiblingIndexes> paired_siblings(const Siblings& siblings) {
   return all;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

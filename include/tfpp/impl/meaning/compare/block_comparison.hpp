@@ -4,9 +4,7 @@
 #include <tfpp/impl/document/write/data_blocks.hpp>
 #include <tfpp/impl/meaning/compare/body_comparison.hpp>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Compares the bodies of two blocks of one type. Documents, views and blocks all use it, so they
 /// agree on what is equal.
@@ -42,6 +40,4 @@ struct BlockComparison {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Compares bodies and reports their differences to a listener, like `ValueComparison`.
 ///
@@ -433,6 +431,4 @@ class BodyComparison : public ValueComparison<Listener> {
   bool with_comments_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

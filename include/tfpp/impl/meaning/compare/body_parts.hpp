@@ -11,9 +11,7 @@
 #include <string_view>
 
 /// Presents a body as named parts, whether its nested blocks are stored as blocks or as values.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A named item of a body.
 struct BodyPart {
@@ -135,9 +133,7 @@ class BodyElements {
   PlainArray<BodyElement> elements_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/meaning/compare/body_parts.ipp>

@@ -14,9 +14,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE bool BodyPart::is_ordered_in(const grammar::BlockType& row) const noexcept {
   if (!reads_sets(reading)) return false;
@@ -171,6 +169,4 @@ TFPP_INLINE bool BodyElements::is_body(ValueRef value) noexcept {
   return value.is_compound() || value.is_null();
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

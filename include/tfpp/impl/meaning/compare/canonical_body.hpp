@@ -6,9 +6,7 @@
 
 #include <string>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Encodes a block as canonical bytes. Blocks with the same bytes are equal. The converse does not
 /// hold, because a provider's nested block and the equivalent value have different encodings.
@@ -44,6 +42,4 @@ class CanonicalBody {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -21,9 +21,7 @@
 #include <utility>
 
 /// Decides which spellings of a value Terraform treats as the same.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// An object member together with the canonical name of its key.
 struct KeyedMember {
@@ -400,6 +398,4 @@ class CanonicalForm {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether `value`, the member `key` of an object, is a literal provider source address.
 inline bool is_provider_source(grammar::Reading object, std::string_view key, ValueRef value) {
@@ -28,6 +26,4 @@ inline std::string canonical_source(std::string_view source) {
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <string_view>
 
 /// Canonical forms of version constraints.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Combines version constraints. All their comparisons must hold, so order, spacing and repetition
 /// are irrelevant. The added strings must outlive this object.
@@ -50,6 +48,4 @@ class CanonicalVersion {
   PlainArray<VersionComparison> comparisons_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE std::string change_line(const Change& change, std::string_view subject) {
   constexpr std::string_view signs[] = {"+ ", "- ", "~ "};
@@ -28,6 +26,4 @@ TFPP_INLINE std::string change_line(const Change& change, std::string_view subje
   return text::printable(out);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

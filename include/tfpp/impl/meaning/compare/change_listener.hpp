@@ -9,9 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Formats parts of a document as compact JSON.
 class CompactText {
@@ -100,9 +98,7 @@ class ChangeListener {
   std::size_t first_step_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/meaning/compare/change_listener.ipp>

@@ -13,9 +13,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE std::string CompactText::of(const Fragment& fragment) {
   StringOutput out(64);
@@ -124,6 +122,4 @@ TFPP_INLINE Change ChangeListener::here(ChangeKind kind) const {
   return change;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <cstdint>
 
 /// Defines the functions declared in <tfpp/compare.hpp>.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE Document with_misspelled_blocks(const Document& original, const Document& conformed) {
   Document out = conformed;
@@ -68,6 +66,4 @@ TFPP_INLINE bool equal_values(const StoredValue& a, const StoredValue& b) {
                                                     grammar::Reading::expression);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

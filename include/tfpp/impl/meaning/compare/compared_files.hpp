@@ -6,9 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Two versions of a file. It refers to the documents.
 struct ComparedFile {
@@ -33,6 +31,4 @@ struct ReportOptions {
   bool with_locations = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,7 +11,6 @@
 
 /// Defines the functions declared in <tfpp/diff.hpp>.
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE Difference difference_of(ReportedChanges found) {
@@ -34,5 +33,4 @@ TFPP_INLINE std::string Difference::text() const {
   return report_.empty() ? detail::report_lines({detail::report_on(changes_)}) : report_;
 }
 
-}  // namespace v1
 }  // namespace tfpp

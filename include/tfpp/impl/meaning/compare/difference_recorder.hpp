@@ -9,9 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A comparison listener that records each difference as a `Change`.
 class DifferenceRecorder final : public ChangeListener {
@@ -35,9 +33,7 @@ class DifferenceRecorder final : public ChangeListener {
   std::vector<Change> changes_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/meaning/compare/difference_recorder.ipp>

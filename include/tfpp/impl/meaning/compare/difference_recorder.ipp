@@ -11,9 +11,7 @@
 #include <string>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE void DifferenceRecorder::found(Change change, const Fragment* before,
                                            const Fragment* after) {
@@ -55,6 +53,4 @@ TFPP_INLINE void DifferenceRecorder::found(Change change, const Fragment* before
   record(shown(before, false), shown(after, true));
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Compares documents and reports their differences to a listener. Blocks are paired by address, or
 /// by content if several share an address. Takes O(n log n) time in the number of blocks.
@@ -272,6 +270,4 @@ class DocumentComparison {
   PlainArray<Ordered> ordered_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

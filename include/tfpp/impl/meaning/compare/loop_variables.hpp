@@ -8,9 +8,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Numbers the variables of `for` expressions and directives, whose names have no meaning.
 class LoopVariables {
@@ -48,6 +46,4 @@ class LoopVariables {
   PlainArray<Variable> open_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -4,9 +4,7 @@
 #include <tfpp/impl/meaning/compare/body_parts.hpp>
 
 /// Finds where native syntax has an argument although the schema defines a block, or the reverse.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether conforming `block` to its schema, which gave `conformed`, corrected such a
 /// mistake. Takes O(n log n) time and recurses once per level of nesting.
@@ -34,6 +32,4 @@ inline bool is_misspelled(BlockRef block, BlockRef conformed) {
   return false;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

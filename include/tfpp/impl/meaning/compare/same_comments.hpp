@@ -11,9 +11,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline bool is_same_line(const CommentLines::Line& a, const CommentLines::Line& b) {
   if (!a.value && !b.value) return a.path == b.path && a.text == b.text;
@@ -54,6 +52,4 @@ inline bool have_same_comments(const BodyParts& a, const BodyParts& b) {
   return true;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

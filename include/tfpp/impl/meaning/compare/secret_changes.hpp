@@ -13,9 +13,7 @@
 #include <vector>
 
 /// Compares two documents, and keeps their secrets out of the result.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The changes between two versions, and the report that describes them.
 struct ReportedChanges {
@@ -46,9 +44,7 @@ ReportedFile report_on(const std::vector<Change>& changes);
 /// Returns the lines of a report.
 std::string report_lines(const Report& report);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/meaning/compare/secret_changes.ipp>

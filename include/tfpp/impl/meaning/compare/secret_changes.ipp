@@ -14,9 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Lists the changes between two documents, with `hidden_text` in place of the `secret` nodes.
 inline std::vector<Change> recorded_changes(const Document& before, const Document& after,
@@ -81,6 +79,4 @@ TFPP_INLINE ReportedFile report_on(const std::vector<Change>& changes) {
 
 TFPP_INLINE std::string report_lines(const Report& report) { return ReportLayout::text_of(report); }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

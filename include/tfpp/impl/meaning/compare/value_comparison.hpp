@@ -9,9 +9,7 @@
 #include <string_view>
 
 /// Compares values, and defines the listener interface that all comparisons report to.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The part of one document that a listener receives when it was added, removed or changed.
 struct Fragment {
@@ -261,6 +259,4 @@ class ValueComparison {
   Listener& listener_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Throws because `path` does not select one of the nested blocks that `type` names.
 /// @param at the position of those blocks
@@ -168,6 +166,4 @@ class ArgumentPath {
   bool has_skipped_index_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <string_view>
 
 /// Selects the blocks for `Document::for_each`.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 template <class B>
 consteval const grammar::BlockType* row_of_class() {
@@ -48,9 +46,7 @@ bool is_of_class(const BlockView& block, [[maybe_unused]] std::string_view patte
 /// Matches the labels of a block against the dot-separated parts of `pattern`.
 bool labels_match(const BlockView& block, std::string_view pattern);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/meaning/edit/block_pattern.ipp>

@@ -9,9 +9,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE bool calls_module(const BlockView& call, std::string_view source) {
   const auto module_of = [](std::string_view text) {
@@ -32,6 +30,4 @@ TFPP_INLINE bool labels_match(const BlockView& block, std::string_view pattern) 
   return false;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -17,9 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The blocks of a document and the comments between them, without indexes.
 struct BlockSequence {
@@ -205,6 +203,4 @@ class Checkpoint : public DocumentWatch {
   Checkpoint* leader_ = this;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

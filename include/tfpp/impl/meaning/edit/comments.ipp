@@ -13,9 +13,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline bool is_selected_line(const CommentLines::Line& line, std::string_view starts) {
   if (starts.empty()) return line.path.empty();
@@ -69,6 +67,4 @@ TFPP_INLINE void erase_comment_lines(Document& document, std::string_view start)
   erase_comment_lines(DocumentAccess::header(document), own);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

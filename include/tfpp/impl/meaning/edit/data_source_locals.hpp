@@ -23,9 +23,7 @@
 /// An edit never erases such a local value while the document uses it. Another file may use it too,
 /// so an unused one is erased only if it is orphaned, or if `erase` removes the data source that
 /// it is named after. `rename` and `move_block` of the data source apply to its local values too.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Addresses such as `local.a` or `aws_vpc.hub`.
 using AddressTexts = std::set<std::string>;
@@ -169,6 +167,4 @@ inline std::map<std::string, std::string> locals_to_rename(Document& document,
   return addresses;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns a value as an expression. JSON loads `"${f(x)}"` as a template, but Terraform reads a
 /// single interpolation as the expression inside it, so this returns `f(x)`.
@@ -182,6 +180,4 @@ TFPP_INLINE void merge_into(BodyStore& body, const Name& name, const ValueView& 
   body.take_comments(name, stored);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

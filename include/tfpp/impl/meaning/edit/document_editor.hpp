@@ -11,9 +11,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Replaces and removes the top-level blocks of a document. It preserves the order of blocks and
 /// comments, and each block's origin in the loaded text.
@@ -94,6 +92,4 @@ class DocumentEditor {
   Document& document_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

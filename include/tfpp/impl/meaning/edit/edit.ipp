@@ -22,7 +22,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 /// Blocks of one document, by `BlockTree::Entry::serial`.
@@ -324,5 +323,4 @@ TFPP_INLINE void move_block(Document& from, std::string_view address, Document& 
   }
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -7,9 +7,7 @@
 #include <string_view>
 
 /// Copies a block without some of its items.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns a copy of `block` with only the items for which `keep(item)` is true. The comments of
 /// an argument stay or go with it.
@@ -26,6 +24,4 @@ inline BodyStore without_blocks(const BodyStore& block, std::string_view type) {
   return with_items(block, [&](ItemRef item) { return !is_block_of(item, type); });
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 
 /// Edits objects whose first key is a template such as `${"a"}`, which tells them from nested
 /// blocks in JSON. See `node_to_mark`.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the name of a member, unless it is computed.
 inline std::optional<std::string_view> constant_name(const ObjectMember& member) {
@@ -97,6 +95,4 @@ inline Value with_mark(Object object) {
   return object;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

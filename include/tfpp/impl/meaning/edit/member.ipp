@@ -19,9 +19,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Follows a path through nested blocks to an argument, and sets the value there.
 ///
@@ -301,6 +299,4 @@ TFPP_INLINE std::optional<std::string> set_inside(BodyStore& body, std::string_v
   return PathSetter(own, value).set(body, StepScanner(own), attributes_of(body.node()));
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

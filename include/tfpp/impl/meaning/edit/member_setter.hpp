@@ -9,9 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Copies a value and replaces the part that a path selects.
 class MemberSetter {
@@ -138,6 +136,4 @@ class MemberSetter {
   const ValueView& value_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -17,7 +17,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE std::string MergeConflict::message() const {
   std::string first = existing_file;
@@ -127,5 +126,4 @@ TFPP_INLINE std::vector<MergeConflict> merge(Document& into, const Document& fro
   return std::move(merger).conflicts();
 }
 
-}  // namespace v1
 }  // namespace tfpp

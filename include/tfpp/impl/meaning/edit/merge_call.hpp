@@ -17,9 +17,7 @@
 #include <vector>
 
 /// Takes apart a call of Terraform's `merge`.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The arguments of an expression that calls `merge`. Any other expression has none.
 class MergeCall {
@@ -268,6 +266,4 @@ class MergeCall {
   std::vector<SyntaxNode> arguments_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -20,9 +20,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the blocks of `type` that the argument `item` of `block` represents.
 inline std::vector<BlockView> blocks_in_argument(const BodyStore& block, ItemRef item,
@@ -326,6 +324,4 @@ TFPP_INLINE void edit_nested(BodyStore& block, std::string_view type, BodyEdit e
   block.change_or_restore([&] { edit_copies(block, std::string(type), edit); });
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -19,7 +19,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 /// Applies an override document block by block.
@@ -244,5 +243,4 @@ TFPP_INLINE std::vector<OverrideProblem> apply_override(Document& base, const Do
   return std::move(overrider).problems();
 }
 
-}  // namespace v1
 }  // namespace tfpp

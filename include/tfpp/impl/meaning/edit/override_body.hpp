@@ -13,9 +13,7 @@
 #include <vector>
 
 /// Merges one block of an override file into its base block.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The result of overriding one block with another. The escape block `"_"` is treated as part of
 /// the enclosing body.
@@ -79,9 +77,7 @@ class OverriddenBody {
   std::set<std::string_view> replaced_types_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/meaning/edit/override_body.ipp>

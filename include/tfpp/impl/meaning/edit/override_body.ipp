@@ -11,9 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE OverriddenBody::OverriddenBody(BodyStore base, const BlockView& over,
                                            std::vector<OverrideProblem>& problems)
@@ -176,6 +174,4 @@ TFPP_INLINE void OverriddenBody::report(std::string_view summary, std::string de
                        std::string(item)});
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -18,10 +18,7 @@
 #include <vector>
 
 /// Implements `Document::rename`.
-namespace tfpp {
-inline namespace v1 {
-
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether `block` refers to the object or provider configuration at `address`.
 inline bool mentions(BlockRef block, const BlockAddress& address) {
@@ -239,6 +236,4 @@ class Renamer {
   std::optional<Address> reference_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,7 +13,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -110,5 +109,4 @@ TFPP_INLINE void require_used_providers(DocumentsRef documents,
   });
 }
 
-}  // namespace v1
 }  // namespace tfpp

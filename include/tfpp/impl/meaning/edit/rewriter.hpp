@@ -16,9 +16,7 @@
 #include <vector>
 
 /// Copies blocks while replacing names and references in them.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What a `Scope` tells lint about a block, as pairs of addresses:
 /// - `{a, b}`: the block refers to `a`, but the program may mean `b` if that is declared.
@@ -158,6 +156,4 @@ class BlockRewriter {
   std::vector<std::string_view> names_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -24,7 +24,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 /// One reference, and what it names so far. Scopes are identified by the length of their prefix,
@@ -447,5 +446,4 @@ TFPP_INLINE void Scope::add_part(const Document& part) {
   addition.commit([&] { document_.add(bound); });
 }
 
-}  // namespace v1
 }  // namespace tfpp

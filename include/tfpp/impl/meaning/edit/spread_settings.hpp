@@ -13,9 +13,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Shows an edit all `terraform` blocks of a document as one, and splits the result again.
 ///
@@ -143,6 +141,4 @@ class SpreadSettings {
   std::map<std::string, std::size_t> owners_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The base of `VariableValues` and `BackendConfig`: a file of named literal values without blocks.
 /// @see
@@ -97,6 +95,4 @@ class ValuesFile : public Document {
   Derived& derived() noexcept TFPP_LIFETIMEBOUND { return static_cast<Derived&>(*this); }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -6,7 +6,6 @@
 #include <tfpp/variable_values.hpp>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE VariableValues VariableValues::from(const LiteralView& members) {
   detail::Tape tape;
@@ -23,5 +22,4 @@ TFPP_INLINE VariableValues VariableValues::from(const LiteralView& members) {
   return values;
 }
 
-}  // namespace v1
 }  // namespace tfpp

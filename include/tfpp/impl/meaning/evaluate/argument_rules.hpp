@@ -8,9 +8,7 @@
 
 /// Terraform's provider-independent rules for argument values. Each function takes a value that
 /// evaluated without errors, and returns the violation if there is one.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Checks the `count` of a resource, data source or module.
 /// @param may_be_ephemeral true for OpenTofu
@@ -48,9 +46,7 @@ std::optional<Finding> check_error_message(const EvaluatedValue& value);
 /// Checks the `condition` of a variable validation.
 std::optional<Finding> check_validation_condition(const EvaluatedValue& value);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/meaning/evaluate/argument_rules.ipp>

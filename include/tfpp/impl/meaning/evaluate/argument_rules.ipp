@@ -11,9 +11,7 @@
 #include <string>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE std::optional<Finding> check_count(const EvaluatedValue& value, bool may_be_ephemeral) {
   const Rule& rule = rules::invalid_count_argument;
@@ -163,6 +161,4 @@ TFPP_INLINE std::optional<Finding> check_validation_condition(const EvaluatedVal
   return Finding(rules::invalid_validation_result, std::move(finding->detail));
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

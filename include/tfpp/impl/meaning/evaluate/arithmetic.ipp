@@ -12,7 +12,6 @@
 
 /// The operations on numbers that `SmallNumber` cannot do, with the precisions that go-cty chooses.
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE bool EvaluatedNumber::are_equal(const EvaluatedNumber& a, const EvaluatedNumber& b) {
   if (a.is_integer() || b.is_integer() || a.is_infinite() || b.is_infinite())
@@ -129,5 +128,4 @@ TFPP_INLINE bool Numbers::may_be_constant(const EvaluatedNumber& number) noexcep
 }
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp

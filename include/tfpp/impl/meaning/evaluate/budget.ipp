@@ -7,7 +7,6 @@
 #include <cstddef>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE bool EvaluationBudget::spend(std::size_t steps) noexcept {
   if (steps > steps_) {
@@ -18,5 +17,4 @@ TFPP_INLINE bool EvaluationBudget::spend(std::size_t steps) noexcept {
   return true;
 }
 
-}  // namespace v1
 }  // namespace tfpp

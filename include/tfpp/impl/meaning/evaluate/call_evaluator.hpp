@@ -23,9 +23,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Evaluates one function call: finds the function, checks the arguments and runs its body.
 class CallEvaluator {
@@ -506,6 +504,4 @@ class CallEvaluator {
   std::vector<Argument> arguments_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Pushes the children whose errors Terraform always reports when it evaluates the node. Skips
 /// conditional branches, the arguments of `try` and `can`, and loop bodies.
@@ -51,6 +49,4 @@ void for_each_evaluated_reference(const SyntaxTree& tree,
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <utility>
 
 /// Evaluates `condition ? yes : no` and the `%{ if }` directive.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The common type of the two results.
 struct TreeEvaluator::CommonType {
@@ -142,6 +140,4 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::chosen_result(const SyntaxNode& node,
   return EvaluatedValue::unknown(common.type);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <cstddef>
 #include <string>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline std::string conditional_mismatch(const EvaluatedType& yes, const EvaluatedType& no,
                                         EvaluatedMarks marks);
@@ -64,6 +62,4 @@ inline std::string conditional_mismatch(const EvaluatedType& yes, const Evaluate
       {"the first is ", with_article(yes.name()), ", the second is ", with_article(no.name())});
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

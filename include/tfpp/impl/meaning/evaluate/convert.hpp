@@ -11,9 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Why a value does not convert.
 struct ConversionProblem {
@@ -68,9 +66,7 @@ inline EvaluationBudget conversion_budget(const EvaluatedValue& value) noexcept 
 /// Converts within the `conversion_budget`.
 Converted convert(const EvaluatedValue& value, const EvaluatedType& type);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/meaning/evaluate/convert.ipp>

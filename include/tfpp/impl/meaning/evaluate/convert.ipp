@@ -17,9 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE std::string ConversionProblem::text() const {
   return path.empty() ? message : path + ": " + message;
@@ -352,6 +350,4 @@ TFPP_INLINE Converted convert(const EvaluatedValue& value, const EvaluatedType& 
   return convert(value, type, budget);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

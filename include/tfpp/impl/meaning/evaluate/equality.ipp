@@ -10,7 +10,6 @@
 
 /// Compares values as the operator `==` does.
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 /// Returns true if two types are equal for some choice of their dynamic parts.
@@ -101,5 +100,4 @@ TFPP_INLINE std::optional<bool> equal(const EvaluatedValue& a, const EvaluatedVa
   }
 }
 
-}  // namespace v1
 }  // namespace tfpp

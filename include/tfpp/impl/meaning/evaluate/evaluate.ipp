@@ -9,7 +9,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE EvaluatedValue detail::evaluate_call(TreeEvaluator& evaluator, const SyntaxNode& call) {
   return CallEvaluator(evaluator, call).evaluate();
@@ -26,5 +25,4 @@ TFPP_INLINE Evaluated evaluate(const SyntaxTree& tree, std::string_view source,
   return evaluate(tree, source, scope, budget);
 }
 
-}  // namespace v1
 }  // namespace tfpp

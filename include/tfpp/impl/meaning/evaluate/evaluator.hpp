@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Evaluates a syntax tree as Terraform does.
 ///
@@ -235,9 +233,7 @@ class TreeEvaluator {
 /// The `EvaluateCall` that runs the functions. `<tfpp/evaluate.hpp>` brings its definition.
 EvaluatedValue evaluate_call(TreeEvaluator& evaluator, const SyntaxNode& call);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/meaning/evaluate/evaluator.ipp>

@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE Evaluated TreeEvaluator::evaluate(const SyntaxNode& root) {
   EvaluatedValue result = value(root);
@@ -232,9 +230,7 @@ TFPP_INLINE Converted TreeEvaluator::converted(const EvaluatedValue& value,
   return result;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/meaning/evaluate/conditional.ipp>

@@ -10,7 +10,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 /// Returns a placeholder of the type: `""`, `0`, `false`, `[]` or `{}`. Objects get their required
@@ -63,5 +62,4 @@ TFPP_INLINE VariableValues example_values(const Document& document) {
   return out;
 }
 
-}  // namespace v1
 }  // namespace tfpp

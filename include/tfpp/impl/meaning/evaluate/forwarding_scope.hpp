@@ -8,9 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Leaves the questions about a module and its files to another scope. A derived class resolves
 /// some references itself.
@@ -53,6 +51,4 @@ class ForwardingScope : public EvaluationScope {
   EvaluationScope& outer_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

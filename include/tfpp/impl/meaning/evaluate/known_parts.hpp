@@ -15,9 +15,7 @@
 #include <vector>
 
 /// Carries what is known of unknown strings and lists through functions, for guards.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns an unknown string with the known parts of `text`, but without what Terraform itself
 /// knows about it.
@@ -104,6 +102,4 @@ class PartialDecoder {
   const EvaluatedValue& parts_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -15,9 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Evaluates one `for_tuple`, `for_object` or `template_for`. The last gives a tuple of strings.
 class LoopEvaluator {
@@ -219,6 +217,4 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::for_expression(const SyntaxNode& node)
   return LoopEvaluator(*this, node).evaluate();
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Prefixes a type name with its article: `a list of string`, `an object`.
 inline std::string with_article(const std::string& type) {
@@ -24,9 +22,7 @@ std::string missing_attributes(const std::vector<std::string>& names);
 std::string mismatch(const TypeRules& rules, const EvaluatedType& given,
                      const EvaluatedType& wanted, EvaluatedMarks marks = EvaluatedMarks::none);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/meaning/evaluate/mismatch.ipp>

@@ -9,9 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE std::string missing_attributes(const std::vector<std::string>& names) {
   std::string out = names.size() == 1 ? "the attribute " : "the attributes ";
@@ -99,6 +97,4 @@ TFPP_INLINE std::string mismatch(const TypeRules& rules, const EvaluatedType& gi
                  here == expected ? here + " with a different structure" : here});
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

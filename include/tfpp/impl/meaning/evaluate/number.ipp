@@ -20,7 +20,6 @@
 
 /// The forms of numbers, and conversions from and to them.
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE void EvaluatedNumber::retain() const noexcept {
   TFPP_ATOMIC_ADD(state_.payload.wide->owners, 1);
@@ -231,7 +230,6 @@ TFPP_INLINE std::optional<BigNumber> Numbers::exact_bits(const EvaluatedNumber& 
 }
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -12,9 +12,7 @@
 #include <utility>
 
 /// Writes numbers for the verbs of `format`.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 namespace number_format {
 
 inline std::optional<std::string> whole_text(const EvaluatedNumber& number, char verb) {
@@ -93,6 +91,4 @@ inline std::optional<std::string> magnitude_text(const EvaluatedNumber& number, 
   return laid_out(all, verb, precision);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

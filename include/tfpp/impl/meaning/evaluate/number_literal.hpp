@@ -8,9 +8,7 @@
 #include <optional>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Tells the scope if a numeric text may have given no number only for lack of the library.
 inline void note_unread_number(EvaluationScope& scope) {
@@ -27,6 +25,4 @@ inline EvaluatedValue number_literal(std::string_view text, EvaluationScope& sco
   return EvaluatedValue::unknown(EvaluatedType::number());
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

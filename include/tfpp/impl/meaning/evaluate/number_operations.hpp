@@ -13,7 +13,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 // The definitions of EvaluatedNumber need this header, so it cannot include theirs.
 class EvaluatedNumber;
@@ -96,5 +95,4 @@ class Numbers {
 };
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp

@@ -9,9 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Removes from the result of a unification what depends on values of unknown type.
 ///
@@ -113,6 +111,4 @@ class OpenTypes {
   bool is_open_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

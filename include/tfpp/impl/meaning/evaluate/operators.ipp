@@ -11,9 +11,7 @@
 #include <utility>
 
 /// Evaluates unary and binary operators.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline EvaluatedType operation_type(SyntaxOperator op) {
   const bool is_number = (op >= SyntaxOperator::add && op <= SyntaxOperator::negate);
@@ -181,6 +179,4 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::fail_null_operand(const SyntaxNode& no
   return fail_operation(node, "An operand is null. Use coalesce() to provide a fallback.");
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The signatures of one provider's functions.
 class ProviderFunctions {
@@ -58,9 +56,7 @@ class ProviderFunctions {
 bool has_function(std::optional<grammar::Target> target, std::string_view name);
 bool has_short_circuits(std::optional<grammar::Target> target);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/meaning/evaluate/provider_functions.ipp>

@@ -11,9 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE void ProviderFunctions::add(std::string_view name, std::string_view result,
                                         std::vector<FunctionParameter> parameters,
@@ -48,6 +46,4 @@ TFPP_INLINE bool has_short_circuits(std::optional<grammar::Target> target) {
   return !target || grammar::available(grammar::short_circuit_since, *target);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Quotes and escapes a string as Terraform's messages do.
 inline std::string quoted_text(std::string_view text) {
@@ -52,6 +50,4 @@ inline std::string shown_text(std::string_view text, EvaluatedMarks marks) {
   return marks == EvaluatedMarks::none ? quoted_text(text) : std::string(hidden_text);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns a value with the kind, keys and marks of `like`, but with other elements.
 /// @param element the type of the elements, if `like` is a collection
@@ -41,6 +39,4 @@ inline EvaluatedType shared_type(const std::vector<EvaluatedValue>& values,
   return values.empty() ? otherwise : values.front().type();
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -17,7 +17,6 @@
 /// What Terraform knows about an unknown value: that it is not null, how it starts, and its bounds.
 /// @see https://github.com/zclconf/go-cty/blob/main/docs/refinements.md
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE EvaluatedValue EvaluatedValue::starting_with(std::string_view text) {
   constexpr std::string_view separators = "-_:;/\\,.(){}[]|?!~ \t@#$%^&*+\"'";
@@ -108,5 +107,4 @@ TFPP_INLINE int compare_bounds(const EvaluatedValue& a, const EvaluatedValue& b)
 
 }  // namespace detail
 
-}  // namespace v1
 }  // namespace tfpp

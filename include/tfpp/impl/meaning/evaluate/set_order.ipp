@@ -19,7 +19,6 @@
 /// insertion.
 /// @see https://github.com/zclconf/go-cty/blob/main/cty/set_internals.go
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 /// Spells values as texts that can be sorted.
@@ -270,5 +269,4 @@ TFPP_INLINE EvaluatedValue EvaluatedValue::set(EvaluatedType element,
   return with_items(std::move(type), std::move(items)).with_marks(marks);
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -8,9 +8,7 @@
 #include <numeric>
 #include <optional>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The everyday form of `EvaluatedNumber`: `mantissa * 10^exponent`, without trailing zeros.
 ///
@@ -174,6 +172,4 @@ struct SmallNumber {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

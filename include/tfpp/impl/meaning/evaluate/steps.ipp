@@ -18,9 +18,7 @@
 #include <vector>
 
 /// Evaluates references and traversal steps: attributes, indexes and splats.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// An index into an unknown object has the type of the attribute, which must exist.
 inline constexpr grammar::Since typed_object_index_since{{1, 15}, grammar::never};
@@ -347,6 +345,4 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::failed_splat(const EvaluatedValue& fro
   return result.with_marks(from.marks());
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

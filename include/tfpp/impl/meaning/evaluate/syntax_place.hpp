@@ -6,9 +6,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The source range that Terraform reports for a node.
 struct SyntaxPlace {
@@ -72,9 +70,7 @@ class SyntaxPlaces {
   std::string_view source_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/meaning/evaluate/syntax_place.ipp>

@@ -7,9 +7,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE SyntaxPlace SyntaxPlaces::inner(const SyntaxNode& node) const {
   SyntaxPlace place{node.begin_offset(), node.end_offset()};
@@ -144,6 +142,4 @@ TFPP_INLINE std::string_view SyntaxPlaces::trimmed_start(std::string_view text) 
   return first == std::string_view::npos ? std::string_view() : text.substr(first);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

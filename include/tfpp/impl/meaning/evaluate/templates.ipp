@@ -11,9 +11,7 @@
 #include <utility>
 
 /// Evaluates templates.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// @param text the whole text, or its known start
 inline EvaluatedValue text_or_unknown(bool is_known, const std::string& text) {
@@ -82,6 +80,4 @@ TFPP_INLINE EvaluatedValue TreeEvaluator::template_loop(const SyntaxNode& node) 
   return budget_.spend(parts.weight()) ? parts.kept_in(result) : result;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Collects the parts of a string of which some are unknown; see `EvaluatedValue::text_parts`.
 class TextParts {
@@ -57,6 +55,4 @@ class TextParts {
   std::size_t weight_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

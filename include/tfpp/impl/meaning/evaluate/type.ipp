@@ -14,7 +14,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE void EvaluatedType::Inner::count(const EvaluatedType& part) noexcept {
   has_dynamic = has_dynamic || part.has_dynamic();
@@ -104,5 +103,4 @@ TFPP_INLINE bool operator==(const EvaluatedType& a, const EvaluatedType& b) noex
          a.inner_->attributes == b.inner_->attributes;
 }
 
-}  // namespace v1
 }  // namespace tfpp

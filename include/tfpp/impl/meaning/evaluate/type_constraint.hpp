@@ -9,9 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The defaults of optional attributes in a type constraint.
 struct TypeDefaults {
@@ -57,9 +55,7 @@ class TypeConstraint {
   std::shared_ptr<const TypeDefaults> defaults_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/meaning/evaluate/type_constraint.ipp>

@@ -16,9 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE const TypeDefaults* TypeDefaults::find(bool is_part, const std::string& name) const {
   const auto found = inner.find(is_part ? std::string_view(name) : std::string_view());
@@ -141,6 +139,4 @@ TFPP_INLINE EvaluatedValue TypeConstraint::filled_members(const EvaluatedValue& 
   return EvaluatedValue::object(std::move(all));
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline EvaluatedType type_of_words(const SyntaxNode& node);
 
@@ -64,6 +62,4 @@ inline EvaluatedType type_of_text(std::string_view text) {
   return type_of_words(parse_expression(text).tree().root());
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <optional>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Type conversion and unification, following the go-cty library. If an answer depends on a dynamic
 /// type or is too expensive to compute, it is a guess that reports no error.
@@ -96,9 +94,7 @@ class TypeRules {
   mutable bool is_guess_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/meaning/evaluate/unify.ipp>

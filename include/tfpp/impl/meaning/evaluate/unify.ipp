@@ -11,9 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE bool TypeRules::converts(const EvaluatedType& from, const EvaluatedType& to) const {
   using enum EvaluatedKind;
@@ -320,6 +318,4 @@ TFPP_INLINE std::vector<std::size_t> TypeRules::by_preference(const Types& types
   return order;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -18,7 +18,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE EvaluatedValue EvaluatedValue::count(std::size_t value) {
   return number(EvaluatedNumber(static_cast<std::int32_t>(value)));
@@ -210,7 +209,6 @@ TFPP_INLINE std::size_t EvaluatedValue::find(std::string_view key) const {
   return is_found ? static_cast<std::size_t>(found - keys.begin()) : size();
 }
 
-}  // namespace v1
 }  // namespace tfpp
 
 #ifndef TFPP_SEPARATE_COMPILATION

@@ -7,9 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// An error in part of an argument's value. `begin` and `end` refer to the text of `at`.
 struct ValueProblem : EvaluationProblem {
@@ -42,9 +40,7 @@ EvaluatedArgument evaluate_value(const ValueReader& value, EvaluationScope& scop
 /// Evaluates with the default budget.
 EvaluatedArgument evaluate_value(const ValueReader& value, EvaluationScope& scope);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/meaning/evaluate/value_evaluator.ipp>

@@ -19,9 +19,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Evaluates a value on a tape as Terraform evaluates JSON. In expression positions, strings and
 /// object keys are templates.
@@ -160,6 +158,4 @@ TFPP_INLINE EvaluatedArgument evaluate_value(const ValueReader& value, Evaluatio
   return evaluate_value(value, scope, budget);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -6,17 +6,13 @@
 
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Like `evaluate`, but the result of every function call is unknown.
 Evaluated evaluate_without_calls(const SyntaxTree& tree, std::string_view source,
                                  EvaluationScope& scope, EvaluationBudget& budget);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/meaning/evaluate/without_calls.ipp>

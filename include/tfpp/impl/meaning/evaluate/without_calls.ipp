@@ -7,15 +7,11 @@
 
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE Evaluated evaluate_without_calls(const SyntaxTree& tree, std::string_view source,
                                              EvaluationScope& scope, EvaluationBudget& budget) {
   return TreeEvaluator(source, scope, budget).evaluate(tree.root());
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <unordered_set>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The local values that a result has and its template lacks.
 class AddedLocals {
@@ -75,6 +73,4 @@ class AddedLocals {
   std::unordered_map<std::string, std::string> patterns_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

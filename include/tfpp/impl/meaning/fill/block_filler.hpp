@@ -18,9 +18,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Fills the variables of one top-level block.
 class BlockFiller {
@@ -117,6 +115,4 @@ inline void append_filled(Tape& tape, BlockRef model, FilledVariables& variables
   removed.reject_in(tape.cursor<BlockRef>(start));
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -5,9 +5,7 @@
 
 #include <cstddef>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Chooses how `fill_variables` has Terraform convert an expression to a type with nested parts.
 /// The short form fails for some values, so it needs a proof.
@@ -63,6 +61,4 @@ class ConversionTrial {
   FilledVariable& variable_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

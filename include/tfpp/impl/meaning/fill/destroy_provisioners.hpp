@@ -6,9 +6,7 @@
 #include <tfpp/impl/document/view/block_walk.hpp>
 #include <tfpp/impl/document/view/text_role.hpp>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether a nested block is a provisioner with `when = destroy`.
 inline bool runs_at_destruction(BlockRef block) {
@@ -41,6 +39,4 @@ inline bool reads_index_on_destruction(BlockRef block) {
   return has_provisioner && connects_by_index;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

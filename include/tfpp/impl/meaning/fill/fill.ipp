@@ -13,7 +13,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 inline ValueReader members_for(std::string_view function, const Value& values) {
@@ -59,5 +58,4 @@ TFPP_INLINE void remove_single_counts(Document& document, const RenameOptions& o
   detail::SingleCountRemover(document, options).run();
 }
 
-}  // namespace v1
 }  // namespace tfpp

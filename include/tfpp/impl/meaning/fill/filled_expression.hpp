@@ -15,9 +15,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Replaces the filled variables in one expression, and decides nothing else.
 class FilledExpression {
@@ -165,6 +163,4 @@ class FilledExpression {
   std::optional<Value> whole_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Fills `provider = var.p`, and such a member of a module's `providers`. Terraform does not
 /// evaluate these, so the value is the name of a configuration, as a string or an expression.
@@ -101,6 +99,4 @@ class FilledProviders {
   bool is_changed_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -17,9 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A variable and its new value.
 struct FilledVariable {
@@ -341,6 +339,4 @@ class FilledVariables final : public EvaluationScope {
   bool lacks_library_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -16,9 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Terraform treats a data source's direct reference to a managed resource like `depends_on`: any
 /// change of that resource defers the read to the apply. OpenTofu does so for ephemeral resources
@@ -166,6 +164,4 @@ class IndirectReferences {
   ReplacedValues values_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

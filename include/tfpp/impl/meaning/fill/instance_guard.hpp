@@ -16,9 +16,7 @@
 
 /// Terraform also validates a block without instances. Variables are unknown then, so `var.a[0]`
 /// and `file(var.b)` pass, where `[][0]` and `file("")` do not.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Whether a block has instances.
 enum class Instances : std::uint8_t { some, maybe, none };
@@ -194,6 +192,4 @@ class InstanceGuard {
   std::unordered_set<std::string> switches_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

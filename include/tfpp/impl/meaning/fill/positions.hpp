@@ -10,9 +10,7 @@
 #include <string_view>
 
 /// What the place of a value in its block means for filling and rendering.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// How much of a value's type matters where it is used.
 enum class TypeNeed : std::uint8_t {
@@ -70,6 +68,4 @@ inline Value with_reference(const Value& condition) {
   return between("path.module != \"\" && (", condition, ")");
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 #include <unordered_map>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What surrounds a node of an expression.
 struct ReferenceContext {
@@ -69,6 +67,4 @@ class ReferenceContexts {
   std::unordered_map<SyntaxIndex, ReferenceContext> contexts_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

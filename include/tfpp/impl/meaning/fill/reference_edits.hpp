@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Replaces references in the text of one expression, so that its line breaks and comments stay.
 class ReferenceEdits {
@@ -119,6 +117,4 @@ class ReferenceEdits {
   std::vector<Edit> edits_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <string>
 #include <unordered_set>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds a filled variable that still stands in a result, because its place takes no expression.
 class RemovedVariables {
@@ -58,6 +56,4 @@ class RemovedVariables {
   std::unordered_set<std::string> of_caller_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

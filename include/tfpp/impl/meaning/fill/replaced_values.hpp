@@ -11,9 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Copies a block, and replaces some of its values and keys. Comments stay with their items.
 class ReplacedValues {
@@ -125,6 +123,4 @@ class ReplacedValues {
   std::unordered_map<const void*, std::vector<Value>> replacements_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -16,9 +16,7 @@
 #include <unordered_set>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The addresses of the blocks that lose their `count = 1`.
 using SingleBlocks = std::unordered_set<std::string>;
@@ -301,6 +299,4 @@ class SingleCountExpression {
   std::optional<Value> whole_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 #include <unordered_map>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What the `moved` blocks of a document say about one resource or module call `a`.
 struct SingleCountMoves {
@@ -75,6 +73,4 @@ class MovesByBlock {
   std::unordered_map<std::string, SingleCountMoves> moves_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -20,9 +20,7 @@
 #include <unordered_set>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Implements `remove_single_counts`.
 class SingleCountRemover {
@@ -171,6 +169,4 @@ class SingleCountRemover {
   std::vector<Moved> new_moves_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Spells a value so that it has the type that a variable would give it: `[1]` as a `set(string)`
 /// is `toset(["1"])`. The value must be convertible. Members keep their order.
@@ -223,6 +221,4 @@ class TypedSpelling {
   bool types_nulls_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <optional>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Restores the text of YAML's numbers where a type asks for a string. A conversion
 /// would turn the version `1.30` into `"1.3"`. It also turns `yes` and `no` into bools where a type
@@ -68,6 +66,4 @@ class YamlScalars {
   bool is_changed_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

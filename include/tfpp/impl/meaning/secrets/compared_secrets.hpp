@@ -10,9 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Adds what the comparison of two versions must hide, although neither version marks it.
 class ComparedSecrets {
@@ -120,6 +118,4 @@ class ComparedSecrets {
   Items after_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

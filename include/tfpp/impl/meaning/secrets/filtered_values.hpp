@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Shows each whole value of some blocks to a `SecretFilter`, and adds those that have a copy to
 /// the secret nodes.
@@ -136,6 +134,4 @@ class FilteredValues {
   std::map<std::shared_ptr<const SecretFilter>, std::shared_ptr<const SecretFilter>> combined_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 
 /// Guesses which arguments are sensitive, for a report on blocks whose schemas are missing or
 /// cannot say.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The sensitive arguments of the types that start with `prefix`, at any depth.
 struct SensitiveNames {
@@ -144,6 +142,4 @@ inline std::string usually_sensitive_names(const BlockView& block) {
   return names;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Decides whether a message about an evaluated expression would show a secret. A function may
 /// change a secret beyond recognition, so this follows what the expression reads:
@@ -100,6 +98,4 @@ class MessageSecrets {
   SecretGraph::Harmless harmless_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -17,9 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Decides which comments look like a secret. People comment out an old secret, or note it next to
 /// the new one.
@@ -153,6 +151,4 @@ class SecretComments {
   const SecretExpressions::Context& context_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -16,9 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Puts parsed expressions into a `SecretGraph`, and resolves their references.
 class SecretExpressions {
@@ -437,6 +435,4 @@ class SecretExpressions {
   Part outputs_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The parts of values, and what each part is made of. Marking a part as secret marks all that
 /// flows into it, member by member: `local.db.password` does not mark `local.db.port`.
@@ -235,6 +233,4 @@ class SecretGraph {
   Texts texts_[2]{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

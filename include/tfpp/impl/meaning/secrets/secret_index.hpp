@@ -10,9 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The secrets of a set of files. Reports, verdicts and errors all ask it what to hide.
 ///
@@ -120,6 +118,4 @@ class SecretIndex {
   std::optional<MessageSecrets> messages_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

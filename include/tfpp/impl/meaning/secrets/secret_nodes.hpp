@@ -12,9 +12,7 @@
 #include <string>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The nodes of some documents that no message may show.
 struct SecretNodes {
@@ -60,6 +58,4 @@ struct SecretNodes {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -21,9 +21,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Parses a string or an expression. The indexes in `SecretNodes::pieces` are those of this tree.
 inline ParsedSyntax parse_for_secrets(ValueRef node) {
@@ -448,6 +446,4 @@ class SecretWalk {
   SecretExpressions::Selectors selectors_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Knows which arguments their providers keep secret. Schemas are in a higher layer than the
 /// comparisons that need this.
@@ -59,6 +57,4 @@ class SensitiveArguments {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

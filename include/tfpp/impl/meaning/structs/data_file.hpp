@@ -11,9 +11,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What a member needs of a scalar.
 enum class ScalarKind : std::uint8_t { string, enumerator, boolean, integer, number };
@@ -61,6 +59,4 @@ inline std::string list_of_names(MemberNames names) {
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -15,9 +15,7 @@
 #include <utility>
 
 /// Chooses how a C++ type is read.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A container such as `std::array`.
 template <class T>
@@ -168,6 +166,4 @@ struct DataTarget {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -23,9 +23,7 @@
 #include <type_traits>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Without `Owner`, MSVC may print the signature of another struct's member.
 template <class Owner, auto Value>
@@ -229,6 +227,4 @@ const Enumerators& enumerators() {
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <type_traits>
 
 /// Maps C++ types to tables and type constraints.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 class TypedObject;
 
@@ -132,6 +130,4 @@ std::string type_text_of() {
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <string_view>
 #include <type_traits>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A scalar as its member's type reads it.
 class StructReader::Scalar {
@@ -203,6 +201,4 @@ TFPP_INLINE void StructReader::fail_at(std::initializer_list<std::string_view> p
   placed({}).fail(problem);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 
 /// Structs and enums as tables. Templates fill in the tables, and the code that reads them is
 /// compiled once.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The names of the members of a struct.
 struct MemberNames {
@@ -89,9 +87,7 @@ std::string object_type_text(const InitialMembers& members, const TypeTextOf* ty
 std::vector<Variable> variables_for(const InitialMembers& members, const TypeTextOf* types,
                                     const std::source_location& where);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/meaning/structs/tables.ipp>

@@ -12,9 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Drops the underscore that sets a name apart from a C++ keyword, as in `default_`.
 inline std::string_view without_underscore(std::string_view name) noexcept {
@@ -158,6 +156,4 @@ TFPP_INLINE std::vector<Variable> variables_for(const InitialMembers& members,
   return variables;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <string>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns one plan with the changes of all roots.
 inline Plan combined_plan(const std::map<std::string, Plan>& plans) {
@@ -46,6 +44,4 @@ inline Plan combined_plan(const std::map<std::string, Plan>& plans) {
   return all;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

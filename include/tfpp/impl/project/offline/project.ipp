@@ -15,7 +15,6 @@
 
 /// Plans a project, or one of its folders, without Terraform.
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE Plan detail::plan_alone(const FolderContent& folder, const OfflineOptions& options) {
   LoneFolder lone(folder, {.target = options.target}, options.directory);
@@ -78,5 +77,4 @@ TFPP_INLINE ProjectPlans plan_offline(const Project& project, const OfflineOptio
   return plans;
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -19,7 +19,6 @@
 
 /// Computes the text of an `aws_iam_policy_document`.
 namespace tfpp {
-inline namespace v1 {
 namespace detail::aws_iam {
 
 /// Merges documents. A statement replaces an earlier one with the same `Sid`.
@@ -189,5 +188,4 @@ TFPP_INLINE Mocks with_iam_policy_documents(Mocks mocks, std::source_location wh
   return mocks;
 }
 
-}  // namespace v1
 }  // namespace tfpp

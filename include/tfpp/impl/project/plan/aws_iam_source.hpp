@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::aws_iam {
+namespace tfpp::detail::aws_iam {
 
 /// A source or override document of an `aws_iam_policy_document`, as the provider reads it.
 class SourceDocument {
@@ -124,6 +122,4 @@ class SourceDocument {
   EvaluatedValue content_;
 };
 
-}  // namespace detail::aws_iam
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::aws_iam

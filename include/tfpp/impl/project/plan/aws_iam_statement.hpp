@@ -12,9 +12,7 @@
 #include <vector>
 
 /// Builds the statements of an `aws_iam_policy_document`. Any part may be unknown.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::aws_iam {
+namespace tfpp::detail::aws_iam {
 
 using Values = std::vector<EvaluatedValue>;
 using Members = std::vector<EvaluatedValue::Member>;
@@ -165,6 +163,4 @@ inline EvaluatedValue statement_of(const EvaluatedValue& block) {
                     {"Condition", conditions_of(member(block, "condition"))}});
 }
 
-}  // namespace detail::aws_iam
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::aws_iam

@@ -15,9 +15,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// An instance, as a mock that computes gets it.
 struct MockInput {
@@ -102,6 +100,4 @@ inline MockOutput run_mock(const Mock& mock, const MockInput& input) {
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <cstddef>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the blocks with instances that a top-level block is or contains.
 inline std::vector<BlockView> repeatable_in(const BlockView& block) {
@@ -57,6 +55,4 @@ class GapPlanner {
   bool is_whole_ = true;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 #include <optional>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns what is wrong with a reference in a generated block. `check` only warns of it, because
 /// the `dynamic` block may generate none.
@@ -59,6 +57,4 @@ inline std::optional<Finding> latent_problem(const Site& site, const SyntaxNode&
       false, kind == AddressKind::module ? rules::undeclared_module : rules::undeclared_resource);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,7 +9,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE Plan load_plan(const PathText& path) {
   Diagnostics problems;
@@ -41,5 +40,4 @@ TFPP_INLINE State parse_outputs(std::string_view text) {
   return detail::checked_outputs(json, std::move(problems));
 }
 
-}  // namespace v1
 }  // namespace tfpp

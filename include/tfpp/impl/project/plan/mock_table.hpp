@@ -32,9 +32,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds the mocks for an object or a call, and reports those that are invalid or match nothing.
 class MockTable {
@@ -697,6 +695,4 @@ class MockTable {
   std::set<std::pair<Mock::Kind, std::string>> names_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns a member of an object or a map, or null.
 inline const EvaluatedValue* evaluated_member(const EvaluatedValue& object, std::string_view name) {
@@ -210,6 +208,4 @@ inline EvaluatedValue mock_for(const EvaluatedValue& mock, std::size_t index) {
   return index < mock.size() ? mock.elements()[index] : EvaluatedValue();
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

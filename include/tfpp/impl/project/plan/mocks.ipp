@@ -15,7 +15,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -176,5 +175,4 @@ TFPP_INLINE Mocks& Mocks::add(const Document& file) TFPP_LIFETIMEBOUND {
   return *this;
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds the unknown arguments that may turn out to be null. It asks the search that guards on
 /// documents use, so that a plan gives the same answer unless it knows more.
@@ -110,6 +108,4 @@ class NullableArguments {
   Names unset_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the attribute with this name, or null. Logarithmic.
 inline const PlannedAttribute* find_attribute(const std::vector<PlannedAttribute>& sorted,
@@ -142,6 +140,4 @@ class ObjectShape {
   bool is_mocked_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

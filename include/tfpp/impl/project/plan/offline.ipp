@@ -10,7 +10,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE Plan plan_offline(const LoadedDirectory& root, const OfflineOptions& options) {
   detail::OfflineSession session(options);
@@ -41,5 +40,4 @@ TFPP_INLINE LoadedDirectory as_module(const Document& document, const std::optio
 }
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp

@@ -24,9 +24,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Computes what a plan of one root module from an empty state knows without any provider. It asks
 /// for every value in turn, so that it finds the errors in those that nothing refers to.
@@ -377,6 +375,4 @@ class OfflinePlanner {
   std::vector<std::string> mocked_modules_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

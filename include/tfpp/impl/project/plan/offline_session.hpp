@@ -20,9 +20,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Plans root modules with the same options. A variable or a mock needs to fit only one of them.
 class OfflineSession {
@@ -307,6 +305,4 @@ class OfflineSession {
   std::optional<std::vector<std::pair<std::string, Traced>>> outputs_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

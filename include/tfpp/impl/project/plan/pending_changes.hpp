@@ -14,9 +14,7 @@
 #include <tuple>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Decides whether a data source depends on a resource that the plan creates. Terraform then reads
 /// it only during the apply.
@@ -146,6 +144,4 @@ class PendingChanges {
   bool has_import_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Warns of the settings that a backend may refuse. They differ between versions, so this is never
 /// certain.
@@ -83,6 +81,4 @@ class PlanBackends {
   PlanContext& plan_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

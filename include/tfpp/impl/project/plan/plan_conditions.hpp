@@ -15,9 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Evaluates validations, preconditions, postconditions and assertions.
 class PlanConditions {
@@ -118,6 +116,4 @@ class PlanConditions {
   std::vector<CheckResult> results_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <unordered_map>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The state of the offline plan of one root module, which all parts of the planner share.
 class PlanContext : public RootFolders, public InstanceTree {
@@ -119,6 +117,4 @@ class PlanContext : public RootFolders, public InstanceTree {
   std::size_t forwards_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

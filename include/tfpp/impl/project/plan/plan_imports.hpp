@@ -9,9 +9,7 @@
 #include <string>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds the targets of `import` blocks. The values of an imported object come from the provider.
 class PlanImports {
@@ -155,6 +153,4 @@ class PlanImports {
   PlanScope scope_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A module call, and the module that it calls.
 using EnteredCall = std::pair<BlockView, const CheckedModule*>;
@@ -300,6 +298,4 @@ class PlanMocks {
   std::set<const CheckedModule*> open_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

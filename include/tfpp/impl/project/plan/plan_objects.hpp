@@ -16,9 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// One instance of a resource, a data source or a module call, as references see it.
 class PlanObject {
@@ -417,6 +415,4 @@ class PlanObject {
   PlannedObject& object_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What an offline plan was made from. A verdict that shows values searches it for secrets.
 struct PlanOrigin {
@@ -49,6 +47,4 @@ struct PlanOrigin {
   Memo memo{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

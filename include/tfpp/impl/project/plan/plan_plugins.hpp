@@ -12,9 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Warns of the versions and provisioners that Terraform may not find.
 class PlanPlugins {
@@ -94,6 +92,4 @@ class PlanPlugins {
   std::map<std::string, Constraints> constraints_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

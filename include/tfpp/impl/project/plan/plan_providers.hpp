@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Evaluates the provider configurations for guards. Use it after the diagnostics of the plan are
 /// finished, because an error in a configuration that nothing uses does not stop Terraform.
@@ -93,6 +91,4 @@ class PlanProviders {
   std::vector<ResourceChange> uncounted_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

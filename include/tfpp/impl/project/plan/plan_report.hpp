@@ -17,9 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Collects the diagnostics of an offline plan, and holds its budget.
 class PlanReport {
@@ -125,6 +123,4 @@ class PlanReport {
   std::set<std::string> topics_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -21,9 +21,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Evaluates the arguments of one instance of a block, reports their errors, and traces why their
 /// values are unknown.
@@ -459,6 +457,4 @@ class PlanScope final : public InstanceScope {
   bool has_secret_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

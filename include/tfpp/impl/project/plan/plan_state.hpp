@@ -15,9 +15,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// An attribute to which the configuration or a mock gives a value.
 struct PlannedAttribute {
@@ -101,6 +99,4 @@ struct PlanInputs {
   std::set<std::string> made_up{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <string_view>
 #include <unordered_map>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The instances of an offline plan. Its root variables are given, attributes are configured or
 /// mocked, and every error is reported.
@@ -120,6 +118,4 @@ class PlanTree final : public PlanContext {
   std::optional<TestValues> test_values_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

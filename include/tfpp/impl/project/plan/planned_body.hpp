@@ -20,9 +20,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Evaluates the body of a resource or a data source, against its schema if there is one.
 class PlannedBody {
@@ -444,6 +442,4 @@ class PlannedBody {
   std::size_t depth_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Emits a value as plans do: the known parts, or a mask of the unknown or sensitive parts.
 struct PlannedJson {
@@ -60,6 +58,4 @@ struct PlannedJson {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 
 /// Reads plans and states in versions 0.x and 1.x of their format. For compatibility with later
 /// minor versions, a member that is missing or has an unexpected type counts as empty.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// @param outputs The output of `terraform output -json`, or the same part of a state.
 OutputValues outputs_from(const JsonValue& outputs);
@@ -26,9 +24,7 @@ State checked_state(const JsonValue& json, const std::string& name, Diagnostics 
 
 State checked_outputs(const JsonValue& json, Diagnostics diagnostics);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/project/plan/reader.ipp>

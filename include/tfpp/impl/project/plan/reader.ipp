@@ -14,9 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Converts an action list, such as `["delete", "create"]`.
 inline ChangeAction action_in(const ValueReader& change) {
@@ -253,6 +251,4 @@ TFPP_INLINE State checked_outputs(const JsonValue& json, Diagnostics diagnostics
   return {.outputs = outputs_from(json), .diagnostics = std::move(diagnostics), .json = json};
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

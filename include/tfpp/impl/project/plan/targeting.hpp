@@ -16,9 +16,7 @@
 ///
 /// A resource block without any change is no such trace: `enabled = false` and
 /// `for_each = toset([])` give the same JSON.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether a plan has no change for an object of its state, although it has others.
 inline bool skips_objects(const Plan& plan) {
@@ -123,6 +121,4 @@ inline bool shows_targeting(const Plan& plan) {
          (skips_outputs(plan) || skips_conditions(plan));
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

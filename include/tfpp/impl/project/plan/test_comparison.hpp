@@ -15,9 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Compares an offline plan with a real one, and with Terraform's test command on the same mocks.
 class TestComparison {
@@ -294,6 +292,4 @@ class TestComparison {
   std::set<std::string_view> declared_by_test_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

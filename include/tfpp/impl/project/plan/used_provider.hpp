@@ -9,9 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the provider configuration that a block uses or is, as `ResourceChange::provider` has
 /// it.
@@ -27,6 +25,4 @@ inline std::string provider_used_by(const BlockInstances& block) {
   return at->prefix + configuration_name(at->facts.module, key);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,7 +10,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE bool marks_any(const ValueReader& mask) {
@@ -115,5 +114,4 @@ TFPP_INLINE std::string plan_text(const Plan& plan) {
 }
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp

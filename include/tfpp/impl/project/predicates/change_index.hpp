@@ -23,9 +23,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The addresses in a plan, so that a predicate about one of them need not parse the rest.
 class ChangeIndex {
@@ -151,6 +149,4 @@ class ChangeIndex {
   std::set<std::string> single_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -27,9 +27,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Presents the selected changes of one or more plans to the matchers.
 class ChangeSearch {
@@ -379,6 +377,4 @@ class ChangeSearch {
   bool is_in_plan_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -16,9 +16,7 @@
 #include <vector>
 
 /// Combines the values of a plan with their masks, for the matchers.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline bool marks_whole(const ValueReader& mask) {
   return mask.kind() == ValueKind::boolean && mask.as_bool();
@@ -174,6 +172,4 @@ class ChangedObject {
   PlanMarks marks_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

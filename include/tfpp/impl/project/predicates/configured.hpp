@@ -12,9 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Decides which unknown or empty attributes of a real plan somebody set. Their values cannot tell,
 /// but the plan's `configuration` lists the expressions, except for those in `dynamic` blocks.
@@ -129,6 +127,4 @@ class ConfiguredParts {
   bool is_constant_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -15,9 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Presents the selected data sources or provider configurations of one or more plans to the
 /// matchers.
@@ -167,6 +165,4 @@ class DataSearch {
   std::deque<ChangedObject> objects_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

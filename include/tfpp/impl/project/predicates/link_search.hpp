@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Implements `each_has`: finds the owners that no partner names.
 class LinkSearch {
@@ -204,6 +202,4 @@ class LinkSearch {
   std::string any_owner_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace testing {
+namespace tfpp::testing {
 
 TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
                                     const Selector& selector) {
@@ -81,6 +79,4 @@ TFPP_INLINE Verdict keeps_addresses(const Subject& before, const Subject& after,
                                 losses.assumptions})};
 }
 
-}  // namespace testing
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::testing

@@ -15,9 +15,7 @@
 
 /// Says what surrounds an object of an offline plan: its block, its provider, and what was left
 /// out.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns where the block of an object is, as in `" (main.tf:12)"`, or an empty string.
 inline std::string place_of_block(const Plan& plan, const ResourceChange& object) {
@@ -112,6 +110,4 @@ struct GuardTerms {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

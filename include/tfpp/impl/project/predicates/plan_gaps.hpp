@@ -19,9 +19,7 @@
 #include <vector>
 
 /// Says what a plan does not tell.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Joins the first few items with commas.
 inline std::string first_few(const std::vector<std::string>& items) {
@@ -191,6 +189,4 @@ inline bool has_moves(const Plan& plan) {
          std::any_of(plan.drift.begin(), plan.drift.end(), moves);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

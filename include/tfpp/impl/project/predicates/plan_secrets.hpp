@@ -13,9 +13,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The strings that the plans mark as sensitive, and those that a diff of their configurations
 /// would hide. It collects them when a message first needs them.
@@ -82,6 +80,4 @@ class PlanSecrets {
   std::vector<std::shared_ptr<const Written>> written_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

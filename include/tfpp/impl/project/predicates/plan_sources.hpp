@@ -12,9 +12,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What the `configuration` of a real plan says about expressions. It lists only their references.
 class PlanSources {
@@ -84,6 +82,4 @@ class PlanSources {
   std::map<std::string, JsonValue, std::less<>> objects_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

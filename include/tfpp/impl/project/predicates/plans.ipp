@@ -14,7 +14,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE TestedPlans::TestedPlans(const Plan& plan) : all_{{{}, &plan}} {}
@@ -132,5 +131,4 @@ TFPP_INLINE ChangeSelector planned_outputs(std::string_view pattern) {
 }
 
 }  // namespace testing
-}  // namespace v1
 }  // namespace tfpp

@@ -11,7 +11,6 @@
 #include <utility>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE testing::Verdict Project::is_current(const PathText& folder,
                                                  ProjectOptions options) const {
@@ -43,5 +42,4 @@ TFPP_INLINE testing::Verdict Project::is_current(const PathText& folder,
   return {false, std::move(message)};
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -8,7 +8,6 @@
 #include <optional>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE MoveSuggestions suggest_moves(const testing::Subject& before,
                                           const testing::Subject& after,
@@ -18,5 +17,4 @@ TFPP_INLINE MoveSuggestions suggest_moves(const testing::Subject& before,
   return detail::find_moves(earlier, detail::version_of(after, chosen), chosen);
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -10,9 +10,7 @@
 #include <string>
 
 /// Whether two versions of a root use the same states.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the backend of `own`. If that is not saved, it may leave its backend to a file of
 /// `other` that has no objects, and is kept by hand or comes from another document.
@@ -80,6 +78,4 @@ inline std::string source_of_other_state(const ComparedVersion& before,
   return {};
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

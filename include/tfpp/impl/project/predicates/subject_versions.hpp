@@ -19,9 +19,7 @@
 #include <utility>
 
 /// Turns two subjects into the versions that the refactor layer compares.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the target that one of the versions was loaded for.
 inline std::optional<Target> loaded_target_of(const testing::Subject& before,
@@ -118,6 +116,4 @@ inline void choose_lent_files(ComparedVersion& saved, ComparedVersion& other,
                              });
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -21,7 +21,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 /// Runs Terraform in a temporary copy of a module.
@@ -230,5 +229,4 @@ TFPP_INLINE TerraformVerdict plans_in_terraform(const Document& document,
 }
 
 }  // namespace testing
-}  // namespace v1
 }  // namespace tfpp

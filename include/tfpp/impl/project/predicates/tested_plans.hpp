@@ -11,9 +11,7 @@
 #include <vector>
 
 /// What each search asks of the plans under test.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns why no predicate can judge the plans, or an empty string.
 inline std::string failure_of_any(const TestedPlans& plans) {
@@ -43,6 +41,4 @@ inline std::string remark_on_mocks(const TestedPlans& plans) {
   return mocked.empty() ? "" : "\n  not planned, because of mocks: " + first_few(mocked);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

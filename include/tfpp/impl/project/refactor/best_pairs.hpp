@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What one thing may have in common with another, each with a weight.
 using Traits = std::map<std::string, std::size_t>;
@@ -102,6 +100,4 @@ class BestPairs {
   std::map<std::size_t, std::size_t> pairs_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

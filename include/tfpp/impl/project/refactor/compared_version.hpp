@@ -11,9 +11,7 @@
 #include <string>
 #include <system_error>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// One of two versions of a root module that are compared.
 struct ComparedVersion {
@@ -59,6 +57,4 @@ struct ComparedVersion {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <vector>
 
 /// Compares two versions of a root module.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Suggests the moves from `before` to `after`; see `suggest_moves`.
 MoveSuggestions find_moves(const ComparedVersion& before, const ComparedVersion& after,
@@ -45,9 +43,7 @@ struct Losses {
 Losses find_losses(const ComparedVersion& before, const ComparedVersion& after,
                    const std::optional<Target>& target, const ObjectFilter& filter);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/project/refactor/comparison.ipp>

@@ -16,9 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns `module` as if its files were in the directory of `other`.
 inline LoadedDirectory placed_like(const LoadedDirectory& module, const LoadedDirectory& other) {
@@ -152,6 +150,4 @@ TFPP_INLINE MoveSuggestions find_moves(const ComparedVersion& before, const Comp
   return shared;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

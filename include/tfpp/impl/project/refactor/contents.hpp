@@ -23,9 +23,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Calls `visit` with each innermost value of a description, after the keys that lead to it.
 inline void for_each_leaf(std::string_view description,
@@ -458,6 +456,4 @@ class BlockContents : private RootFolders, protected InstanceTree {
   std::map<const CheckedModule*, ModuleProviders> providers_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -20,9 +20,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Digests of the files that a root may read, by a pattern in which `*` stands for any text.
 ///
@@ -258,6 +256,4 @@ class DataFiles {
   std::map<std::string, std::string> digests_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Carries the moves of earlier versions over to a new version.
 ///
@@ -273,6 +271,4 @@ class EarlierMoves {
   std::set<InstanceAddress> reported_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <string>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 using VariableSources = std::map<std::string, ValueReader, std::less<>>;
 
@@ -85,6 +83,4 @@ class FileIndex {
   std::map<std::string, std::optional<VariableSources>> values_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

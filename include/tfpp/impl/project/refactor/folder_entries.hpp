@@ -14,9 +14,7 @@
 #include <system_error>
 
 /// The entries of a folder that holds roots, and which of them are inputs.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline constexpr std::string_view manifest_file = ".tfpp-manifest.json";
 
@@ -95,6 +93,4 @@ inline std::set<std::string> files_below(const std::string& directory) {
   return paths;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -17,9 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// An instance of a resource, a data source or an unread module, or an output of the root module.
 struct InventoryItem {
@@ -246,6 +244,4 @@ class Inventory final : private SymbolicContents {
   std::set<std::string> skipped_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns an item's address as a `moved` block can name it: without keys if any is open.
 inline std::string movable_address(const InventoryItem& item) {
@@ -149,6 +147,4 @@ class LikelyRenames {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

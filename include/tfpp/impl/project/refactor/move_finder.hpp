@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds the moves between two versions, and reports what they leave unsolved.
 class MoveFinder {
@@ -147,6 +145,4 @@ class MoveFinder {
   std::optional<MoveOutcome> outcome_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Decides which objects of two versions of a configuration are the same.
 ///
@@ -242,6 +240,4 @@ class ObjectMatching {
   std::vector<Evidence> evidence_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

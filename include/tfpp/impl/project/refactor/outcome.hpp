@@ -14,9 +14,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What a plan of the new version does to each object of the old one.
 class MoveOutcome {
@@ -174,6 +172,4 @@ class MoveOutcome {
   std::map<std::size_t, ObjectMatching::Exchange> changes_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Turns the expression for a path into a pattern, with `*` for each part that is not known.
 class PathPattern {
@@ -117,6 +115,4 @@ class PathPattern {
   std::size_t absolute_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -5,9 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether a Git `ref` is written like the tag of a release: it has a version of three
 /// numbers, as `vpc-1.2.3` does, or is like `v1.2`. Branches have names such as `release-1.2`.
@@ -35,6 +33,4 @@ inline bool is_pinned_call(std::string_view source, std::string_view version) {
   return ref.size() >= shortest_commit && ref.find_first_not_of("0123456789abcdef") == missing;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -19,9 +19,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns a deployment whose open values change with what the files offer.
 inline Deployment any_deployment(const RootVersion& version) {
@@ -354,6 +352,4 @@ class PossibleLosses {
   bool has_computed_path_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -22,9 +22,7 @@
 #include <string_view>
 #include <system_error>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The full path of each variable file, by its path in the project.
 using SharedValues = std::map<std::string, std::string>;
@@ -86,6 +84,4 @@ struct RootVersion {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

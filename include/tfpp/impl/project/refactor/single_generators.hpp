@@ -11,9 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the member `name` of `value`, or an unknown value if there is no such member.
 inline EvaluatedValue member_or_unknown(const EvaluatedValue& value, std::string_view name) {
@@ -75,6 +73,4 @@ inline EvaluatedValue with_plain_blocks(const EvaluatedValue& body) {
   return EvaluatedValue::object(std::move(out));
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

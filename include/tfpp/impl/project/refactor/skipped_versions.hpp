@@ -15,9 +15,7 @@
 #include <vector>
 
 /// Reports what is safe for a state that has the previous version, but not for an older one.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Warns about each earlier address from which only a `moved` block that is gone has led.
 /// Inventories of a deployment are searched only for the objects whose keys it decides.
@@ -114,6 +112,4 @@ inline void report_reused_addresses(const std::map<std::string, unsigned>& delet
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,7 +12,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE std::vector<Moved> MoveSuggestions::blocks(const std::source_location& where) const {
   std::vector<Moved> out;
@@ -44,5 +43,4 @@ TFPP_INLINE std::string MoveSuggestions::text() const {
   return out;
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -12,9 +12,7 @@
 #include <system_error>
 
 /// What lies outside two directories that are compared: their projects.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the folder of the saved project that holds a directory, with a final `/`, or nothing.
 inline std::string project_around(const std::string& directory) {
@@ -85,6 +83,4 @@ inline RootVersion root_of(const ComparedVersion& own, const ComparedVersion& ot
   return version.borrow_values(other.root, !own.is_whole_directory);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -18,9 +18,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What a deployment is assumed to pass to the variables of a root. Any other variable is open: it
 /// may have any value.
@@ -296,6 +294,4 @@ class SymbolicContents : protected BlockContents {
   DataFiles files_{version(), [this]() -> const std::set<std::string>& { return offered_paths(); }};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

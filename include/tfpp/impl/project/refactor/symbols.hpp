@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Strings that stand in for the values that only a real plan knows, so that expressions over them
 /// can be evaluated and compared. No sensible configuration contains the characters used here.
@@ -173,6 +171,4 @@ class SymbolScope final : public ForwardingScope {
   bool has_met_symbols_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -16,9 +16,7 @@
 #include <vector>
 
 /// The variable files that a deployment of a root may use.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline VariableSources values_in(const Document& file) {
   VariableSources out;
@@ -164,6 +162,4 @@ class OfferedValues {
   std::map<std::string, VariableSources> by_file_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

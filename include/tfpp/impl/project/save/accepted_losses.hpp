@@ -15,9 +15,7 @@
 #include <vector>
 
 /// Applies `ProjectOptions::refuse_losses`.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether `address` is `whole`, one of its instances, or inside that module.
 inline bool is_part_of(std::string_view address, std::string_view whole) noexcept {
@@ -86,6 +84,4 @@ class Refusal {
   std::vector<Loss> losses_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The digests of one version of a root, or of one of its outputs.
 struct RootDigests {
@@ -201,6 +199,4 @@ class RootDigester {
   RootDigests out_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Connects the addresses that merged branches have given to one object.
 ///
@@ -127,6 +125,4 @@ class BranchLinks {
   std::set<MoveStatement> pairs_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A digest of a file's items and comments, which a change of layout leaves as it is.
 class ContentDigest {
@@ -105,6 +103,4 @@ class ContentDigest {
   bool may_have_number_key_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

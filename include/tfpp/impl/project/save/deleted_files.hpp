@@ -11,9 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The configuration files and variable files that a save would delete; see
 /// `ProjectOptions::refuse_deletions`.
@@ -156,6 +154,4 @@ class DeletedFiles {
   std::vector<std::string> refused_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

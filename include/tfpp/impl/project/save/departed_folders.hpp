@@ -11,9 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the folders in which the last save wrote a configuration, and the program has none.
 inline std::set<std::string> departed_folders(const Assembly& assembly, const FileContents& next,
@@ -72,6 +70,4 @@ inline std::optional<Project> with_departed_folders(const Project& project,
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

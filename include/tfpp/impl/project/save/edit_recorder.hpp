@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Records a digest of each block, and reports the blocks that have changed between two saves.
 ///
@@ -250,6 +248,4 @@ class EditRecorder {
   Recorded<ByRoot<BlockDigests>> out_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

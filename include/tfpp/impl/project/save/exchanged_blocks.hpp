@@ -14,9 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Makes the earlier version of a module whole again after blocks have moved between its
 /// hand-written files and the program.
@@ -185,6 +183,4 @@ class ExchangedBlocks {
   Files hand_written_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Describes how a save changes the files of a folder, without their secrets.
 class FileDifferences {
@@ -91,6 +89,4 @@ class FileDifferences {
   FolderSecrets secrets_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

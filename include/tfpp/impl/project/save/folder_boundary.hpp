@@ -13,9 +13,7 @@
 #include <system_error>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Keeps a save within its folder. The folder may come from anyone, with its links.
 class FolderBoundary {
@@ -64,6 +62,4 @@ class FolderBoundary {
   std::map<std::string, std::string> claims_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -24,9 +24,7 @@
 #include <system_error>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What all versions of a folder have in common during one save.
 struct PreviewContext {
@@ -249,6 +247,4 @@ class FolderPreview {
   bool has_own_files_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

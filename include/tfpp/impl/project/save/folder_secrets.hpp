@@ -22,9 +22,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Takes the place of a difference by lines.
 inline constexpr std::string_view lines_not_shown =
@@ -193,6 +191,4 @@ class FolderSecrets {
   std::vector<std::string> pending_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <vector>
 
 /// What saves remember from one to the next.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A `moved` block that an earlier save added.
 struct RecordedMove : SuggestedMove {
@@ -149,6 +147,4 @@ struct Recorded {
   SaveFindings findings{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

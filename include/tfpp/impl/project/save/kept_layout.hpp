@@ -9,9 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Replaces `text`, which is `document` written afresh, with the edited file from the folder.
 /// Returns the file's `Manifest::layout_mark`.
@@ -61,6 +59,4 @@ inline void keep_layouts(FileContents& files, LayoutMarks& marks, const Assembly
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -15,9 +15,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Changes a file of a project so that it holds a document, and keeps the rest of its layout.
 class LayoutEdit {
@@ -86,6 +84,4 @@ class LayoutEdit {
   WriteOptions options_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What an earlier version of a root loses, if no moves are added but some given ones.
 struct LostObjects {
@@ -62,6 +60,4 @@ struct LostObjects {
   std::map<std::string, LikelyRename> renames{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

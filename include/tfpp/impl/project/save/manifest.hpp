@@ -21,9 +21,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns `text` with every line ending in `line_end`, as version control may check it out.
 inline std::string with_line_ends(std::string_view text, std::string_view line_end) {
@@ -268,6 +266,4 @@ struct Manifest {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <string_view>
 
 /// Reads the digests that release 0.4 wrote into a manifest of version 1.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// How version 1 stores the blocks or the states of one root.
 using TextTable = std::map<std::string, std::string>;
@@ -57,6 +55,4 @@ inline StateDigests migrated_states(const TextTable& table) {
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

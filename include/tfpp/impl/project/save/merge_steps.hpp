@@ -10,9 +10,7 @@
 #include <set>
 #include <string>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns a file of the project as a word of a command that works in any directory.
 inline std::string command_path(const FolderReader& reader, const std::string& path) {
@@ -68,6 +66,4 @@ inline void warn_of_unstaged_moves(SaveReport& report, const SavedFolder& saved)
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <vector>
 
 /// Joins the moves that a merge, a rebase or a cherry-pick has brought with those of this branch.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Two branches may have given one object different names, and a state may have either. This leads
 /// from the name that was dropped to the one that was chosen.
@@ -64,6 +62,4 @@ inline void add_merged(const std::vector<RecordedMove>& merged, const Inventory&
   chain_rivals(after, moves);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

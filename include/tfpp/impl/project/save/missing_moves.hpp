@@ -13,9 +13,7 @@
 #include <vector>
 
 /// Remembers the objects that were renamed and changed at once, and so got no move.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// @throws Error if a move is not valid.
 inline std::vector<MoveStatement> statements_of(const std::vector<RecordedMove>& moves) {
@@ -136,6 +134,4 @@ struct LossRecord {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <utility>
 
 /// The advice to add a `Moved` block: its text, and the module that should get the block.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns advice with the C++ line for a move, or without one if `to` is empty.
 inline std::string advice_to_move(const std::string& from, const std::string& to) {
@@ -85,6 +83,4 @@ inline std::string advice_in_project(const Assembly& assembly, FolderPreview& fi
   return advice_to_move(from, to);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -21,9 +21,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The moves and deletions after a save.
 struct MoveRecord {
@@ -426,6 +424,4 @@ class MoveRecorder {
   std::map<std::string, MoveSuggestions> found_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -17,9 +17,7 @@
 
 /// Writes and reads the `moved.tf.json` of a root. After a git merge, that file may have moves that
 /// the manifest lacks.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the block for a move. Its comment has what the manifest knows besides the addresses.
 inline Moved block_of(const RecordedMove& move) {
@@ -94,6 +92,4 @@ struct MovedFile {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

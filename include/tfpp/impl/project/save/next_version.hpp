@@ -15,9 +15,7 @@
 #include <vector>
 
 /// The steps of `Project::save` between reading the folder and writing it.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The version of a project that a save would write.
 struct NextVersion {
@@ -175,6 +173,4 @@ inline History history_to_commit(const NextVersion& next, const SavedFolder& sav
   return {.moves = history.moves, .deleted = history.deleted, .originals = history.originals};
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -27,7 +27,6 @@
 
 /// Saves a project.
 namespace tfpp {
-inline namespace v1 {
 
 namespace detail {
 
@@ -164,5 +163,4 @@ TFPP_INLINE int save_as_command(const Project& project, ProjectOptions options, 
   }
 }
 
-}  // namespace v1
 }  // namespace tfpp

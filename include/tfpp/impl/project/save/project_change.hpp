@@ -12,9 +12,7 @@
 #include <string>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A project's folder before and after a save, with its generated and its hand-written roots.
 class ProjectChange {
@@ -142,6 +140,4 @@ class ProjectChange {
   bool rewrites_configuration_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -16,9 +16,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The roots of one version of a project: where their states are, and what they read.
 class ProjectVersion {
@@ -257,6 +255,4 @@ class ProjectVersion {
   RootOutputs outputs_{[this](const std::string& path) { return root(path); }};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Words the likely renames of one root, with one line for those that a renamed scope explains.
 class RenameAdvice {
@@ -114,6 +112,4 @@ class RenameAdvice {
   std::map<std::string, std::string> scopes_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

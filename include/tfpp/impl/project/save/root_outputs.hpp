@@ -14,9 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What the roots of one version of a project may read from each other.
 class RootOutputs {
@@ -124,6 +122,4 @@ class RootOutputs {
   std::map<Name, Output> outputs_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -17,9 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Writes `SaveReport::diff`: a line for each file that a save changes, with the changes below it.
 /// The configuration files of a folder are compared together, as Terraform reads them.
@@ -172,6 +170,4 @@ class SaveDiff {
   std::set<std::string> removed_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

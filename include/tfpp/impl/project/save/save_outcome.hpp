@@ -5,9 +5,7 @@
 
 #include <string>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What a save did or would do.
 struct SaveOutcome {
@@ -21,6 +19,4 @@ struct SaveOutcome {
 SaveOutcome save_project(const Project& project, const std::string& folder,
                          const ProjectOptions& options, const std::string& command = {});
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

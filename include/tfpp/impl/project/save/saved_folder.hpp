@@ -24,9 +24,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A project's folder as the last complete save left it.
 ///
@@ -400,6 +398,4 @@ class SavedFolder {
   std::string copied_output_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -7,9 +7,7 @@
 #include <string>
 
 /// Records which states the generated roots use, so that the next save notices a change.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns a file outside the roots that no longer selects one of the `earlier` states, or nothing.
 inline std::string changed_outside_file(const StateDigests& earlier,
@@ -69,6 +67,4 @@ inline ByRoot<StateDigests> record_states_without_moves(ProjectVersion& after,
   return states;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Which root had the states of each root before a save, and which states none has after it.
 ///
@@ -291,6 +289,4 @@ class StateSuccession {
   std::multimap<std::string, StatePlace> new_places_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <string>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What a save may cost the roots in its folder that are not the project's. They get no moves, but
 /// may use its modules, files and outputs.
@@ -135,6 +133,4 @@ class UnmanagedLosses {
   bool lacks_earlier_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -20,9 +20,7 @@
 #include <vector>
 
 /// What a project's folder holds besides the generated files, and how a save may harm it.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The roots of a project, with the configuration files that the user keeps in their folders.
 class FolderRoots {
@@ -314,6 +312,4 @@ class UnmanagedRoots {
   Recorded<ByRoot<StateDigests>> out_{saved_.history().hand_written};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -17,9 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds the state that each root would be applied to. It reads the saved files, as Terraform does:
 /// they may be older than the project, and someone may have added an override file.
@@ -210,6 +208,4 @@ class ApplyCheck {
   std::map<std::string, std::string> readers_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

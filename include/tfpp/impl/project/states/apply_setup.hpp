@@ -8,7 +8,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 class Project;
 
@@ -29,5 +28,4 @@ struct ApplySetup {
 void check_apply_setup(const Project& project, const ApplySetup& setup);
 
 }  // namespace detail
-}  // namespace v1
 }  // namespace tfpp

@@ -14,9 +14,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The parts of `scheme://user@host/path?query`. The scheme is optional.
 struct UrlParts {
@@ -129,6 +127,4 @@ class PostgresConnection {
   bool may_hold_secret_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Compares the states of all roots in a folder, each with the files for `-backend-config` that it
 /// contains. Any such file may be out of use, so this only warns.
@@ -111,6 +109,4 @@ class FolderStates {
   std::set<std::string> unread_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

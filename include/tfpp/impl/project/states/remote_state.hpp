@@ -13,9 +13,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Writes the `terraform_remote_state` block with which one root reads another.
 /// @see https://developer.hashicorp.com/terraform/language/state/remote-state-data
@@ -166,6 +164,4 @@ class RemoteState {
   std::vector<std::string> omitted_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -16,9 +16,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the names of the configuration files that Terraform reads in a folder, in its order,
 /// with overrides last. Without a target, OpenTofu's files count too.
@@ -129,6 +127,4 @@ class RootBackend {
   std::string file_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A state that a deployment of a root may use.
 struct StatePlace {
@@ -138,6 +136,4 @@ inline StatePlaces places_of(const RootState& state, const RootVersion& version,
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Two roots that have one state, or may have. Applying one destroys the other's resources.
 struct SharedState {
@@ -226,6 +224,4 @@ inline std::vector<std::string> require_own_states(const std::vector<RootBackend
   return warnings;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -19,9 +19,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The settings of a root's backend as text, under names such as `workspaces.name`.
 class BackendSettings {
@@ -319,6 +317,4 @@ class StateLocation {
   std::string file_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

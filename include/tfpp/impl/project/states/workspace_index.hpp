@@ -7,9 +7,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Stands for the name of any workspace other than the default one.
 inline constexpr std::string_view any_workspace = "tfpp_any_workspace";
@@ -46,6 +44,4 @@ class WorkspaceIndex {
   std::map<std::pair<std::string_view, std::string_view>, std::vector<Owner>> owners_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

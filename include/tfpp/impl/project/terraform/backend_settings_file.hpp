@@ -16,9 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether a backend's setting is a collection or an object. As in `-backend-config=k=v`,
 /// its value is then an expression. Any other value is a string, even if it looks like JSON.
@@ -85,6 +83,4 @@ inline std::string backend_settings_text(
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

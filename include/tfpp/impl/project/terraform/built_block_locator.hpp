@@ -11,9 +11,7 @@
 #include <map>
 #include <string>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Saved documents, keyed by file name.
 using SavedDocuments = std::map<std::string, Document, std::less<>>;
@@ -23,9 +21,7 @@ using SavedDocuments = std::map<std::string, Document, std::less<>>;
 Diagnostics with_locations(const Diagnostics& diagnostics, const SavedDocuments& documents,
                            const std::filesystem::path& directory);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/project/terraform/built_block_locator.ipp>

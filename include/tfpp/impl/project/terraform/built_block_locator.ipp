@@ -18,9 +18,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Maps a position in a saved file back to the block and the C++ line that built it.
 class BuiltBlockLocator {
@@ -80,6 +78,4 @@ TFPP_INLINE Diagnostics with_locations(const Diagnostics& diagnostics,
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

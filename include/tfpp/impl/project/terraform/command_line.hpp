@@ -15,9 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline void save_text(std::string_view content, const std::filesystem::path& file) {
   ReplacementFile written(file.native());
@@ -107,6 +105,4 @@ class CommandLine {
   std::vector<std::string> operands_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

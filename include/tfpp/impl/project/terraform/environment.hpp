@@ -24,9 +24,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the `TF_` variables that a program would inherit, and that `options` does not name.
 inline std::vector<EnvironmentVariable> inherited_settings(const RunOptions& options) {
@@ -146,6 +144,4 @@ inline Diagnostics redirections(std::string_view command, bool uses_state,
   return found;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -15,9 +15,7 @@
 
 /// Reads the events that `init`, `plan`, `apply` and `test` print with `-json`, entry per line.
 /// @see https://developer.hashicorp.com/terraform/internals/machine-readable-ui
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns an error that names the objects which a test could not destroy.
 inline Diagnostic left_behind(const ValueReader& event) {
@@ -168,6 +166,4 @@ class TestEvents {
   std::size_t run_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

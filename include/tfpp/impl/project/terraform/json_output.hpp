@@ -22,9 +22,7 @@
 /// Reads Terraform's JSON output. For compatibility with later versions, a member that is missing
 /// or has an unexpected type counts as empty.
 /// @see https://developer.hashicorp.com/terraform/internals/json-format
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline boost::json::parse_options json_options() {
   boost::json::parse_options options;
@@ -114,6 +112,4 @@ inline Diagnostics diagnostics_from(const ValueReader& list) {
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

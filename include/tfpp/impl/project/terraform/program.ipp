@@ -24,7 +24,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 namespace detail {
 
 TFPP_INLINE bool is_executable(const std::filesystem::path& file) {
@@ -273,5 +272,4 @@ TFPP_INLINE TerraformProgram::TerraformProgram() {
   *this = *std::move(found);
 }
 
-}  // namespace v1
 }  // namespace tfpp

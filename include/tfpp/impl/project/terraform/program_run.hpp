@@ -16,9 +16,7 @@
 #include <stop_token>
 #endif
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Describes a child process to run.
 struct ProgramCall {
@@ -66,6 +64,4 @@ ProgramOutcome run_program(const ProgramCall& call);
 /// Returns the names and values of this process's environment variables that start with `prefix`.
 std::vector<std::pair<std::string, std::string>> process_variables(std::string_view prefix);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

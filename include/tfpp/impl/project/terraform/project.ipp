@@ -16,9 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the value that a command gets for an environment variable, or an empty string.
 inline std::string variable_in(const RunOptions& options, std::string_view name) {
@@ -110,6 +108,4 @@ TFPP_INLINE ProjectApplyResult apply_roots(const Project& project, const Terrafo
   return result;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

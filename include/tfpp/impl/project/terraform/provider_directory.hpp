@@ -20,9 +20,7 @@
 #include <string_view>
 #include <system_error>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether the standard error `err` says that the backend or `cloud` block needs `init`.
 inline bool lacks_backend(std::string_view err) {
@@ -66,6 +64,4 @@ inline void share_providers(const std::filesystem::path& scratch,
                                             ignored);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -15,9 +15,7 @@
 
 /// Reads Terraform's human-readable output, which it uses for invalid flags and for commands that
 /// have no `-json` option.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the file names in the output of `fmt`, without the differences that `-diff` adds.
 inline std::vector<std::string> formatted_files(std::string_view out) {
@@ -126,6 +124,4 @@ class TerraformText {
   bool is_open_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -14,9 +14,7 @@
 #include <string>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the diagnostics of a command that prints events. Unless it `has_succeeded`, there is an
 /// error among them. Terraform reports invalid flags and crashes as text on standard error.
@@ -66,6 +64,4 @@ inline Diagnostics safe_to_print(const Diagnostics& diagnostics) {
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -22,7 +22,6 @@
 #include <vector>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE WorkingDirectory::WorkingDirectory(TerraformProgram program,
                                                const std::filesystem::path& path)
@@ -302,5 +301,4 @@ TFPP_INLINE Diagnostics WorkingDirectory::located(const Diagnostics& diagnostics
                                                 : detail::with_locations(hidden, *saved, path_));
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -4,9 +4,7 @@
 
 /// Sorted (first, last) ranges of non-ASCII code points. They are string literals because those are
 /// much cheaper to compile than initializer lists.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::text {
+namespace tfpp::detail::text {
 
 // clang-format off
 /// Characters that form one cluster with the next character.
@@ -121,6 +119,4 @@ inline constexpr char32_t pictograph_ranges[] =
     U"\x1F9C0\x1F9FF\x1FA00\x1FA7F\x1FA80\x1FABF\x1FAC0\x1FAFF\x1FC00\x1FFFD";
 // clang-format on
 
-}  // namespace detail::text
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::text

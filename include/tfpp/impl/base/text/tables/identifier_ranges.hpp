@@ -4,9 +4,7 @@
 
 /// Sorted (first, last) ranges of code points. They are string literals because those are much
 /// cheaper to compile than initializer lists.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::text {
+namespace tfpp::detail::text {
 
 // clang-format off
 /// The non-ASCII part of ID_Start.
@@ -192,6 +190,4 @@ inline constexpr char32_t identifier_continue_ranges[] =
     U"\x20000\x2A6D6\x2A700\x2B734\x2B740\x2B81D\x2B820\x2CEA1\x2F800\x2FA1D\xE0100\xE01EF";
 // clang-format on
 
-}  // namespace detail::text
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::text

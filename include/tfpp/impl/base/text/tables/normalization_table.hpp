@@ -4,9 +4,7 @@
 
 /// Canonical normalization data, excluding Hangul. Each table has three columns and is sorted by
 /// the first. The tables are string literals because those are cheap to compile.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::text {
+namespace tfpp::detail::text {
 
 // clang-format off
 /// A composed code point and its two parts.
@@ -488,6 +486,4 @@ inline constexpr char32_t mark_counts[] =
     U"\x1F213\x1F213\x1";
 // clang-format on
 
-}  // namespace detail::text
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::text

@@ -8,7 +8,6 @@
 #include <string_view>
 
 namespace tfpp {
-inline namespace v1 {
 
 TFPP_INLINE std::string Address::text() const {
   std::string out(prefix());
@@ -28,5 +27,4 @@ TFPP_INLINE std::string_view Address::prefix() const noexcept {
   return "";
 }
 
-}  // namespace v1
 }  // namespace tfpp

@@ -11,9 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A pattern for the addresses of blocks and instances, as selectors and mocks take it. `*` matches
 /// any string and `?` one byte, unless a backslash precedes them. A type alone selects in every
@@ -298,6 +296,4 @@ class AddressPattern {
   bool selects_contents_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

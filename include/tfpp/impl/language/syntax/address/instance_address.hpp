@@ -15,9 +15,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The address of a module, a resource or an instance of either, as plans, states, `moved` and
 /// `import` use it: `module.net["a"].aws_vpc.main[0]`. Equal addresses have equal `text()`.
@@ -123,6 +121,4 @@ struct InstanceAddress {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The steps that name one object: `data.aws_ami.x` in `data.aws_ami.x[0].id`.
 struct ObjectSteps {
@@ -66,6 +64,4 @@ struct ModuleSteps {
   }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -3,9 +3,7 @@
 
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The local name and alias in a `provider` meta-argument.
 struct ProviderName {
@@ -19,9 +17,7 @@ struct ProviderName {
 /// Splits `NAME.ALIAS[KEY]`, ignoring whitespace. The result refers to `text`.
 ProviderName provider_name(std::string_view text) noexcept;
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/language/syntax/address/provider_name.ipp>

@@ -8,9 +8,7 @@
 
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE ProviderName provider_name(std::string_view text) noexcept {
   const std::string_view names = before_key(text);
@@ -19,6 +17,4 @@ TFPP_INLINE ProviderName provider_name(std::string_view text) noexcept {
   return {trimmed(name), trimmed(alias), names.size() != text.size()};
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

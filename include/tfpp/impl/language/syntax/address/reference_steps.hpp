@@ -10,9 +10,7 @@
 #include <optional>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The static traversal of a reference: its names and constant keys, up to the first computed step.
 class ReferenceSteps {
@@ -116,6 +114,4 @@ class ReferenceSteps {
   std::optional<SyntaxNode> rest_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

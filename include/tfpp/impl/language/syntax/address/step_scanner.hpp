@@ -9,9 +9,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// One step of a text such as `a.b[0]["k"]`.
 struct TextStep {
@@ -174,6 +172,4 @@ constexpr std::string_view before_key(std::string_view steps) noexcept {
   return steps.substr(0, steps.find('['));
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

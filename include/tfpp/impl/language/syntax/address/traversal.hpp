@@ -7,9 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A summary of a traversal: `data.aws_ami.x[0].id` has 4 names and 1 index.
 struct TraversalShape {
@@ -38,9 +36,7 @@ inline std::string without_wildcard_keys(std::string_view target) {
 /// `module.net` or `var.x`.
 bool is_whole_object(std::string_view text);
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
 
 #ifndef TFPP_SEPARATE_COMPILATION
 #include <tfpp/impl/language/syntax/address/traversal.ipp>

@@ -10,9 +10,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 TFPP_INLINE TraversalShape traversal_shape(std::string_view text) {
   TraversalShape shape{.is_traversal = true};
@@ -49,6 +47,4 @@ TFPP_INLINE bool is_whole_object(std::string_view text) {
          shape.names == address_size(find_resource_mode(shape.root));
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -19,9 +19,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Finds the added blocks that are removed ones under a new name, or in another file. It uses
 /// `moved` blocks first, then a change that many names share, then equal contents, and then similar
@@ -351,6 +349,4 @@ class BlockRenames {
   std::map<std::string, std::size_t> added_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns what a report calls the comment on the item at `path` of the body at `body_path`.
 inline std::string comment_subject(std::string_view body_path, std::string_view path) {
@@ -189,6 +187,4 @@ class CommentChanges {
   std::string_view body_path_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A removed block and an added one that may be the same. A higher score is better evidence.
 struct ProposedRename {
@@ -110,6 +108,4 @@ class CommonAffixes {
   Owners by_rest_and_content_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

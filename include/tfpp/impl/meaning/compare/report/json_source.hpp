@@ -11,9 +11,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Splits a string that may hold JSON into tokens. Its interpolations stay whole, also those
 /// outside a JSON string, as in `{"port": ${var.port}}`.
@@ -150,6 +148,4 @@ class JsonSource {
   std::size_t next_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -18,9 +18,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Describes the changes in some files of one module. A block may have a new name, or be in another
 /// of the files now.
@@ -240,6 +238,4 @@ class ModuleReport {
   BlockRenames renames_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -16,9 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Puts a report into its final order: the changes of single blocks, then those that many blocks
 /// share, and then a count.
@@ -345,6 +343,4 @@ class ReportLayout {
   std::string out_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

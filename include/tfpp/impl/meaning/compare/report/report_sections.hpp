@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 constexpr std::string_view sign_of(ChangeKind kind) noexcept {
   constexpr std::string_view signs[] = {"+", "-", "~"};
@@ -102,6 +100,4 @@ class ReportSections {
   std::vector<Draft> drafts_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Where a line of a report starts, and what it is about.
 struct LineStart {
@@ -217,6 +215,4 @@ class ReportText {
   std::vector<ReportItem> items_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

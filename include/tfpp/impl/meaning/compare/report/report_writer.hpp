@@ -16,9 +16,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A comparison listener that writes the sections of a report. It only notes the blocks that one
 /// side lacks, because `ModuleReport` has to pair those first.
@@ -218,6 +216,4 @@ class ReportWriter final : public ChangeListener {
   std::multimap<std::string, MovedComment> moved_comments_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

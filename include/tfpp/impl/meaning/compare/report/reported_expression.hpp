@@ -17,9 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Sets the key of a member to a string.
 inline void set_key(ReportedValue& member, std::string_view name) {
@@ -301,6 +299,4 @@ inline ReportedValue ReportedExpression::of_json(std::string_view json) {
   return reported_word(json);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

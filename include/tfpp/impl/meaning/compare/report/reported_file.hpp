@@ -6,9 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// One change in a report, or a line such as `~ policy:` that names the changes below it.
 struct ReportItem {
@@ -75,6 +73,4 @@ struct ReportedFile {
 /// What a report says, before the changes that many blocks share are combined.
 using Report = std::vector<ReportedFile>;
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Converts the values and blocks of a document to `ReportedValue`s, without their secrets.
 class ReportedNodes {
@@ -154,6 +152,4 @@ class ReportedNodes {
   const BlockRenames* renamed_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A value as a report sees it, whether the document has it as data, as an expression or as JSON
 /// inside a string. It holds no secret, except in `unscreened_text` and `copies`, which are never
@@ -159,6 +157,4 @@ inline ReportedValue reported_word(std::string_view word) {
   return {.hash = hash_of_bytes(word), .hcl = std::string(word)};
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

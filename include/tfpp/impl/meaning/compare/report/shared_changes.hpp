@@ -15,9 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns words such as `probably renamed from a.b; has a moved block`.
 /// @param from The old address, or nothing.
@@ -408,6 +406,4 @@ class SharedChanges {
   std::vector<Replaced> replaced_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

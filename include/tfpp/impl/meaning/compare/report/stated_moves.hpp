@@ -14,9 +14,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What the `moved` and `removed` blocks of a module say about its resources and module calls.
 class StatedMoves {
@@ -85,6 +83,4 @@ class StatedMoves {
   std::set<std::string> removed_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Prints the changed words of a long line. Each change is shown twice, with the text around it:
 ///
@@ -183,6 +181,4 @@ inline void print_line_changes(ReportText& out, std::size_t indentation, const s
   }
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether a byte is a letter or a digit. Any character beyond ASCII counts as one.
 constexpr bool is_letter_or_digit(char c) noexcept {
@@ -171,6 +169,4 @@ class ReplacementSearch {
   std::vector<TextReplacement> found_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns `name = "web"` if a member tells this object from its siblings, and otherwise nothing.
 inline std::string identity_of(const ReportedValue& object) {
@@ -334,6 +332,4 @@ class ValueChanges {
   ReportText& out_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -28,9 +28,7 @@
 #include <string_view>
 
 /// Binds the bodies of functions to their rows.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 
 /// A behavior for each row of `function_table`.
 class Behaviors {
@@ -66,6 +64,4 @@ inline Behavior provider_behavior(std::string_view name) noexcept {
   return {};
 }
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

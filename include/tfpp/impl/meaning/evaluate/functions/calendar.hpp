@@ -8,9 +8,7 @@
 
 /// Reads timestamps and durations, and converts between dates and seconds.
 /// @see https://www.rfc-editor.org/rfc/rfc3339#section-5.6
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions::calendar {
+namespace tfpp::detail::functions::calendar {
 
 inline constexpr std::int64_t seconds_per_day = 86'400;
 inline constexpr std::int64_t nanoseconds_per_second = 1'000'000'000;
@@ -183,6 +181,4 @@ inline std::optional<std::int64_t> parse_duration(std::string_view text) {
   return static_cast<std::int64_t>(is_negative ? 0 - total : total);
 }
 
-}  // namespace detail::functions::calendar
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions::calendar

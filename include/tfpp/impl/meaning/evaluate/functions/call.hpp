@@ -19,9 +19,7 @@
 #include <vector>
 
 /// What the bodies of functions take, return and share.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 
 /// The bytes that cost one step, as in `EvaluatedValue::weight`.
 inline constexpr std::size_t bytes_per_step = 16;
@@ -158,6 +156,4 @@ inline bool is_map(const EvaluatedValue& value) { return value.kind() == Evaluat
 inline bool is_tuple(const EvaluatedValue& value) { return value.kind() == EvaluatedKind::tuple; }
 inline bool is_object(const EvaluatedValue& value) { return value.kind() == EvaluatedKind::object; }
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

@@ -14,9 +14,7 @@
 #include <vector>
 
 /// What the functions on strings, formats and patterns share.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions::strings {
+namespace tfpp::detail::functions::strings {
 
 /// Pays for reading all arguments once.
 inline bool may_read(const FunctionCall& call) {
@@ -118,6 +116,4 @@ inline CallResult replaced(const FunctionCall& call, std::string_view whole, std
   return append(call, out, whole.substr(done)) ? known_string(out) : CallResult();
 }
 
-}  // namespace detail::functions::strings
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions::strings

@@ -19,9 +19,7 @@
 #include <utility>
 
 /// The functions that convert text to and from other character sets.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 namespace charsets {
 
 using enum CharsetKind;
@@ -156,6 +154,4 @@ inline CallResult textdecodebase64(const FunctionCall& call) {
   return charsets::convert_text(call, false);
 }
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

@@ -11,9 +11,7 @@
 #include <string_view>
 
 /// What the functions that encode and decode share.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions::coding {
+namespace tfpp::detail::functions::coding {
 
 /// Charges the budget for reading or writing `bytes`. Returns false if it is exhausted.
 inline bool pay_for(const FunctionCall& call, std::string_view bytes) {
@@ -69,6 +67,4 @@ inline bool is_target_uncompared(const FunctionCall& call) {
          grammar::available(uncompared_encodings_since, *target);
 }
 
-}  // namespace detail::functions::coding
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions::coding

@@ -9,9 +9,7 @@
 #include <vector>
 
 /// The functions that change the type or the marks of a value.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 
 // ---- types
 
@@ -95,6 +93,4 @@ inline constexpr NamedBehavior conversions_family[] = {
     {"tostring", {.value = tostring}},
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

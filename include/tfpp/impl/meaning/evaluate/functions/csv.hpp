@@ -13,9 +13,7 @@
 #include <vector>
 
 /// The function that reads CSV.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 
 /// Returns an error about the last record.
 inline CallResult csv_failure(const CsvRecords& records, std::string_view what) {
@@ -61,6 +59,4 @@ inline constexpr NamedBehavior csv_family[] = {
     {"csvdecode", {.compute = csvdecode}},
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

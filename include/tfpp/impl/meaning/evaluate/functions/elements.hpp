@@ -19,9 +19,7 @@
 #include <vector>
 
 /// The functions that count, search or select the elements of a collection.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 
 inline std::size_t clusters(std::string_view text) noexcept {
   std::size_t count = 0;
@@ -181,6 +179,4 @@ inline constexpr NamedBehavior elements_family[] = {
     {"one", {.rule = selection::only_element}},
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

@@ -17,9 +17,7 @@
 #include <utility>
 
 /// The functions that encode bytes and text.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 
 inline CallResult base64encode(const FunctionCall& call) {
   const std::string& given = call[0].as_string();
@@ -106,6 +104,4 @@ inline constexpr NamedBehavior encodings_family[] = {
     {"urlencode", {.compute = urlencode}},
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

@@ -14,9 +14,7 @@
 #include <string_view>
 
 /// What the functions that read files share.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 
 namespace reading {
 
@@ -99,6 +97,4 @@ inline std::optional<CallResult> unless_text(const FunctionCall& call) {
       {"the file ", shown_path(call), " is not valid UTF-8; read binary files with filebase64"}));
 }
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

@@ -17,9 +17,7 @@
 /// The patterns of `fileset`. Terraform uses version 1 of the library doublestar, and OpenTofu
 /// version 4.
 /// @see https://github.com/bmatcuk/doublestar
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions::globbing {
+namespace tfpp::detail::functions::globbing {
 
 inline constexpr std::size_t nowhere = std::string_view::npos;
 
@@ -206,6 +204,4 @@ inline std::vector<std::string> without_braces(const std::string& pattern,
   return done;
 }
 
-}  // namespace detail::functions::globbing
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions::globbing

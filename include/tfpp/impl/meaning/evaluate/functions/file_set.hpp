@@ -18,9 +18,7 @@
 #include <vector>
 
 /// The function `fileset`.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions::globbing {
+namespace tfpp::detail::functions::globbing {
 
 /// Finds the files that match patterns, without recursion.
 class FileSearch {
@@ -168,6 +166,4 @@ inline CallResult file_set(const FunctionCall& call) {
       call, start + "braces must not contain a slash, and a - in brackets must be part of a range");
 }
 
-}  // namespace detail::functions::globbing
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions::globbing

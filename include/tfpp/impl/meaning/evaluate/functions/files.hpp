@@ -10,9 +10,7 @@
 #include <utility>
 
 /// The functions that read files or render templates.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 
 inline CallResult fileexists(const FunctionCall& call) {
   if (!call.evaluator.scope().may_read_files()) return reading::fail_forbidden();
@@ -39,6 +37,4 @@ inline constexpr NamedBehavior files_family[] = {
     {"templatestring", {.value = rendering::template_string}},
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

@@ -11,9 +11,7 @@
 #include <vector>
 
 /// The functions that select or sort the elements of a list by their values.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 namespace filters {
 
 using Values = std::vector<EvaluatedValue>;
@@ -96,6 +94,4 @@ inline constexpr NamedBehavior filters_family[] = {
     {"sort", {.rule = filters::sorted}},
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

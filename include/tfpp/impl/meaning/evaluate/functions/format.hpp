@@ -14,9 +14,7 @@
 #include <vector>
 
 /// The functions that format values.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 namespace formatting {
 
 /// Runs `body` unless the target gives up at an argument without a type.
@@ -111,6 +109,4 @@ inline constexpr NamedBehavior format_family[] = {
     {"formatlist", {.rule = formatting::formatlist}},
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

@@ -8,9 +8,7 @@
 #include <optional>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions::formatting {
+namespace tfpp::detail::functions::formatting {
 
 /// One placeholder of `format`: `%`, flags, width, `.precision`, `[position]` and a letter.
 class Verb {
@@ -74,6 +72,4 @@ class Verb {
   bool overflows_ = false;
 };
 
-}  // namespace detail::functions::formatting
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions::formatting

@@ -17,9 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions::formatting {
+namespace tfpp::detail::functions::formatting {
 
 /// Fills in the format string of a call once. A member that returns false has given up, and left
 /// the error, if any, in `result_`.
@@ -210,6 +208,4 @@ class Formatter {
   CallResult result_{};
 };
 
-}  // namespace detail::functions::formatting
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions::formatting

@@ -16,9 +16,7 @@
 
 /// The hash and cryptographic functions. `bcrypt` has no body: Terraform calls it only when it
 /// applies, so a plan has neither its value nor its errors.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 namespace hashing {
 
 using Hash = CryptoLibrary::Hash;
@@ -115,6 +113,4 @@ inline constexpr NamedBehavior hashes_family[] = {
     {"uuidv5", {.compute = uuidv5}},
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

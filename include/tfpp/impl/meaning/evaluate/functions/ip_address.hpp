@@ -9,9 +9,7 @@
 
 /// Reads and prints IP addresses and prefixes as Terraform does.
 /// @see https://www.rfc-editor.org/rfc/rfc4291#section-2.2
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions::ip {
+namespace tfpp::detail::functions::ip {
 
 /// The 128 bits of an address. An IPv4 address uses the lowest 32.
 struct Bits {
@@ -182,6 +180,4 @@ inline std::string prefix_text(const Prefix& prefix) {
   return address_text(prefix) + '/' + std::to_string(prefix.unmapped().length);
 }
 
-}  // namespace detail::functions::ip
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions::ip

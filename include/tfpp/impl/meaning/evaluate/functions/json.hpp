@@ -17,9 +17,7 @@
 #include <vector>
 
 /// The functions that read and write JSON.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 
 /// Reads the argument of `jsondecode`. The scanner of configuration files cannot serve here: it
 /// follows the deviations of Terraform's own scanner, which this function lacks.
@@ -176,6 +174,4 @@ inline constexpr NamedBehavior json_family[] = {
     {"jsonencode", {.compute = jsonencode, .rule = json_start}},
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

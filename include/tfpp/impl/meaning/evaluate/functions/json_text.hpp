@@ -12,9 +12,7 @@
 #include <string_view>
 
 /// Writes values as JSON, byte for byte like Terraform.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 namespace json_writing {
 
 /// Besides what JSON requires, Terraform escapes what is unsafe in HTML and JavaScript.
@@ -76,6 +74,4 @@ inline std::optional<std::string> json_text_of(const EvaluatedValue& value) {
   return out;
 }
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

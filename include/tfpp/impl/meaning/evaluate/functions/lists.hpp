@@ -14,9 +14,7 @@
 
 /// The functions that join, split and rearrange lists and tuples. Each keeps the marks of elements
 /// where they are, and drops the marks of an unknown list.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 namespace lists {
 
 using Values = std::vector<EvaluatedValue>;
@@ -195,6 +193,4 @@ inline constexpr NamedBehavior lists_family[] = {
     {"slice", {.rule = lists::slice}},
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

@@ -13,9 +13,7 @@
 #include <vector>
 
 /// The functions on maps and objects.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 namespace maps {
 
 using Values = std::vector<EvaluatedValue>;
@@ -222,6 +220,4 @@ inline constexpr NamedBehavior maps_family[] = {
     {"values", {.value = maps::values}}, {"zipmap", {.value = maps::zipmap}},
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

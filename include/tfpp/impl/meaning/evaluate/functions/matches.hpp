@@ -13,9 +13,7 @@
 #include <vector>
 
 /// Finds the matches of a pattern, and expands replacements for them.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions::patterns {
+namespace tfpp::detail::functions::patterns {
 
 /// Steps through the matches in a string, as Go does.
 class Matches {
@@ -149,6 +147,4 @@ class Replacement {
   const PatternFacts& facts_;
 };
 
-}  // namespace detail::functions::patterns
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions::patterns

@@ -15,9 +15,7 @@
 #include <vector>
 
 /// The functions on IP addresses.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 
 namespace ip {
 
@@ -190,6 +188,4 @@ inline constexpr NamedBehavior networks_family[] = {
     {"cidrsubnets", {.compute = ip::subnets}},
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

@@ -17,9 +17,7 @@
 #include <vector>
 
 /// The functions on numbers.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 namespace numeric {
 
 /// The result of a call if a number is out of range or needs the library.
@@ -194,6 +192,4 @@ inline constexpr NamedBehavior numbers_family[] = {
     {"sum", {.rule = numeric::sum}},
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

@@ -9,9 +9,7 @@
 #include <vector>
 
 /// The functions on paths. They do not touch the file system.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 
 namespace pathnames {
 
@@ -118,6 +116,4 @@ inline constexpr NamedBehavior paths_family[] = {
     {"pathexpand", {.compute = pathnames::expanded_path}},
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

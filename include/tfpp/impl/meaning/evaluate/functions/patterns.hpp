@@ -16,9 +16,7 @@
 #include <vector>
 
 /// The functions on regular expressions.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 namespace patterns {
 
 /// A valid pattern, or else the result of the call.
@@ -155,6 +153,4 @@ inline constexpr NamedBehavior patterns_family[] = {
     {"replace", {.compute = patterns::replace}},
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

@@ -12,9 +12,7 @@
 /// The C library often differs from Go in the last bit, which Terraform prints and `ceil`
 /// magnifies. These functions therefore use Go's approximations and round at the same steps. The
 /// compiler's built-in functions spare every user of the evaluator `<cmath>`.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions::powers {
+namespace tfpp::detail::functions::powers {
 
 inline constexpr double endless = std::numeric_limits<double>::infinity();
 
@@ -116,6 +114,4 @@ inline double power(double x, double y) {
   return repeated_product(factor, x, static_cast<std::uint64_t>(count), y < 0);
 }
 
-}  // namespace detail::functions::powers
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions::powers

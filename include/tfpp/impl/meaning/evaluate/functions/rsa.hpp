@@ -12,9 +12,7 @@
 #include <string_view>
 
 /// The function that decrypts with an RSA key.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 namespace pem {
 
 inline constexpr std::string_view begin_line = "\n-----BEGIN ";
@@ -87,6 +85,4 @@ inline CallResult rsadecrypt(const FunctionCall& call) {
                                        : CallResult();
 }
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

@@ -12,9 +12,7 @@
 #include <vector>
 
 /// The functions on sets.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 namespace sets {
 
 using Values = std::vector<EvaluatedValue>;
@@ -160,6 +158,4 @@ inline constexpr NamedBehavior sets_family[] = {
     {"setunion", {.rule = sets::setunion}},
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

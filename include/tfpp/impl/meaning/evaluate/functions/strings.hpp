@@ -19,9 +19,7 @@
 #include <vector>
 
 /// The functions on strings.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 namespace strings {
 
 // ---- case
@@ -255,6 +253,4 @@ inline constexpr NamedBehavior strings_family[] = {
     {"upper", {.compute = strings::upper}},
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

@@ -11,9 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions::rendering {
+namespace tfpp::detail::functions::rendering {
 
 /// How a template is rendered.
 struct Setting {
@@ -60,6 +58,4 @@ class TemplateScope final : public ForwardingScope {
   Setting setting_;
 };
 
-}  // namespace detail::functions::rendering
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions::rendering

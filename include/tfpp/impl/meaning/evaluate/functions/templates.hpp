@@ -19,9 +19,7 @@
 #include <vector>
 
 /// The functions `templatefile` and `templatestring`.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions::rendering {
+namespace tfpp::detail::functions::rendering {
 
 /// Returns the nesting levels of a tree.
 inline std::size_t height_of(const SyntaxTree& tree) {
@@ -171,6 +169,4 @@ inline CallResult template_string(const FunctionCall& call) {
   return marked(std::move(result), call[0].marks() | call[1].deep_marks(), type);
 }
 
-}  // namespace detail::functions::rendering
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions::rendering

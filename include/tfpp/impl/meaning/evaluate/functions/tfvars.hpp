@@ -17,9 +17,7 @@
 #include <string_view>
 
 /// The functions of the built-in provider.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 
 /// Writes values in native syntax, as the built-in provider does.
 class TfvarsWriter {
@@ -146,6 +144,4 @@ inline constexpr NamedBehavior tfvars_family[] = {
     {"encode_tfvars", {.compute = encode_tfvars, .rule = encoded_tfvars_type}},
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

@@ -14,9 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 
 /// Evaluates the text that `decode_tfvars` reads. It is also the scope of the values, which can
 /// refer to nothing. Its messages do not quote the text.
@@ -82,6 +80,4 @@ class TfvarsReader final : public EvaluationScope {
   bool is_unsure_ = false;
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

@@ -12,9 +12,7 @@
 #include <string_view>
 
 /// The functions on dates and times.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 
 namespace calendar {
 
@@ -173,6 +171,4 @@ inline constexpr NamedBehavior times_family[] = {
     {"timecmp", {.compute = calendar::compare_times}},
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

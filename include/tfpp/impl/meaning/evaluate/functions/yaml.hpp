@@ -15,9 +15,7 @@
 #include <vector>
 
 /// The functions that read and write YAML.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 
 /// Builds the value of a YAML document from its events. Each member that reads a node returns an
 /// unknown value once the call has another result.
@@ -211,6 +209,4 @@ inline constexpr NamedBehavior yaml_family[] = {
     {"yamlencode", {.compute = yamlencode}},
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

@@ -14,9 +14,7 @@
 #include <string_view>
 
 /// Decides what a scalar of YAML means in Terraform, which mixes the rules of YAML 1.1 and 1.2.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions::yaml_scalars {
+namespace tfpp::detail::functions::yaml_scalars {
 
 inline constexpr std::size_t npos = std::string_view::npos;
 inline constexpr std::string_view standard_tags = "tag:yaml.org,2002:";
@@ -126,6 +124,4 @@ inline CallResult resolve(const YamlEvent& scalar) {
   return tag.empty() ? known_string(word) : fail("expected a timestamp");
 }
 
-}  // namespace detail::functions::yaml_scalars
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions::yaml_scalars

@@ -8,9 +8,7 @@
 
 /// The timestamps of YAML that Terraform recognizes.
 /// @see https://yaml.org/type/timestamp.html
-namespace tfpp {
-inline namespace v1 {
-namespace detail::functions {
+namespace tfpp::detail::functions {
 
 class YamlTimestamp {
  public:
@@ -104,6 +102,4 @@ class YamlTimestamp {
   std::string out_{};
 };
 
-}  // namespace detail::functions
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::functions

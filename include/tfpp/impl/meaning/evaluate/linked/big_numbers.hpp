@@ -10,9 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A finite number: `words * 2^twos * 5^fives`, rounded to the nearest number of `precision` bits.
 /// In a result of `BigNumbers`, nothing is left to round, `fives` is 0 and `words` is odd or empty.
@@ -67,6 +65,4 @@ class BigNumbers {
   ~BigNumbers() = default;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

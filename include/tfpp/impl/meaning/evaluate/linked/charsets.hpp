@@ -7,9 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Conversion between character sets, from iconv.
 class CharsetLibrary {
@@ -29,6 +27,4 @@ class CharsetLibrary {
   ~CharsetLibrary() = default;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

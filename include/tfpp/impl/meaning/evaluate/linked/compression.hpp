@@ -9,9 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The gzip format, from zlib.
 class CompressionLibrary {
@@ -32,6 +30,4 @@ class CompressionLibrary {
   ~CompressionLibrary() = default;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Hashes and RSA, from OpenSSL's libcrypto.
 class CryptoLibrary {
@@ -37,6 +35,4 @@ class CryptoLibrary {
   ~CryptoLibrary() = default;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -5,9 +5,7 @@
 #include <string>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A magnitude in decimal: `0.digits * 10^point`. The digits neither start nor end with 0, so zero
 /// has none.
@@ -68,6 +66,4 @@ struct DecimalDigits {
   [[nodiscard]] std::string fixed() const { return fixed(size() > point ? size() - point : 0); }
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

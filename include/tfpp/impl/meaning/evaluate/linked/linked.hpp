@@ -11,9 +11,7 @@
 /// Each header of this folder declares what the evaluator needs from one outside library, as an
 /// abstract class that uses only standard types. A file in `src/functions/` implements it. Those
 /// files use nothing else of tfpp, so they serve header-only and compiled programs alike.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Gives a symbol another name under each ABI of the standard library.
 using LibraryAbi = std::vector<std::string>;
@@ -72,6 +70,4 @@ class Link {
   Link* next_ = nullptr;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

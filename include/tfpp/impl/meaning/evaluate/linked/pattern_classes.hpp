@@ -8,9 +8,7 @@
 #include <string_view>
 
 /// Translates Go's Unicode classes, such as `\p{Letter}`, for RE2. Only `src/functions/` uses it.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::with_re2 {
+namespace tfpp::detail::with_re2 {
 
 /// Returns a name without separators, and with only its first letter in upper case.
 inline std::string loose_name(std::string_view name) {
@@ -76,6 +74,4 @@ inline std::optional<std::string> class_members(std::string_view written, bool i
   return (is_negated != is_empty ? "\\P{" : "\\p{") + name + "}";
 }
 
-}  // namespace detail::with_re2
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::with_re2

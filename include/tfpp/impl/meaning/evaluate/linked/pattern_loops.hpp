@@ -5,9 +5,7 @@
 #include <vector>
 
 /// Only `src/functions/` uses this header.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::with_re2 {
+namespace tfpp::detail::with_re2 {
 
 /// Follows the structure of a pattern to find a loop whose body may prefer to match nothing, as in
 /// `(|a+)*`. Without help, RE2 may leave such a loop at another point than Go.
@@ -73,6 +71,4 @@ class EmptyLoops {
   bool is_found_ = false;
 };
 
-}  // namespace detail::with_re2
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::with_re2

@@ -13,9 +13,7 @@
 #include <vector>
 
 /// Only `src/functions/` uses this header.
-namespace tfpp {
-inline namespace v1 {
-namespace detail::with_re2 {
+namespace tfpp::detail::with_re2 {
 
 /// Rewrites a pattern so that every version of RE2 reads it as Go does. It finds only the errors
 /// that RE2 would miss, and copies what it does not need to understand.
@@ -257,6 +255,4 @@ class PatternTranslator {
   bool may_swap_greed_ = false;
 };
 
-}  // namespace detail::with_re2
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail::with_re2

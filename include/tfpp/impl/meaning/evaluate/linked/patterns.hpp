@@ -7,9 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// How the name in `\p{NAME}` is looked up: as before Go 1.25, or as since.
 enum class ClassNames : std::uint8_t { exact, loose };
@@ -58,6 +56,4 @@ class PatternLibrary {
   ~PatternLibrary() = default;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -3,9 +3,7 @@
 
 #include <cstdint>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 enum class LetterCase : std::uint8_t { lower, upper, title };
 
@@ -21,6 +19,4 @@ class UnicodeLibrary {
   ~UnicodeLibrary() = default;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

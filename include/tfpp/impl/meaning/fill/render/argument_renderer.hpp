@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What the renderers of all blocks share.
 struct RenderContext {
@@ -185,6 +183,4 @@ class ArgumentRenderer {
   bool is_in_dynamic_block_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Stores a term as the value of an argument. Lists and objects are stored as the loader stores
 /// them, so that JSON shows them as its own.
@@ -151,6 +149,4 @@ class ArgumentWriter {
   std::vector<PlacedComment> comments_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Renders one top-level block and the blocks in it.
 class BlockRenderer {
@@ -371,6 +369,4 @@ class BlockRenderer {
   bool has_generated_meta_block_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Removes the arguments of a call that no longer matter, and inlines the functions that only
 /// choose or join parts. Unlike the evaluator, it keeps unknown parts, their order and comments.
@@ -315,6 +313,4 @@ class CallReducer {
   bool inlines_local_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <vector>
 
 /// Puts pieces of native syntax together.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The native syntax of a term.
 struct Code {
@@ -182,6 +180,4 @@ class BracketLayout {
   char close_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

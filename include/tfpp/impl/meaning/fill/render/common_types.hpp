@@ -8,9 +8,7 @@
 #include <vector>
 
 /// What several values or types have in common.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline bool are_objects_with_equal_names(const std::vector<EvaluatedType>& types) {
   for (const EvaluatedType& type : types) {
@@ -130,6 +128,4 @@ inline EvaluatedValue any_element_of(const EvaluatedValue& all) {
   return {};
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <vector>
 
 /// Builds lists and objects of terms, and takes them apart.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline Term list_term(TermContent content) {
   std::vector<EvaluatedValue> values;
@@ -150,6 +148,4 @@ inline std::optional<Term> part_at(const Term& term, const Term& key) {
   return element_of(*container, i).term;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -6,9 +6,7 @@
 
 #include <string>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Prints a term of the form `conversion` with only the calls that its requirements demand.
 class ConversionPrinter {
@@ -76,6 +74,4 @@ class ConversionPrinter {
   TypeRequirements requirements_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

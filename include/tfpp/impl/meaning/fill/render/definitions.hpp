@@ -16,9 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A local value, or the argument that decides the instances of a top-level block.
 struct Definition {
@@ -192,6 +190,4 @@ class Definitions {
   std::vector<const Definition*> locals_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

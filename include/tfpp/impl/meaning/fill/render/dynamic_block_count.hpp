@@ -9,9 +9,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the collection for whose elements a `dynamic` block of a provider is written out, or
 /// null if it stays. A plain block of a provider takes no labels.
@@ -121,6 +119,4 @@ class DynamicBlockCount {
   std::uint64_t total_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

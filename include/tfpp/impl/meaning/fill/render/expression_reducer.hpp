@@ -15,9 +15,7 @@
 #include <string_view>
 #include <utility>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Reduces the syntax tree of one expression to a term.
 class ExpressionReducer final : public Reduction {
@@ -187,6 +185,4 @@ class ExpressionReducer final : public Reduction {
   SyntaxIndex kept_reference_ = no_node;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

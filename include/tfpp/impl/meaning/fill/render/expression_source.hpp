@@ -9,9 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// One parsed expression of a template, which can say where its nodes are.
 class ExpressionSource {
@@ -122,6 +120,4 @@ inline std::vector<SyntaxNode> operands_of(const SyntaxNode& node) {
   return operands;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

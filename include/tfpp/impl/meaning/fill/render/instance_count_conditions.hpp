@@ -14,9 +14,7 @@
 ///
 /// The condition is also a dependency. So it is removed only if the remaining branch refers to the
 /// block.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the address that a term starts with, if it is a reference to no iterator.
 inline std::optional<Reference> address_named_by(const Term& term) {
@@ -63,6 +61,4 @@ inline void fold_instance_count_condition(Reduction& reduction, TermContent& ope
   if (refers_to(remaining, *block)) condition = mark_dependent_and_fold(comparison);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the iterator for element `i` of `container`, which comes from `known_collection_of`.
 inline Term iterator_for(const Term& container, std::size_t i) {
@@ -143,6 +141,4 @@ class KnownInstances {
   std::size_t attempts_ = 0;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -9,9 +9,7 @@
 #include <unordered_map>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// A large value from which Terraform selects, as in `var.rules[count.index].port`, would be
 /// repeated for each use. It becomes a local value that is named like its variable.
@@ -46,6 +44,4 @@ class LookupTables {
   std::unordered_map<const void*, std::size_t> indexes_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

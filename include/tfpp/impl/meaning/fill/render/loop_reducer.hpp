@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Reduces a `for` expression or a `%{ for }`. It is unrolled if its elements are known.
 class LoopReducer {
@@ -172,6 +170,4 @@ class LoopReducer {
   std::shared_ptr<const TermFailure> failure_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

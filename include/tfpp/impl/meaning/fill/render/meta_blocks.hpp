@@ -15,9 +15,7 @@
 
 /// Terraform allows `dynamic` only for the blocks of a provider. A template may also use it for
 /// meta-argument blocks, such as `lifecycle` and `provisioner`, and for the blocks in those.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns whether `nested` is a `dynamic` block for a type that Terraform defines in `block`.
 inline bool generates_meta_block(BlockRef block, BlockRef nested) {
@@ -190,6 +188,4 @@ inline void append_with_single_blocks_joined(Tape& out, BlockRef block) {
   TapeBuilder(out).close_block(at);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

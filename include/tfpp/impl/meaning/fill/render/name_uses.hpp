@@ -10,9 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Records which local values and iterators the printed terms use, and their type requirements.
 /// A local value or a collection is therefore printed after its uses.
@@ -85,6 +83,4 @@ class NameUses {
   std::unordered_map<std::string, TypeRequirements> locals_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// The state of reducing one expression, which the reducers of steps and loops share.
 class Reduction : private EvaluationScope {
@@ -107,6 +105,4 @@ class Reduction : private EvaluationScope {
   bool is_catching_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <cstdint>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Puts the rendered blocks and the comments between them together. Such a comment heads the blocks
 /// of its file up to the next one, and is removed if they all are.
@@ -105,6 +103,4 @@ class RemainingBlocks {
   std::vector<Item> items_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

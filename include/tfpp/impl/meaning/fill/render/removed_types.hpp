@@ -11,9 +11,7 @@
 
 /// `? :` and `coalesce` give all their operands one type. An operand that is removed therefore
 /// still converts one whose type only Terraform knows.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 inline Term unified_with(const Term& kept, const EvaluatedType& removed);
 
@@ -67,6 +65,4 @@ inline Term unified_with(const Term& kept, const EvaluatedType& removed) {
   return out;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

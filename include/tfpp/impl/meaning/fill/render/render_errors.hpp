@@ -10,9 +10,7 @@
 #include <optional>
 #include <string>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Gives the errors in one top-level block of a template their file and line, and hides their
 /// secrets.
@@ -58,6 +56,4 @@ class RenderErrors {
   NodeRef current_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -11,9 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// What a name stands for.
 struct NameBinding {
@@ -102,6 +100,4 @@ class RenderScope {
   std::vector<IteratorBinding> iterators_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -8,9 +8,7 @@
 #include <optional>
 
 /// Removes the operands of `? :`, `%{ if }`, `&&` and `||` that no longer matter.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Gives a branch the type that it has in common with the other. Returns nothing if that type is
 /// unknown.
@@ -75,6 +73,4 @@ inline Term reduced_operator(const Term& whole) {
   return whole;
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

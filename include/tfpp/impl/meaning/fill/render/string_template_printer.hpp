@@ -12,9 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Prints a string template, in which known interpolations have become literal text.
 class StringTemplatePrinter {
@@ -142,6 +140,4 @@ class StringTemplatePrinter {
   bool is_lone_string_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -15,9 +15,7 @@
 #include <unordered_set>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Gives each variable of a template its value, as a call of a module does.
 class TemplateInputs {
@@ -242,6 +240,4 @@ class TemplateInputs {
   std::unordered_map<std::string, std::vector<BlockRef>> moved_validations_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -16,9 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Renders a document: first its other blocks, and then the local values that they still use.
 class TemplateRenderer {
@@ -130,6 +128,4 @@ class TemplateRenderer {
   std::unordered_set<std::string> used_by_model_{};
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -22,9 +22,7 @@
 /// is a `list` of the `constant` "JOBS" and a `reference`. Rendering first reduces an expression to
 /// a term, from the inside out. It then prints the term from the outside in, because the
 /// surrounding expression determines which type conversions are needed.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 enum class TermForm : std::uint8_t {
   constant,
@@ -261,6 +259,4 @@ inline bool is_never_null(const Term& term) {
   return is_splat || (term.equivalent && is_never_null(*term.equivalent));
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

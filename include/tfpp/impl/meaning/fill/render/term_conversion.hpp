@@ -9,9 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Converts a term to a type, as Terraform converts a variable's value. Lists and objects keep
 /// their order and comments. What only Terraform can convert becomes a term of the form
@@ -129,6 +127,4 @@ inline Term converted_term(const Term& term, const EvaluatedType& type) {
   return TermConversion(TypedSpelling(type)).of(term);
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -13,9 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Prints terms in native syntax. A term that has a source keeps that text around its operands.
 class TermPrinter {
@@ -335,6 +333,4 @@ class TermPrinter {
   bool is_in_try_ = false;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

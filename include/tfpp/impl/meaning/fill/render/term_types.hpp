@@ -9,9 +9,7 @@
 #include <vector>
 
 /// What the form of a term shows about its type, where the evaluator knows none.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Returns the steps after the address of a resource or a data source. Other terms have none.
 inline std::vector<SyntaxNode> steps_after_resource(const Term& term) {
@@ -133,6 +131,4 @@ class StringSearch {
 
 inline bool has_only_strings(const Term& term) { return StringSearch().has_only_strings(term); }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

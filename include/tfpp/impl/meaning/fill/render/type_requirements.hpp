@@ -12,9 +12,7 @@
 
 /// A variable gives its value a type that a literal lacks. Most expressions treat `["a"]` like
 /// `tolist(["a"])`, so a conversion is printed only where this file requires it.
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Which details of a value's type affect the expression around it.
 struct TypeRequirements {
@@ -341,6 +339,4 @@ struct CompoundRequirements {
   TypeRequirements parts;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

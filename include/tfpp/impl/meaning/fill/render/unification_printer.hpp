@@ -6,9 +6,7 @@
 
 #include <string>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Prints a term of the form `unification` as its part alone, with a call such as `tolist`, or as
 /// a conditional whose other branch has the removed type.
@@ -55,6 +53,4 @@ class UnificationPrinter {
   bool is_visible_;
 };
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail

@@ -10,9 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace tfpp {
-inline namespace v1 {
-namespace detail {
+namespace tfpp::detail {
 
 /// Reduces a stored value, such as that of an argument, to a term.
 class ValueReducer {
@@ -110,6 +108,4 @@ inline TermPart reduce_argument(RenderScope& scope, BlockRef block, const Commen
       .reduce();
 }
 
-}  // namespace detail
-}  // namespace v1
-}  // namespace tfpp
+}  // namespace tfpp::detail
