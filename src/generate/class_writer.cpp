@@ -162,7 +162,8 @@ std::string ClassWriter::claim_class(const std::string& name, const Members& mem
 std::string ClassWriter::reference_type(std::string_view name, SchemaType type) {
   if (!contains_objects(type)) return spelling(type, {});
   const SchemaType object = innermost(type);
-  std::string& getters = written_[{Role::getters, name, object.record().identity()}];
+  std::string& getters =
+      written_[{Role::getters, name, tfpp::detail::Access::record(object).identity()}];
   if (getters.empty()) getters = write_getters(name, members_of(object), /*documents_all=*/false);
   return spelling(type, joined({"tf::Attributes<", getters, "<>>"}));
 }
@@ -201,7 +202,8 @@ const std::string& ClassWriter::builder_of(SchemaItem item) {
                     : item.is_nested_attribute() ? Role::object
                                                  : Role::plain_object;
   const SchemaType object = innermost(item.type());
-  std::string& name = written_[{role, item.name(), object.record().identity()}];
+  std::string& name =
+      written_[{role, item.name(), tfpp::detail::Access::record(object).identity()}];
   if (!name.empty()) return name;
   Members members = members_of(object);
   add_builders(members, role);
@@ -520,10 +522,9 @@ std::string ClassWriter::write_block(const BlockClass& block) {
   Members members = members_of(block.inputs.type(), block.kind.row);
   const Members getters = members_of(block.outputs.type(), block.kind.row);
   add_builders(members, role);
-  // Designators for a block that requires nothing are a slip, which an overload explains best. The
-  // setters of other classes have no overload yet, so programs may take their address.
+  // Designators for a block that requires nothing are a slip, which an overload explains best.
   for (Member& member : members) {
-    if (!block.outputs || !member.item.is_block() || member.braces != nullptr) continue;
+    if (!member.item.is_block() || member.braces != nullptr) continue;
     write_braces(member.builder, members_of(innermost(member.item.type())), /*is_nested=*/true);
     member.braces = &braces_.at(member.builder);
   }

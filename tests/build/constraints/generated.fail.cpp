@@ -547,3 +547,13 @@ void f() { (void)Server("a", {.name = "n", .boot = {.key = "k", .size = 1}}); }
 // expect-first-error: deleted function|explicit constructor || required arguments go in braces
 void f(Server& s) { s.name({.text = std::string("a")}); }
 #endif
+
+#ifdef CASE_inner_braces_around_one_expression
+// expect-first-error: omit them if it is the whole element|explicit constructor
+void f(network::Module& m) { m.grid({{var("a")}}); }
+#endif
+
+#ifdef CASE_inner_braces_around_a_whole_element
+// expect-first-error: omit them if it is the whole element|explicit constructor
+void f(network::Module& m, const std::vector<std::string>& row) { m.grid({{"a"}, {row}}); }
+#endif

@@ -16,7 +16,7 @@
 #include <type_traits>
 #include <vector>
 
-/// Internal. Defines the constructors of `Class` that report braces which are not a value of the
+/// @private Defines the constructors of `Class` that report braces which are not a value of the
 /// type `T`. Clang 16 passes designators as arguments of the type `void`, and g++ 12 passes only
 /// their values.
 // clang-format off
@@ -93,24 +93,21 @@ struct StrayDesignators<Name, T> : T::Builder::tfpp_advice {};
 template <const char* Name, BuiltCollection T>
 struct StrayDesignators<Name, T> : StrayDesignators<Name, typename T::Element> {};
 
-/// One element in the braces for the list or set `Name` of the type `T`. Inner braces around a
-/// whole `T`, as in `{{vector}}`, add no level, because programs of release 0.6 may have them.
+/// One element in the braces for the list or set `Name` of the type `T`. If those braces are an
+/// element themselves (`IsInner`), it takes no value that could be a whole `T`.
 template <const char* Name, class T, bool IsInner>
 struct ListElement {
   template <class V>
-  ListElement(const V& element)  // NOLINT(google-explicit-constructor)
-      : value(element), is_whole(IsInner && fits_type<V, T>()) {
-    constexpr bool may_be_whole = IsInner && fits_type<V, T>();
-    if constexpr (!may_be_whole && !SequenceType<T>) typed::not_a_list<Name>();
-    if constexpr (!may_be_whole && !fits_type<V, typename T::Element>())
-      typed::wrong_type<Name, T, V>();
+  requires(!IsInner || !fits_type<V, T>()) ListElement(const V& element)
+      : value(element) {  // NOLINT(google-explicit-constructor)
+    if constexpr (!SequenceType<T>) typed::not_a_list<Name>();
+    if constexpr (!fits_type<V, typename T::Element>()) typed::wrong_type<Name, T, V>();
   }
   // Deduced, because anything converts to this class.
   friend void emit_value(ValueSink& sink, const std::same_as<ListElement> auto& element) {
     sink.value(element.value);
   }
   ValueView value;
-  bool is_whole;
 };
 
 /// One entry in the braces for a map. Its value has the type `T`, and may be braces or a function.
@@ -125,7 +122,7 @@ struct MapEntry : MemberView {
   friend void emit_value(ValueSink& sink, const std::initializer_list<MapEntry>& entries) {
     sink.begin_object();
     for (const MemberView& entry : entries)
-      if (!entry.value.is_absent()) entry.key.send(sink), sink.value(entry.value);
+      if (!entry.value.is_absent()) Access::send(entry.key, sink), sink.value(entry.value);
     sink.end_object();
   }
 };
@@ -231,11 +228,16 @@ class Argument : public detail::PendingArgument {
       : PendingArgument(Name, where) {
     if constexpr (std::same_as<OtherPart, detail::NotAMember>) {
       not_a_list<Name>();
-    } else if constexpr (is_inner) {
-      parts.size() == 1 && parts.begin()->is_whole ? take(parts.begin()->value) : take(parts);
     } else {
       take(parts);
     }
+  }
+  /// Takes the elements in inner braces if one of them could be a whole `T`, as `var("a")` could.
+  template <class A, class B, class... More>
+  requires(is_inner && !std::same_as<B, Location>)
+      Argument(const A& first, const B& second, const More&... more)
+      : PendingArgument(Name, {}) {
+    take(std::initializer_list<detail::ListElement<Name, T, false>>{first, second, more...});
   }
   /// Handles `{}`, which is also how C++ initializes an omitted member of a `Required` struct.
   Argument(Location where = Location::current()) : PendingArgument(Name, where) {
@@ -248,6 +250,12 @@ class Argument : public detail::PendingArgument {
     }
   }
   /// @cond
+  // Only braces select an explicit constructor.
+  template <class V>
+  requires(is_inner&& detail::fits_type<V, T>()) TFPP_UNAVAILABLE(
+      "inner braces around this one value are ambiguous; omit them if it is the whole element, or "
+      "write List{value}")
+  explicit Argument(const V& value, Location where = {}) TFPP_OR_DELETED;
   TFPP_STRAY_BRACES(Argument, T, PendingArgument(Name, {}));
   TFPP_NAMED_REMEDY(TFPP_NOT_IN_BRACES)
   Argument(...) TFPP_REFUSED_BY(PendingArgument(Name, {}), Failure());
@@ -255,7 +263,7 @@ class Argument : public detail::PendingArgument {
   // Conversions skip an explicit constructor, so only a dropped designator tests this constraint.
   template <class V = detail::NotAMember>
   requires(detail::drops_designators() && !std::derived_from<V, PendingArgument> &&
-           (Flags & overloaded) == 0 &&
+           (Flags & overloaded) == 0 && !(is_inner && detail::fits_type<V, T>()) &&
            detail::StrayDesignators<Name, T,
                                     !std::is_void_v<V>>::value) explicit Argument(const V& value);
   // A JSON type may ask for a constructor from a string. With an exact match, g++ skips the above.

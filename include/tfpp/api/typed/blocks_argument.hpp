@@ -63,9 +63,8 @@ namespace typed {
 /// `Owner` is the generated class that reports it if the blocks are omitted from braces.
 template <const char* Name, class C, unsigned Flags = 0, class Owner = void>
 class Blocks : public detail::PendingBlocks {
-  /// As in `Argument`. Classes up to release 0.6 have no advice, and do not flag their overloads.
-  static constexpr bool is_alone =
-      (Flags & (overloaded | designated)) == 0 && detail::AdvisedType<Object<C>>;
+  /// As in `Argument`.
+  static constexpr bool is_alone = (Flags & (overloaded | designated)) == 0;
 
  public:
   template <class Other>

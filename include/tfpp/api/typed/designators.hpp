@@ -5,7 +5,7 @@
 
 #include <initializer_list>
 
-/// Internal. Declares the designator of an optional argument. As a reference, which is never read,
+/// @private Declares the designator of an optional argument. As a reference, which is never read,
 /// it spares the compiler a class for each argument that is left out.
 #define TFPP_OPTIONAL(name)                                \
   const ::tfpp::typed::Optional<Base::names::name>& name = \
@@ -21,16 +21,13 @@ struct ByName {
   ByName() = default;
 };
 
-/// Internal. The optional argument `Name`. Giving it a value does not compile. With g++, the
+/// @private The optional argument `Name`. Giving it a value does not compile. With g++, the
 /// error comes from the call and not from a function body, so it precedes any about the
 /// designators' order.
-template <const char* Name, bool IgnoresEmptyBraces = false>
+template <const char* Name>
 struct Optional {
   // NOLINTBEGIN(google-explicit-constructor): any value must reach the error message.
-  /// Stands for an argument that is left out, in the classes of release 0.6.
-  constexpr Optional(ByName /*first*/) {}
   /// @cond
-  Optional() requires IgnoresEmptyBraces = default;
 #if TFPP_SHOWS_DELETED
   Optional(std::initializer_list<ByName>) = delete;  // Makes g++ 12 pass designators to the next.
 #else
@@ -45,18 +42,7 @@ struct Optional {
   /// @endcond
 };
 
-/// Internal. The classes of release 0.6 name this type.
-template <class Class>
-struct NothingRequired {};
-
-/// Internal. What the classes of release 0.6 have in place of `Optional`.
-template <class Owner, bool IgnoresEmptyBraces = false>
-using Unexpected = Optional<nullptr, IgnoresEmptyBraces>;
-
-/// What the classes of releases up to 0.5 have in place of `Optional`.
-using NotRequired = Optional<nullptr, true>;
-
-/// Internal. A required block that is passed as its class, a function or a range, and not as
+/// @private A required block that is passed as its class, a function or a range, and not as
 /// designators. Only an aggregate takes designators, and no aggregate takes a function, so each
 /// mixture of the two needs its own struct. This member cannot be omitted, so exactly one of those
 /// structs fits a call.

@@ -167,11 +167,12 @@ BOOST_AUTO_TEST_CASE(braces_nest_as_the_type_does) {
              R"("hops":{"a":[{"to":"x"},{"to":"y"}]})");
 }
 
-BOOST_AUTO_TEST_CASE(braces_around_one_whole_element_add_no_level) {
+BOOST_AUTO_TEST_CASE(inner_braces_around_several_expressions_form_a_list) {
   const std::vector<std::string> row{"a"};
   const std::map<std::string, std::string> pair{{"url", "a"}};
-  BOOST_TEST(options_of(net().grid({{row}, {var("b")}})) == R"("grid":[["a"],"${var.b}"])");
-  BOOST_TEST(options_of(net().pairs({{pair}})) == R"("pairs":[{"url":"a"}])");
+  BOOST_TEST(options_of(net().grid({row, var("b"), List{var("c")}, {var("d"), "e"}})) ==
+             R"("grid":[["a"],"${var.b}",["${var.c}"],["${var.d}","e"]])");
+  BOOST_TEST(options_of(net().pairs({pair})) == R"("pairs":[{"url":"a"}])");
 }
 
 BOOST_AUTO_TEST_CASE(a_nested_map_still_takes_members_and_rejects_a_repeated_key) {
