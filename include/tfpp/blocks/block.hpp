@@ -56,13 +56,10 @@ class Block : public FluentBody<Block> {
   }
   /// Copies a block of another class, so that one container can hold blocks of all kinds.
   ///
-  ///     std::vector<Block> blocks{Block(web), Block(Module("vpc").source("./vpc"))};
-  ///
-  /// It is explicit, because a block also converts to a value, and a call of a function that is
-  /// overloaded for both would be ambiguous.
+  ///     std::vector<Block> blocks{web, Module("vpc").source("./vpc")};
   template <detail::AnyBlock B>
-  requires(!std::derived_from<B, Block> &&
-           !detail::ConvertsToBlock<B>) explicit Block(const B& block) {
+  requires(!std::derived_from<B, Block> && !detail::ConvertsToBlock<B>)
+      Block(const B& block) {  // NOLINT(google-explicit-constructor)
     detail::store_of(*this) = detail::store_of(block);
   }
 

@@ -256,8 +256,8 @@ class Run : public FluentBody<Run>, public WithOverrides<Run> {
   }
   /// Like `backend` of this `type`, with any `body` that `block` takes.
   template <class X>
-  Run& backend_from(std::string_view type, const X& body,
-                    const std::source_location& where = std::source_location::current())
+  Run& backend(std::string_view type, const X& body,
+               const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
     return block("backend", {type}, body, where);
   }

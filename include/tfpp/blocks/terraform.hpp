@@ -74,8 +74,8 @@ class Cloud : public FluentBody<Cloud> {
   }
   /// Like `workspaces`, for any `body` that `block` takes.
   template <class X>
-  Cloud& workspaces_from(const X& body, const std::source_location& where =
-                                            std::source_location::current()) TFPP_LIFETIMEBOUND {
+  Cloud& workspaces(const X& body, const std::source_location& where =
+                                       std::source_location::current()) TFPP_LIFETIMEBOUND {
     return block("workspaces", body, where);
   }
 };
@@ -176,8 +176,8 @@ class Terraform : public FluentBody<Terraform> {
   }
   /// Like `provider_meta` for `local_name`, with any `body` that `block` takes.
   template <class X>
-  Terraform& provider_meta_from(std::string_view local_name, const X& body,
-                                const std::source_location& where = std::source_location::current())
+  Terraform& provider_meta(std::string_view local_name, const X& body,
+                           const std::source_location& where = std::source_location::current())
       TFPP_LIFETIMEBOUND {
     return block("provider_meta", {local_name}, body, where);
   }

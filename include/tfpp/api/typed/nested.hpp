@@ -160,8 +160,8 @@ class TypedBody : public Untyped {
   }
   /// Like `block` of this `type`, for any `bodies` that `FluentBody::block` takes.
   template <class X>
-  Derived& block_from(const Name& type, const X& bodies,
-                      Location where = Location::current()) TFPP_LIFETIMEBOUND {
+  Derived& block(const Name& type, const X& bodies,
+                 Location where = Location::current()) TFPP_LIFETIMEBOUND {
     return derived(Untyped::block(type, bodies, where));
   }
   /// Adds a `dynamic` block; see `FluentBody::dynamic`.

@@ -49,12 +49,10 @@ BOOST_AUTO_TEST_CASE(add_takes_optionals_and_variants) {
 }
 
 BOOST_AUTO_TEST_CASE(a_vector_of_block_holds_blocks_of_any_class) {
-  std::vector<Block> blocks{Block(web())};
-  blocks.emplace_back(vpc());
+  std::vector<Block> blocks{web()};
+  blocks.push_back(vpc());
   BOOST_TEST(to_json(Document().add(blocks)) == both());
   BOOST_TEST(rejects([&] { return blocks[1].set("lifecycle", 1); }, {"lifecycle"}));
-  // Otherwise a function that is overloaded for `Block` and for a value would be ambiguous.
-  static_assert(!std::is_convertible_v<Resource, Block>);
 }
 
 BOOST_AUTO_TEST_CASE(a_programs_own_conversion_to_block_is_still_used) {
